@@ -43,7 +43,7 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
     [Fact]
     public void Table_has_every_HTTP_route_with_each_of_its_methods()
     {
-        var routes = File.ReadLines(Path.Combine(Repository.Root, "docs/reference/http.md"))
+        var routes = File.ReadLines(Path.Combine(Repository.Root, "tests/support/routes.md"))
             .Where(static line => line.StartsWith("| `", StringComparison.Ordinal))
             .Select(static line => line.Split('|', StringSplitOptions.TrimEntries))
             .ToDictionary(static it => it[1].Trim('`'), static it => it[2].Length > 0 ? it[2].Split(' ') : ["GET"]);

@@ -7,7 +7,7 @@ namespace Praetor.EndToEnd.Input;
 
 /// <summary>
 /// Goal: no route can be made to fail by what it is sent.
-/// Method: each method of each route in docs/reference/http.md gets each fault. A route that reads the faulty part answers with the
+/// Method: each method of each route in tests/support/routes.md gets each fault. A route that reads the faulty part answers with the
 /// status of the fault; one that does not read it answers as without the fault. What was refused is sent once more to an agent at rest,
 /// whose state must stay the same.
 /// </summary>
@@ -133,7 +133,7 @@ public sealed partial class BadInputTests
 
     private static IEnumerable<(string Method, string Target)> Targets()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs/reference/http.md"));
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "tests/support/routes.md"));
         var routes = Row().Matches(page);
         Assert.True(routes.Count > 50, "The page has no table of routes any more.");
         return from route in routes

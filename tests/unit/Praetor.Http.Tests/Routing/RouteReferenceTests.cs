@@ -1,14 +1,14 @@
-using System.Runtime.CompilerServices;
 using System.Text;
 using Praetor.Http.Routing;
+using Praetor.Http.Tests.Reference;
 using Praetor.Model.Rpc;
 using Xunit;
 
 namespace Praetor.Http.Tests.Routing;
 
 /// <summary>
-/// Keeps docs/reference/http.md, which is also where the end-to-end tests learn what to send bad input to: they drive an
-/// executable and see none of its code.
+/// Generates the list of all routes, including the internal ones. The end-to-end tests of permissions and of bad input
+/// read that list, because they run an executable and cannot see its route table.
 /// </summary>
 public sealed class RouteReferenceTests
 {
@@ -16,17 +16,7 @@ public sealed class RouteReferenceTests
     public async Task Reference_lists_every_route()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => RpcError.NoLeader);
-        var page = Page(agent.Routes);
-        var path = Path.GetFullPath(Path.Combine(Folder(), "../../../../docs/reference/http.md"));
-        if (Environment.GetEnvironmentVariable("PRAETOR_WRITE_DOCS") == "1")
-        {
-            await File.WriteAllTextAsync(path, page);
-        }
-
-        Assert.True(
-            string.Equals(page, await File.ReadAllTextAsync(path), StringComparison.Ordinal),
-            $"{path} is stale: run with PRAETOR_WRITE_DOCS=1"
-        );
+        RepositoryFiles.CheckGenerated("tests/support/routes.md", Page(agent.Routes));
     }
 
     private static string Page(IEnumerable<Route> routes)
@@ -52,6 +42,4 @@ public sealed class RouteReferenceTests
 
         return page.ToString();
     }
-
-    private static string Folder([CallerFilePath] string here = "") => Path.GetDirectoryName(here)!;
 }

@@ -1,0 +1,91 @@
+title: Health
+description: Find healthy service instances, and read the results of health checks.
+operations:
+  - id: listServiceHealth
+    call: GET /v1/health/service/{service}
+    summary: Find the instances of a service
+    description: >-
+      Returns the instances of a service with their nodes and checks. This is the usual endpoint for service
+      discovery. Without `passing`, the response includes unhealthy instances.
+    permission: "`node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
+    example: /v1/health/service/web?passing
+    parameters:
+      service: string; The name of the service.
+      passing: >-
+        boolean; Returns only the instances whose checks are all passing. The parameter without a value means true.
+      peer: string; Returns the instances that are imported from this cluster peer.
+      sameness-group: >-
+        string; Uses the first member of this sameness group that has an instance that is not critical. You cannot
+        also set `peer`.
+    responses:
+      200: list of CheckServiceNode; The instances. The list is empty for an unknown service.
+
+  - id: listMeshHealth
+    call: GET /v1/health/connect/{service}
+    summary: Find the mesh endpoints of a service
+    description: >-
+      Returns the proxies and mesh-native instances that accept service mesh traffic for a service, with their checks.
+    permission: "`service:read` on the service. Each result also needs `node:read` and `service:read`."
+    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta, tag, merge]
+    example: /v1/health/connect/web?passing
+    parameters:
+      service: string; The name of the service.
+      passing: >-
+        boolean; Returns only the instances whose checks are all passing. The parameter without a value means true.
+      peer: string; Returns the instances that are imported from this cluster peer.
+      sameness-group: >-
+        string; Uses the first member of this sameness group that has an instance that is not critical. You cannot
+        also set `peer`.
+    responses:
+      200: list of CheckServiceNode; The proxies and instances.
+
+  - id: listIngressHealth
+    call: GET /v1/health/ingress/{service}
+    summary: Find the ingress gateways of a service
+    description: Returns the instances of the ingress gateways that expose a service, with their checks.
+    permission: "`service:read` on the service. Each result also needs `node:read` and `service:read`."
+    uses: [dc, consistency, max_stale, leader, blocking, filter, cached, near, node-meta]
+    example: /v1/health/ingress/web
+    parameters:
+      service: string; The name of the service.
+      passing: >-
+        boolean; Returns only the instances whose checks are all passing. The parameter without a value means true.
+    responses:
+      200: list of CheckServiceNode; The gateway instances.
+
+  - id: listServiceChecks
+    call: GET /v1/health/checks/{service}
+    summary: List the checks of a service
+    description: Returns the checks of all instances of a service, without the checks of their nodes.
+    permission: "`node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
+    example: /v1/health/checks/web
+    parameters:
+      service: string; The name of the service.
+    responses:
+      200: list of HealthCheck; The checks.
+
+  - id: listNodeChecks
+    call: GET /v1/health/node/{node}
+    summary: List the checks of a node
+    description: Returns the checks of a node and of the service instances on the node.
+    permission: "`node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc, consistency, max_stale, leader, blocking, filter]
+    example: /v1/health/node/node-1
+    parameters:
+      node: string; The name of the node.
+    responses:
+      200: list of HealthCheck; The checks.
+
+  - id: listChecksInState
+    call: GET /v1/health/state/{state}
+    summary: List checks by state
+    description: Returns all checks in the datacenter that have the given state.
+    permission: "`node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc, consistency, max_stale, leader, blocking, filter, near, node-meta]
+    example: /v1/health/state/critical
+    parameters:
+      state: string; The state, which is `passing`, `warning`, `critical` or `any`.
+    responses:
+      200: list of HealthCheck; The checks.

@@ -1,0 +1,171 @@
+title: Diagnostics and orders
+description: >-
+  Diagnose the cluster and the service mesh, search, and change registrations on other nodes. Consul does not have
+  these endpoints.
+notes: >-
+  [How Praetor's own endpoints work](../praetor-api.md) explains where the data comes from and how complete it is.
+operations:
+  - id: getClusterStatus
+    call: GET /v1/praetor/status
+    summary: Check the cluster
+    description: >-
+      Examines the agent's own datacenter, and returns each problem with a remedy. `praetor status` prints this
+      report.
+    permission: "`agent:read` on the agent's node. The reports of the servers also need `operator:read`."
+    responses:
+      200: ClusterStatus; The report.
+
+  - id: getGossipHealth
+    call: GET /v1/praetor/gossip
+    summary: List suspected members
+    description: >-
+      Returns the members of the LAN gossip pool that this agent suspects of having failed. `/v1/agent/members` still
+      shows those members as alive.
+    permission: "`agent:read` on the agent's node, and `node:read` for each listed member."
+    responses:
+      200: GossipHealth; The suspected members.
+
+  - id: getAgentLoad
+    call: GET /v1/praetor/load/agent
+    summary: Read the load of the agent
+    description: Returns the agent's request rates and resource usage for the last hour.
+    permission: "`agent:read` on the agent's node."
+    responses:
+      200: AgentLoad; The samples.
+
+  - id: getLeaderLoad
+    call: GET /v1/praetor/load/leader
+    summary: Read the load of the leader
+    description: Returns the leader's request rates, commit times and resource usage for the last hour.
+    permission: "`operator:read`."
+    uses: [dc]
+    responses:
+      200: AgentLoad; The samples.
+
+  - id: listReaders
+    call: GET /v1/praetor/readers
+    summary: List the readers of a key or service
+    description: >-
+      Returns the clients that have requested a key or a service from this agent or from a server in the last 15
+      minutes. Set either `key` or `service`.
+    permission: >-
+      `agent:read` on the agent's node, and `key:read` on the key or `service:read` on the service. The field `Node`
+      needs `node:read`.
+    example: /v1/praetor/readers?service=web
+    parameters:
+      key: string; The key whose readers are listed.
+      service: string; The service whose readers are listed.
+    responses:
+      200: ReaderList; The readers.
+
+  - id: compareServerStates
+    call: PUT /v1/praetor/state-hash
+    summary: Compare the states of the servers
+    description: >-
+      Writes a Raft log entry at which every server hashes its state. Different hashes mean that the states have
+      diverged.
+    permission: "`operator:write`."
+    uses: [dc]
+    responses:
+      200: StateComparison; The hash of each server.
+
+  - id: checkDowngrade
+    call: GET /v1/praetor/downgrade-check
+    summary: Check whether you can return to Consul
+    description: Returns the stored objects that use features that Consul 1.16 does not have.
+    permission: "`acl:write`."
+    uses: [dc, consistency]
+    responses:
+      200: list of DowngradeObstacle; The objects to change or delete before a downgrade.
+
+  - id: listAgentProxies
+    call: GET /v1/praetor/proxies
+    summary: List the proxies of the agent
+    description: Returns the agent's proxies, and reports whether each proxy has its current configuration.
+    permission: "`agent:read` on the agent's node. Each listed proxy needs `node:read` and `service:read`."
+    responses:
+      200: list of ProxyStatus; The proxies.
+
+  - id: listMeshProxies
+    call: GET /v1/praetor/mesh/proxies
+    summary: List the proxies of the datacenter
+    description: >-
+      Returns the proxies that all agents have reported to the leader, with up to three notes for each proxy.
+    permission: "`agent:read`, `node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc]
+    responses:
+      200: list of ProxyStatus; The proxies.
+
+  - id: explainCall
+    call: GET /v1/praetor/mesh/explain
+    summary: Explain a call between two services
+    description: >-
+      Checks the conditions that a call in the service mesh depends on, without sending traffic. `praetor troubleshoot
+      call` prints this result.
+    permission: "`service:read` on both services. Examining their instances also needs `node:read`."
+    uses: [dc]
+    example: /v1/praetor/mesh/explain?source=web&destination=db
+    parameters:
+      source: required string; The name of the source service.
+      destination: required string; The name of the destination service.
+    responses:
+      200: CallExplanation; The result of each condition.
+
+  - id: getMeshTopology
+    call: GET /v1/praetor/mesh/topology
+    summary: Read the mesh topology
+    description: Returns the services of the service mesh and the connections between them within one datacenter.
+    permission: >-
+      `node:read` and `service:read` for instances, and `intention:read` for intentions. The response omits what the
+      token may not read.
+    uses: [dc]
+    responses:
+      200: MeshTopology; The topology.
+
+  - id: getCatalogSummary
+    call: GET /v1/praetor/summary
+    summary: Summarize and search the catalog
+    description: >-
+      Counts the services, instances and nodes in each health state, and lists the least healthy services and nodes.
+      Data from cluster peers is not included.
+    permission: "`node:read` and `service:read`. The response omits what the token may not read."
+    uses: [dc, consistency, max_stale, blocking]
+    example: /v1/praetor/summary?services=10&nodes=10
+    parameters:
+      services: int32; The number of services to list, up to 2,000. The default is 0.
+      nodes: int32; The number of nodes to list, up to 2,000. The default is 0.
+      search: >-
+        string; Words that each listed service or node must contain, with up to 256 characters in total. The search
+        does not affect the counts.
+    responses:
+      200: CatalogSummary; The summary.
+
+  - id: searchKeys
+    call: GET /v1/praetor/keys
+    summary: Search the KV store
+    description: Returns the first 2,000 KV entries that meet all given conditions.
+    permission: "`key:read` for each result. With `acl.enable_key_list_policy`, also `key:list` on the empty prefix."
+    uses: [dc, consistency, max_stale, blocking]
+    example: /v1/praetor/keys?contains=blue
+    parameters:
+      locked: flag; Returns only the keys that a session has locked.
+      contains: string; Returns only the keys whose value contains this text of up to 256 characters.
+    responses:
+      200: list of DirEntry; The KV entries, without their values.
+
+  - id: sendOrder
+    call: PUT /v1/praetor/order
+    summary: Change a registration on another node
+    description: >-
+      Sends an order through the servers to the running agent of any node, and waits until that agent has applied the
+      order.
+    permission: >-
+      `service:write` and `node:read` to change an instance. `register` also needs `node:write`. Node maintenance
+      needs only `node:write`, and `force-leave` needs `operator:write`.
+    uses: [dc]
+    body: Order
+    exampleBody: >-
+      {"Action": "set-weights", "Node": "node-1", "ServiceID": "web-1", "ServiceName": "web", "Weights": {"Passing":
+      5, "Warning": 1}}
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.

@@ -1,0 +1,29 @@
+title: Snapshots
+description: Back up and restore the state of the servers.
+notes: For a walkthrough, see [Take backups](../../howto/take-backups.md).
+operations:
+  - id: saveSnapshot
+    call: GET /v1/snapshot
+    summary: Save a snapshot
+    description: >-
+      Downloads the whole state of the datacenter. The snapshot contains secrets such as ACL tokens, so protect the
+      file.
+    permission: "`acl:write`."
+    uses: [dc]
+    parameters:
+      stale: flag; Lets any server take the snapshot, even without a leader. Recent writes can be missing.
+    responses:
+      200: application/x-gzip; The snapshot archive.
+
+  - id: restoreSnapshot
+    call: PUT /v1/snapshot
+    summary: Restore a snapshot
+    description: >-
+      Replaces the whole state of the datacenter, including its ACL tokens. All changes since the snapshot was taken
+      are lost.
+    permission: "`acl:write`."
+    uses: [dc]
+    body: application/octet-stream
+    exampleBody: "@backup.snap"
+    responses:
+      200: nothing; The request succeeded.
