@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Net;
 
 namespace Praetor.Foundation.Limits;
@@ -28,6 +29,7 @@ public enum RequestKind
 /// </remarks>
 /// <param name="processors">How many processors the process may use.</param>
 /// <param name="requestBytes">The memory for requests and responses in flight.</param>
+[SuppressMessage("Naming", "CA1711", Justification = "It is a queue of requests, although it is no collection.")]
 public sealed class FairQueue(int processors, long requestBytes, TimeProvider time)
 {
     // Two of a client's requests may block their threads, for example at a hanging disk, without stopping the others.

@@ -205,7 +205,7 @@ public static class SizeLimits
         /// <summary>The addresses of the servers or mesh gateways.</summary>
         public const int Addresses = 1024;
 
-        /// <summary>All imported instances, which is about 150,000 of typical size. A separate quota limits them to 1/32 of the leader's memory.</summary>
+        /// <summary>All imported instances, which is about 150,000 of typical size. The state quota can limit imports earlier.</summary>
         public const int StoredBytes = 256 * MiB;
     }
 }

@@ -6,7 +6,6 @@ using Praetor.Foundation;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
 using Praetor.Server.Journal;
-using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
 using Praetor.Server.Verification;

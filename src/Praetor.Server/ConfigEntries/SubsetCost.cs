@@ -8,7 +8,7 @@ namespace Praetor.Server.ConfigEntries;
 /// <summary>What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its filter a query that every change of the instances repeats.</summary>
 internal static class SubsetCost
 {
-    // Sixteen turns of costly filters take ten seconds or so at worst, in rotation with those of other services.
+    // Sixteen costly filters take about ten seconds at worst.
     private const int OfCostlyFilter = 8;
 
     public static string TooHigh =>

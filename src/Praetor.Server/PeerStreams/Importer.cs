@@ -6,7 +6,6 @@ using Praetor.Model.Operations;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
-using Praetor.Server.Commands;
 
 namespace Praetor.Server.PeerStreams;
 

@@ -1,5 +1,4 @@
 using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Client.Snapshots;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;

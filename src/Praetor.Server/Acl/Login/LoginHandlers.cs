@@ -6,7 +6,6 @@ using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Login.Oidc;
 using Praetor.Server.Acl.Objects;
-using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
