@@ -432,7 +432,7 @@ def snapshot_p99(args):
             for agent in (quiet, busy):
                 p99[agent].append(wrk(agent.port, args.seconds, lua=PUT_LUA % (10000, VALUE))[1])
         with_, without = statistics.median(p99[busy]), statistics.median(p99[quiet])
-        report(args, "snapshot_p99", "%.2f ms" % with_, "p99 of writes with a snapshot every second; %.2f ms without: %.1f times; rounds: %s and %s" % (
+        report(args, "snapshot_p99", "%.2f ms" % with_, "p99 write latency with a snapshot every second, compared with %.2f ms without snapshots (ratio %.1f). Rounds with snapshots, in ms: %s. Rounds without: %s" % (
             without, with_ / without,
             " ".join("%.1f" % p for p in p99[busy]), " ".join("%.1f" % p for p in p99[quiet])))
     finally:
@@ -447,7 +447,7 @@ def conditions(args):
     commit = subprocess.run(["git", "-C", HERE, "rev-parse", "--short=8", "HEAD"], capture_output=True, text=True, check=True).stdout.strip()
     only = "" if args.only == ",".join(CASES) else " --only " + args.only
     return ("One run of `bench/run.py --rounds %d --seconds %d%s` on %s, in a checkout of commit `%s`, with an executable of %.0f MB. The machine has %d cores, which all "
-            "agents share with the load generator, and had a load average of %.1f before. Figures are medians of alternating rounds.") % (
+            "agents share with the load generator. Before the run, the load average was %.1f. Figures are medians of alternating rounds.") % (
         args.rounds, args.seconds, only, time.strftime("%Y-%m-%d"), commit, os.path.getsize(args.binary) / 1e6, os.cpu_count(), os.getloadavg()[0])
 
 

@@ -27,7 +27,7 @@ test('the console follows a killed leader, and says first that no other server m
   await expect(card(page, 'Gossip pool')).toContainText(first.name);
   await expect(row(page, first.name)).toContainText('Unhealthy');
   await expect(row(page, 'Leader')).not.toContainText(first.name);
-  await expect(card(page, 'Servers')).toContainText('Tolerates no failure');
+  await expect(card(page, 'Servers')).toContainText('Cannot tolerate any server failure');
   await expect(connection(page)).toHaveText('Live');
   await link(page, 'Overview').press('Enter');
   await expect(card(page, 'Needs attention')).toHaveText(lastQuorum);

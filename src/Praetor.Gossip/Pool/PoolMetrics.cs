@@ -70,7 +70,7 @@ internal sealed class PoolMetrics : IDisposable
         _packetsDropped = Count(
             "praetor.gossip.packet.dropped",
             "{packet}",
-            "Packets that were dropped because the loop's queue was full"
+            "Incoming gossip packets that were dropped because too many were waiting to be processed"
         );
         _refused = Count(
             "praetor.gossip.refused",

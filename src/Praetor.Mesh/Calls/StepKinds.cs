@@ -8,7 +8,7 @@ internal static class StepKinds
 {
     public static readonly CallStep CallerMissing = Critical(
         "caller-missing",
-        "The source service has no sidecar in the catalog that the ACL token can read",
+        "The source service has no sidecar in the catalog, or the ACL token may not read the sidecar",
         "Register the service with connect.sidecar_service, and start the proxy"
     );
     public static readonly CallStep CallerUndeclared = Critical(

@@ -216,7 +216,7 @@ internal sealed class CallServer(
         }
         catch (OperationCanceledException) when (late.IsOver)
         {
-            throw new IOException("a request was sent behind a call that waits");
+            throw new IOException("the client sent more data on the stream before its previous call had finished");
         }
     }
 

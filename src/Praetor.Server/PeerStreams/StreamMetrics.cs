@@ -11,8 +11,8 @@ internal static class StreamMetrics
     {
         Add(
             "peering.healthy",
-            "0 if the peering stream has never connected, "
-                + "or has been disconnected or had only rejected updates for two minutes. Otherwise 1",
+            "1 if the peering is healthy, and 0 otherwise. A peering is unhealthy until its stream first connects. "
+                + "It is also unhealthy if the stream stays down, or an update stays rejected, for more than two minutes",
             facts => facts.IsHealthyAt(parts.Time.GetUtcNow()) ? 1 : 0
         );
         Add(

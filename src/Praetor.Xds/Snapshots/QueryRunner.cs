@@ -108,7 +108,12 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         {
             Value = answer.Value,
             Notes = answer.IsFiltered
-                ? [FactState.Shorten($"{fact.Subject}: some are left out, because the token may not read them")]
+                ?
+                [
+                    FactState.Shorten(
+                        $"{fact.Subject}: some results are omitted, because the ACL token may not read them"
+                    ),
+                ]
                 : [],
         };
 

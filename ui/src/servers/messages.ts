@@ -24,7 +24,7 @@ export const useText = defineMessages(
     never: 'never',
     leads: (name: string, dc: string, term: number) => `${name} leads ${dc} in term ${term}`,
     tolerates: (count: number) =>
-      count ? `Tolerates the failure of ${plural(count, 'server')}` : 'Tolerates no failure of a server',
+      count ? `Tolerates the failure of ${plural(count, 'server')}` : 'Cannot tolerate any server failure',
     quorum: (count: number) =>
       `There is no leader. To elect one, ${count} of these servers must run and reach each other.`,
     notBootstrapped: 'There is no leader yet. Start and join the number of servers that “bootstrap_expect” specifies.',

@@ -41,8 +41,10 @@ internal sealed class TokenUpdateCommand : AclCommand
             policies. A flag such as -append-policy-name adds to that list. If you pass no
             flag for policies or roles, the token keeps them.
 
-            The token loses its service and node identities unless you append to them, or
-            pass -merge-service-identities and -merge-node-identities.
+            By default, an update removes the token's existing service and node
+            identities. To keep the service identities, pass -append-service-identity or
+            -merge-service-identities. To keep the node identities, pass
+            -append-node-identity or -merge-node-identities.
 
                 $ praetor acl token update -accessor-id 986193b5 -append-policy-name app
             """;
