@@ -49,6 +49,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need script bsdutils
     need_npm tests/end-to-end/Praetor.EndToEnd
     # The OpenID provider of the console's tests.
+    need victoria-metrics victoria-metrics
     need_npm ui
     ;;
   deploy)

@@ -1,5 +1,6 @@
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
@@ -85,8 +86,8 @@ public sealed record ServerSettings
     /// <summary>How many requests the server takes, at first; see <see cref="PraetorServer.LimitRequests"/>.</summary>
     public RequestLimits RequestLimits { get; init; } = RequestLimits.None;
 
-    /// <summary>The memory that the process may use. What one service may store is a share of it.</summary>
-    public long MemoryBytes { get; init; } = GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+    /// <summary>The memory that the process may use. The default quota and the sizes of feeds depend on it.</summary>
+    public long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
     /// <summary>The quota of the state in bytes; 0 for <see cref="DefaultQuotaFor"/>, and negative for no quota.</summary>
     public long StateBytesMax { get; init; }

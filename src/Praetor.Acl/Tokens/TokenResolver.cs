@@ -108,7 +108,10 @@ public sealed class TokenResolver : IDisposable
         }
 
         // A client agent forwards most requests without resolving their tokens, so it cannot tell that a token is invalid.
-        var isInvalid = view is { HasAllTokens: true } && !SecretText.Matches(secret, view.ServerSecret);
+        var isInvalid =
+            view is { HasAllTokens: true }
+            && !SecretText.Matches(secret, view.ServerSecret)
+            && !SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]);
         return isInvalid ? withoutToken : ClientId.OfAddress(address);
     }
 

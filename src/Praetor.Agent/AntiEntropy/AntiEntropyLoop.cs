@@ -157,7 +157,7 @@ internal sealed partial class AntiEntropyLoop(
         var error = isFull ? await CompareAsync(stopping) : null;
         _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
         // Services have tokens of their own, which may be valid although the agent's is not. And another process on this machine can use up
-        // its share of the servers' memory for replies, which must not keep the health of the services from the catalog.
+        // the servers' memory for replies, which must not keep the health of the services from the catalog.
         var outcome =
             error is null or { Kind: RpcErrorKind.PermissionDenied }
             || (_hasNode && error.Kind == RpcErrorKind.RateLimited)

@@ -24,6 +24,11 @@ internal static class ProtocolChecks
             );
         }
 
+        if (config.Limits.QueueTimeout.Nanoseconds <= 0)
+        {
+            yield return new("limits.queue_timeout must be positive, for example 10s", "limits.queue_timeout");
+        }
+
         if (config.Raft.Protocol != 3)
         {
             yield return new(

@@ -112,7 +112,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<GoDuration> QueueTimeout = Keys.Duration(
             "limits.queue_timeout",
             "10s",
-            "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429. Consul does not have this setting."
+            "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429. The value must be positive. Consul does not have this setting."
         )
         .Reloads(ReloadPart.RequestLimits)
         .HasEffect();
@@ -120,7 +120,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<int> StateSizeMax = Keys.Integer(
             "limits.state_max_size_mb",
             0,
-            "The quota of the replicated state, in MiB. The leader rejects writes that would exceed it. With 0, the quota is 40% of the heap limit of the voter with the least memory. -1 switches the quota off. Consul does not have this setting."
+            "The quota of the replicated state, in MiB. The leader rejects writes that would exceed it. With 0, the quota is 40% of the heap limit of the voter with the least memory. A negative value switches the quota off. Consul does not have this setting."
         )
         .Reloads(ReloadPart.RequestLimits)
         .ServerOnly()

@@ -10,11 +10,14 @@ public enum RequestKind
     /// <summary>Never waits for a seat and is never shed: session renewals, check results and status requests.</summary>
     Exempt,
 
-    /// <summary>A read or a stream, which can hold memory for as long as its client likes.</summary>
+    /// <summary>A read, which may be a blocking query that holds memory for minutes.</summary>
     Read,
 
-    /// <summary>A write to the replicated state, which has a quota of its own, or a deletion.</summary>
-    Write,
+    /// <summary>A gRPC stream, such as that of a proxy.</summary>
+    Stream,
+
+    /// <summary>Work that finishes by itself: a write, a unary gRPC call, or a step of a TLS handshake.</summary>
+    Brief,
 
     /// <summary>Adds a service or a check to the agent's own memory.</summary>
     LocalRegistration,
@@ -91,8 +94,7 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     {
         foreach (var client in Clients)
         {
-            client.Charge(-client.ProcessorTime / 2);
-            if (client.OpenCount == 0 && client.ProcessorTime < TimeSpan.FromMilliseconds(1))
+            if (!client.Age())
             {
                 _clients.TryRemove(client.Id, out _);
             }

@@ -21,10 +21,13 @@ public sealed class MemoryPressure
     private const double RejectRequestsAt = 0.85;
     private const double CloseRequestsAt = 0.92;
 
-    // A client with fewer open requests may always open more. An idle client agent keeps up to 32 streams open.
+    // The requests of a client with fewer are never closed. An idle client agent keeps up to 32 streams open.
     private const int OpenCountFree = 64;
 
     private volatile int _openCountMax = int.MaxValue;
+
+    // Set if no client stands out, for example if thousands of proxies each have their own token.
+    private volatile bool _rejectsAllStreams;
 
     /// <summary>The live heap as a share of the heap limit. Below <see cref="DropCachesAt"/> it may include garbage.</summary>
     public double Share { get; private set; }
@@ -51,11 +54,14 @@ public sealed class MemoryPressure
         // Clients with a token are spared while the anonymous clients have more requests open than any of them.
         var byAnonymity = clients.ToLookup(static it => it.IsAnonymous);
         var most = byAnonymity[false].Select(static it => it.OpenCount).DefaultIfEmpty().Max();
-        var heavyFrom = byAnonymity[true].Sum(static it => it.OpenCount) > most ? int.MaxValue : (most / 2) + 1;
-        _openCountMax = Math.Max(OpenCountFree, heavyFrom);
+        var anonymous = byAnonymity[true].Sum(static it => it.OpenCount);
+        _openCountMax = anonymous > most ? int.MaxValue : Math.Max(OpenCountFree, most / 2);
+        _rejectsAllStreams = Level == PressureLevel.CloseRequests || Math.Max(anonymous, most) < OpenCountFree;
         if (Level == PressureLevel.CloseRequests)
         {
-            foreach (var client in byAnonymity[true].Concat(byAnonymity[false].Where(it => it.OpenCount >= heavyFrom)))
+            foreach (
+                var client in byAnonymity[true].Concat(byAnonymity[false].Where(it => it.OpenCount >= _openCountMax))
+            )
             {
                 client.CloseNewerHalf();
             }
@@ -67,8 +73,9 @@ public sealed class MemoryPressure
         Share >= RejectRequestsAt
         && kind switch
         {
-            RequestKind.Read => client.Id.Level == ClientLevel.Anonymous || client.OpenCount >= _openCountMax,
-            RequestKind.Write => client.Id.Level == ClientLevel.Anonymous,
+            RequestKind.Read => client.IsAnonymous || client.OpenCount >= _openCountMax,
+            RequestKind.Stream => _rejectsAllStreams || Sheds(client, RequestKind.Read),
+            RequestKind.Brief => client.IsAnonymous,
             RequestKind.LocalRegistration => true,
             _ => false,
         };

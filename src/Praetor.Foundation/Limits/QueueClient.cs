@@ -23,7 +23,7 @@ public sealed class QueueClient
 
     public ClientId Id { get; }
 
-    public bool IsAnonymous => Id.Level != ClientLevel.Normal;
+    public bool IsAnonymous => Id.Level == ClientLevel.Anonymous;
 
     /// <summary>How long the client has occupied seats lately. <see cref="FairQueue.Age"/> lets it decay.</summary>
     public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
@@ -100,7 +100,14 @@ public sealed class QueueClient
         _seats.Release();
     }
 
-    internal void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);
+    /// <returns>Whether the client is still active.</returns>
+    internal bool Age()
+    {
+        Charge(-ProcessorTime / 2);
+        return _seats.RejectOverdue(this) || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
+    }
+
+    private void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);
 
     /// <summary>Aborts the newer half of the open requests.</summary>
     internal void CloseNewerHalf()

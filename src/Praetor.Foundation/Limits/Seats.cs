@@ -10,7 +10,7 @@ internal sealed class Seats(int count)
     // New requests of one client. This is twice the streams of an RPC connection. Further requests are rejected at once.
     private const int WaitingMax = 16_384;
 
-    // Requests that have begun go first, because they hold memory and locks. One seat in so many goes to a new request.
+    // Requests that have begun go first, because they hold memory and locks. Every eighth seat goes to a new request.
     private const int NewRequestPeriod = 8;
 
     // Changed without the lock, so that a request takes no lock while seats are free.
@@ -69,6 +69,18 @@ internal sealed class Seats(int count)
             {
                 DispatchLocked();
             }
+        }
+    }
+
+    /// <summary>Rejects overdue requests, as each release does. Call it periodically, because all seats may be blocked for long.</summary>
+    /// <returns>Whether the client had any work waiting.</returns>
+    public bool RejectOverdue(QueueClient client)
+    {
+        lock (_gate)
+        {
+            var backlog = _backlogs.GetValueOrDefault(client);
+            backlog?.RejectOverdue(client);
+            return backlog is not null;
         }
     }
 

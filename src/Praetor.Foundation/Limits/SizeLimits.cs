@@ -33,6 +33,12 @@ public static class SizeLimits
         /// <summary>The estimated memory of a decoded JSON body. Each object, list or <c>null</c> counts as 1 KiB.</summary>
         public const int DecodedBodyBytes = 256 * MiB;
 
+        /// <summary>A request from an agent to a server.</summary>
+        public const int RpcBytes = 64 * MiB;
+
+        /// <summary>What a client sends in a TLS handshake, including its certificates.</summary>
+        public const int HandshakeBytes = 32 * KiB;
+
         /// <summary>The body of an ACL login or authorization request.</summary>
         public const int LoginBodyBytes = 256 * KiB;
 

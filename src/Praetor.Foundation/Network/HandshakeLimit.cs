@@ -13,7 +13,7 @@ namespace Praetor.Foundation.Network;
 public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDisposable
 {
     // About fifteen certificates with RSA keys. The costliest chain of this size takes a fifth of a second.
-    private const int BytesMax = 32 * 1024;
+    private const int BytesMax = SizeLimits.Requests.HandshakeBytes;
 
     private readonly QueueClient _client = queue.ClientOf(ClientId.OfAddress(address, ClientLevel.Handshake));
     private int _bytes;
@@ -40,7 +40,7 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
     /// <exception cref="IOException">The handshake has waited too long.</exception>
     public async ValueTask ResumeAsync(CancellationToken deadline)
     {
-        if (await _client.AdmitAsync(RequestKind.Write) is null)
+        if (await _client.AdmitAsync(RequestKind.Brief) is null)
         {
             _seatedAt = _client.Now;
             if (!deadline.IsCancellationRequested)

@@ -49,7 +49,7 @@ internal sealed partial class GrpcApplication(
             }
 
             var client = ClientOf(context, method.Limits);
-            var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Write : RequestKind.Read;
+            var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Brief : RequestKind.Stream;
             if (await client.AdmitAsync(kind) is { } reason)
             {
                 End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.Of(reason).Text));
@@ -59,7 +59,7 @@ internal sealed partial class GrpcApplication(
             await client.RunAsync(
                 kind,
                 context,
-                it => kind == RequestKind.Read ? StreamAsync(it, method, client) : AnswerAsync(it, method, client),
+                it => kind == RequestKind.Stream ? StreamAsync(it, method, client) : AnswerAsync(it, method, client),
                 context.Abort
             );
         }

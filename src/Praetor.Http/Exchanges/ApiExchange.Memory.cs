@@ -12,8 +12,11 @@ internal sealed partial class ApiExchange
     // A request that is estimated to hold less claims nothing: a body of 32 KiB, or a target of 16 KiB.
     private const int RequestFreeBytes = 128 * 1024;
 
+    // Less for clients without a token, so that their open requests cannot fill the heap within the connection limits.
+    private const int AnonymousFreeBytes = 16 * 1024;
+
     // A response that is sent in parts needs no larger buffer.
-    private const int AnswerFreeBytes = 4 * PartLength;
+    private const int ResponseFreeBytes = 4 * PartLength;
 
     // A body is kept as it arrived, decoded, encoded for the leader or the log, and decoded again to be applied.
     private const int CopiesOfBody = 4;
@@ -22,17 +25,27 @@ internal sealed partial class ApiExchange
     private const int CopiesOfTarget = 8;
 
     private BudgetClaim? _requestClaim;
-    private BudgetClaim? _answerClaim;
+    private BudgetClaim? _responseClaim;
+    private long _headBytes;
     private long _replyBytes;
 
-    private long HeadBytes => (long)CopiesOfTarget * RawTarget.Length;
-
-    /// <summary>Claims the memory of the request's target. It has arrived already, so waiting would not help.</summary>
+    /// <summary>Claims the memory of the request's target and headers. They have arrived already, so waiting would not help.</summary>
     public void HoldHead()
     {
-        if (RequestClaimFor(HeadBytes) is { } claim && !claim.TryResize(HeadBytes))
+        _headBytes = (long)CopiesOfTarget * RawTarget.Length;
+
+        // The limit on connections bounds the headers of HTTP/1.1, but an HTTP/2 connection carries 250 requests.
+        if (HttpProtocol.IsHttp2(_request.Protocol))
         {
-            throw Reject(claim, HeadBytes, StatusCodes.Status414UriTooLong);
+            foreach (var (name, values) in RequestHeaders)
+            {
+                _headBytes += (long)CopiesOfTarget * (name.Length + values.ToString().Length);
+            }
+        }
+
+        if (RequestClaimFor(_headBytes) is { } claim && !claim.TryResize(_headBytes))
+        {
+            throw Reject(claim, _headBytes, StatusCodes.Status414UriTooLong);
         }
     }
 
@@ -49,7 +62,7 @@ internal sealed partial class ApiExchange
             );
         }
 
-        var bytes = HeadBytes + (CopiesOfBody * length) + decoded.Bytes;
+        var bytes = _headBytes + (CopiesOfBody * length) + decoded.Bytes;
         if (RequestClaimFor(bytes) is { } claim && !await claim.ResizeAsync(bytes, Aborted))
         {
             throw Reject(claim, bytes, StatusCodes.Status413PayloadTooLarge);
@@ -60,20 +73,20 @@ internal sealed partial class ApiExchange
     public void Keep<TReply>(RpcMethod method, RpcResult<TReply> result)
         where TReply : class
     {
-        _replyBytes = result.TryGet(out var reply, out _) ? ReplyCopies.BytesOf(reply) : 0;
+        _replyBytes = result.TryGet(out var reply, out _) ? ReplyCopies.ClaimOnce(reply) : 0;
         HoldAnswer(0, method.IsRead);
     }
 
     /// <summary>Claims the memory of the response's buffer; false if there is no room.</summary>
     public bool TryHoldAnswer(int length) =>
-        _replyBytes + length <= AnswerFreeBytes
+        _replyBytes + length <= ResponseFreeBytes
         || Client is null
-        || (_answerClaim ??= Client.NewClaim(AnswerFreeBytes)).TryResize(_replyBytes + length);
+        || (_responseClaim ??= Client.NewClaim(ResponseFreeBytes)).TryResize(_replyBytes + length);
 
     private void HoldAnswer(int length)
     {
-        // A request that has claimed its reply must be able to send it.
-        if (length > AnswerFreeBytes)
+        // A small buffer is never rejected, because error responses need one too.
+        if (length > ResponseFreeBytes)
         {
             HoldAnswer(length, HttpMethods.IsGet(Method));
         }
@@ -81,7 +94,7 @@ internal sealed partial class ApiExchange
 
     private void HoldAnswer(int length, bool isRead)
     {
-        if (TryHoldAnswer(length) || _answerClaim is not { } claim)
+        if (TryHoldAnswer(length) || _responseClaim is not { } claim)
         {
             return;
         }
@@ -94,7 +107,9 @@ internal sealed partial class ApiExchange
     }
 
     private BudgetClaim? RequestClaimFor(long bytes) =>
-        bytes > RequestFreeBytes ? _requestClaim ??= Client?.NewClaim(RequestFreeBytes) : null;
+        bytes > (Client is { IsAnonymous: true } ? AnonymousFreeBytes : RequestFreeBytes)
+            ? _requestClaim ??= Client?.NewClaim(bytesFree: 0)
+            : null;
 
     private static BadHttpRequestException Reject(BudgetClaim claim, long bytes, int statusIfTooLarge)
     {
@@ -106,8 +121,8 @@ internal sealed partial class ApiExchange
     {
         _requestClaim?.Dispose();
         _requestClaim = null;
-        _answerClaim?.Dispose();
-        _answerClaim = null;
+        _responseClaim?.Dispose();
+        _responseClaim = null;
         _replyBytes = 0;
     }
 }

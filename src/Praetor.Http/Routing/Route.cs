@@ -33,8 +33,8 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
     /// <summary>Whether only a token in a header counts.</summary>
     public bool IgnoresTokenParameter { get; init; }
 
-    /// <summary>How the fair queue treats the requests of this route; null if that depends on their method.</summary>
-    public RequestKind? Kind { get; } =
+    /// <summary>Null if the kind depends on the method.</summary>
+    private RequestKind? Kind { get; } =
         Pattern switch
         {
             "/v1/session/renew/" or "/v1/agent/check/update/" => RequestKind.Exempt,
@@ -44,6 +44,17 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
             "/v1/agent/service/register" or "/v1/agent/check/register" => RequestKind.LocalRegistration,
             _ => null,
         };
+
+    /// <summary>How the fair queue treats a request. Without a token, only what readiness probes request is exempt.</summary>
+    public RequestKind KindOf(string method, QueueClient client)
+    {
+        if (Kind is { } kind && (!client.IsAnonymous || Pattern.StartsWith("/v1/status/", StringComparison.Ordinal)))
+        {
+            return kind;
+        }
+
+        return method == "GET" ? RequestKind.Read : RequestKind.Brief;
+    }
 
     public bool Takes(string method)
     {

@@ -216,7 +216,7 @@ internal sealed partial class ApiApplication(
             settings.Queue.Identify is null ? "" : exchange.Token,
             exchange.ClientAddress
         );
-        var kind = route.Kind ?? (HttpMethods.IsGet(exchange.Method) ? RequestKind.Read : RequestKind.Write);
+        var kind = route.KindOf(exchange.Method, client);
         exchange.Client = client;
         exchange.HoldHead();
         if (await client.AdmitAsync(kind) is { } reason)

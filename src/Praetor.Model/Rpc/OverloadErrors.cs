@@ -8,7 +8,7 @@ public static class OverloadErrors
     private const string Prefix = WellKnownErrors.RateLimited + ": ";
 
     private static readonly RpcError NoSeat = Overloaded(
-        "the request waited longer than limits.queue_timeout for a processor"
+        "the agent is too busy to start the request within limits.queue_timeout"
     );
 
     private static readonly RpcError NoMemory = Overloaded(

@@ -45,7 +45,7 @@ internal sealed record CallAdmission(
             return RequestKind.Exempt;
         }
 
-        return method.IsRead ? RequestKind.Read : RequestKind.Write;
+        return method.IsRead ? RequestKind.Read : RequestKind.Brief;
     }
 
     /// <summary>Resizes the claim to the memory that a request will take when it is decoded, and waits for room.</summary>

@@ -1,3 +1,5 @@
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Rpc.Calls;
 
 /// <summary>How long messages may be. Consul has no limits; no legitimate message comes near these.</summary>
@@ -7,7 +9,7 @@ public static class CallLimits
     public const int HeaderBytesMax = 1024 * 1024;
 
     /// <summary>The largest commands are some MiB.</summary>
-    public const int RequestBytesMax = 64 * 1024 * 1024;
+    public const int RequestBytesMax = SizeLimits.Requests.RpcBytes;
 
     /// <summary>
     /// Header and request of a client without a certificate (<see cref="Port.ConnectionKind.TlsInsecure"/>), each. A signing request and a

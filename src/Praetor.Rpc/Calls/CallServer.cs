@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Diagnostics;
 using Praetor.Foundation.Diagnostics;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
@@ -34,7 +35,7 @@ internal sealed class CallServer(
     public async Task ServeAsync(Stream stream, CancellationToken stopping)
     {
         using var served = new ServedStream(stream, admission, stopping);
-        while (await served.Messages.BeginsAsync(served.Late.Token) && await ServeCallAsync(stream, served))
+        while (await served.Messages.BeginsAsync(served.Deadline.Token) && await ServeCallAsync(stream, served))
         {
             served.Messages.Release();
             served.Reply.Clear();
@@ -45,20 +46,20 @@ internal sealed class CallServer(
     private async ValueTask<bool> ServeCallAsync(Stream stream, ServedStream served)
     {
         var header = CallHeader.Read(
-            (await ReadAsync(served.Messages, Limited(CallLimits.HeaderBytesMax), served.Late)).Span
+            (await ReadAsync(served.Messages, Limited(CallLimits.HeaderBytesMax), served.Deadline)).Span
         );
         var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
         ReadOnlyMemory<byte> request;
         try
         {
             var bytesMax = Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax);
-            request = await ReadAsync(served.Messages, bytesMax, served.Late);
+            request = await ReadAsync(served.Messages, bytesMax, served.Deadline);
         }
         catch (IOException) when (served.Messages.Refusal is { } refusal)
         {
             await RespondAsync(refusal.Text);
-            served.Late.Restart(CallLimits.ArrivalTimeMax);
-            await served.Messages.DiscardAsync(served.Late.Token);
+            served.Deadline.Restart(CallLimits.ArrivalTimeMax);
+            await served.Messages.DiscardAsync(served.Deadline.Token);
             return false;
         }
 
@@ -85,7 +86,7 @@ internal sealed class CallServer(
                 stream,
                 new ReplyHeader(Cut(errorText), header.Sequence, header.Method),
                 served.Reply,
-                served.Late
+                served.Deadline
             );
         }
     }
@@ -150,7 +151,7 @@ internal sealed class CallServer(
                 request,
                 served.Messages.Decoded,
                 anonymous ?? served.Claim,
-                served.Late.Token
+                served.Deadline.Token
             ) is
             { } refusal
         )
@@ -163,7 +164,7 @@ internal sealed class CallServer(
             served.Messages.Release();
         }
 
-        using var gone = CancellationTokenSource.CreateLinkedTokenSource(served.Late.Token);
+        using var gone = CancellationTokenSource.CreateLinkedTokenSource(served.Deadline.Token);
         var call = new IncomingCall(link, request, served.Reply, gone.Token);
         served.Reply.Client = client;
         if (await client.AdmitAsync(kind) is { } reason)
@@ -178,8 +179,9 @@ internal sealed class CallServer(
             return call.Error;
         }
 
-        served.CountFor(client);
-        await WatchClientAsync(running.AsTask(), served.Messages, served.Late, gone);
+        // Closing a write would leave its client in doubt about the outcome.
+        served.CountFor(kind == RequestKind.Read ? client : null);
+        await WatchClientAsync(running.AsTask(), served.Messages, served.Deadline, gone);
         served.CountForAddress();
         return call.Error;
     }

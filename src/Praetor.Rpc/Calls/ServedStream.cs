@@ -14,16 +14,16 @@ internal sealed class ServedStream : IDisposable
     public ServedStream(Stream stream, CallAdmission admission, CancellationToken stopping)
     {
         _admission = admission;
-        Late = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
+        Deadline = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         Claim = admission.NewClaim();
         Messages = new MessageReader(stream, CallLimits.FreeBytes) { Claim = Claim };
         Reply = new ReplyBuffer { Client = admission.ClientOfAddress };
-        _close = () => Late.Restart(TimeSpan.Zero);
+        _close = () => Deadline.Restart(TimeSpan.Zero);
         CountForAddress();
     }
 
     /// <summary>Closes the stream when a request or a reply takes too long, and under memory pressure.</summary>
-    public ResettableTimeout Late { get; }
+    public ResettableTimeout Deadline { get; }
 
     /// <summary>Holds the memory of a request from its first bytes until its reply is sent.</summary>
     public BudgetClaim Claim { get; }
@@ -36,12 +36,13 @@ internal sealed class ServedStream : IDisposable
     public void CountForAddress() => CountFor(_admission.ClientOfAddress);
 
     /// <summary>During a call, the stream counts for the call's client. An agent sends the calls of many clients.</summary>
-    public void CountFor(QueueClient client)
+    /// <param name="client">Null if memory pressure must not close the stream.</param>
+    public void CountFor(QueueClient? client)
     {
         if (client != _countsFor)
         {
             _open.Dispose();
-            _open = client.Open(_close);
+            _open = client?.Open(_close) ?? default;
             _countsFor = client;
         }
     }
@@ -51,6 +52,6 @@ internal sealed class ServedStream : IDisposable
         _open.Dispose();
         Reply.Dispose();
         Claim.Dispose();
-        Late.Dispose();
+        Deadline.Dispose();
     }
 }

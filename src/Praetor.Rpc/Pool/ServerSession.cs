@@ -95,16 +95,27 @@ internal sealed class ServerSession : IAsyncDisposable
 
     private async ValueTask<(YamuxStream Stream, CallClient Client)> TakeAsync(CancellationToken cancellationToken)
     {
-        lock (_gate)
+        while (TakeIdle() is { } idle)
         {
-            if (_idle.TryPop(out var idle))
+            if (!idle.Stream.IsClosed)
             {
                 return idle;
             }
+
+            // A server closes idle streams under memory pressure.
+            await idle.Stream.DisposeAsync();
         }
 
         var stream = await _session.OpenAsync(cancellationToken);
         return (stream, new CallClient(stream));
+    }
+
+    private (YamuxStream Stream, CallClient Client)? TakeIdle()
+    {
+        lock (_gate)
+        {
+            return _idle.TryPop(out var idle) ? idle : null;
+        }
     }
 
     private void Return(YamuxStream stream, CallClient client, bool isReusable)

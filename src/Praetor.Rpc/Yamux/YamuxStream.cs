@@ -39,6 +39,18 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
         }
     }
 
+    /// <summary>Whether the peer has closed or reset the stream.</summary>
+    public bool IsClosed
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _hasPeerFinished || _broken is not null;
+            }
+        }
+    }
+
     public override bool CanRead => true;
 
     public override bool CanSeek => false;

@@ -4,6 +4,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.Transactions;
+using Praetor.Server.Catalog;
 using Praetor.State;
 
 namespace Praetor.Server.Commands;
@@ -22,7 +23,7 @@ internal static class QuotaRules
                 or MessageType.PreparedQuery
                 or MessageType.ConfigEntry
                 or MessageType.Intention
-                or MessageType.AclTokenSet;
+        || IsAclWrite(TypeOf(command));
 
     /// <summary>Recognizes the deletions that can have a condition. They need no room even if the condition fails.</summary>
     public static bool IsDeletion(ReadOnlySpan<byte> command) =>
@@ -40,22 +41,31 @@ internal static class QuotaRules
     public static bool IsEssential(ReadOnlySpan<byte> command, StateView state) =>
         TypeOf(command) switch
         {
-            MessageType.Session or MessageType.AclTokenSet or MessageType.Intention => true,
-            MessageType.CoordinateBatchUpdate => true,
+            MessageType.Session or MessageType.Intention or MessageType.CoordinateBatchUpdate => true,
             MessageType.Kvs => Read<KvsRequest>(command).Op is KvOp.Lock or KvOp.Unlock,
             MessageType.ConfigEntry => Read<ConfigEntryRequest>(command).Entry.Kind
                 == ConfigEntryKinds.ServiceIntentions,
-            MessageType.Register => IsUpdateOfHealthOrNode(Read<RegisterRequest>(command), state),
-            _ => false,
+            MessageType.Register => IsForAgentOrKnownChecks(Read<RegisterRequest>(command), state),
+            var type => IsAclWrite(type),
         };
+
+    private static bool IsAclWrite(MessageType type) =>
+        type
+            is MessageType.AclTokenSet
+                or MessageType.AclPolicySet
+                or MessageType.AclRoleSet
+                or MessageType.AclAuthMethodSet
+                or MessageType.AclBindingRuleSet;
 
     private static bool IsDeletion(string verb) => verb.StartsWith("delete", StringComparison.Ordinal);
 
-    /// <summary>An agent sends a service along with each result of its checks.</summary>
-    private static bool IsUpdateOfHealthOrNode(RegisterRequest request, StateView state) =>
-        request.Checks is { Count: > 0 } checks
-            ? checks.All(it => state.FindCheck(request.Node, it.CheckID) is not null)
-            : request.Service is null && state.FindNode(new Node { Name = request.Node }) is not null;
+    /// <summary>A Consul agent stops its sync at the first rejection, and would then send no results of checks either.</summary>
+    private static bool IsForAgentOrKnownChecks(RegisterRequest request, StateView state) =>
+        state.FindCheck(request.Node, MemberRegistration.SerfHealth) is not null
+        || (
+            request.Checks is { Count: > 0 } checks
+            && checks.All(it => state.FindCheck(request.Node, it.CheckID) is not null)
+        );
 
     private static MessageType TypeOf(ReadOnlySpan<byte> command) =>
         (MessageType)(command[0] & ~Command.IgnoreUnknownFlag);

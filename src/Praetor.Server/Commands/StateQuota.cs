@@ -28,7 +28,7 @@ internal sealed partial class StateQuota(
     // For a command whose condition fails in the trial, but may hold when it is applied. An ordinary record grows less.
     private const int GrowthFactorUsual = 4;
 
-    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the quota.
+    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the free room.
     private const int UnmeasuredDivisor = 8;
 
     private static readonly StateCommands Trials = new(metrics: null);
@@ -96,16 +96,20 @@ internal sealed partial class StateQuota(
 
         // A trial doubles the work of a write, so a command that fits in the worst case gets none.
         var worstCase = (long)command.Length * GrowthFactorMax;
-        if (TryReserve(worstCase, Math.Min(quota - size, quota / UnmeasuredDivisor)))
+        if (TryReserve(worstCase, (quota - size) / UnmeasuredDivisor))
         {
             return new Reservation(worstCase, IsMeasured: false);
         }
 
-        var growth = GrowthOf(command);
+        // A check-and-set that is going to fail may use the reserve, so that its client gets the usual response.
+        var growth = GrowthOf(command, out var conditionFails);
         if (
             growth == 0
             || TryReserve(growth, quota - Bytes)
-            || (QuotaRules.IsEssential(command, store.View()) && TryReserve(growth, BytesMaxWithReserve - Bytes))
+            || (
+                (conditionFails || QuotaRules.IsEssential(command, store.View()))
+                && TryReserve(growth, BytesMaxWithReserve - Bytes)
+            )
         )
         {
             return new Reservation(growth, IsMeasured: true);
@@ -131,17 +135,17 @@ internal sealed partial class StateQuota(
     }
 
     /// <summary>Applies the command to a copy of the state, so that no kind of command needs an estimate of its own.</summary>
-    private long GrowthOf(ReadOnlySpan<byte> command)
+    private long GrowthOf(ReadOnlySpan<byte> command, out bool conditionFails)
     {
+        conditionFails = false;
         if (QuotaRules.IsDeletion(command))
         {
             return 0;
         }
 
         using var trial = store.BeginTrial();
-        return Trials.Apply(trial, command) is CommandResult.ConditionFailed or { IsRefused: true }
-            ? (long)command.Length * GrowthFactorUsual
-            : trial.EnlargedBytes;
+        conditionFails = Trials.Apply(trial, command) is CommandResult.ConditionFailed or { IsRefused: true };
+        return conditionFails ? (long)command.Length * GrowthFactorUsual : trial.EnlargedBytes;
     }
 
     [LoggerMessage(

@@ -27,6 +27,10 @@ internal static class RecordSize
             Coordinate it => it.HeapBytes(),
             PreparedQuery it => it.HeapBytes(),
             AclToken it => it.HeapBytes(),
+            AclPolicy it => it.HeapBytes(),
+            AclRole it => it.HeapBytes(),
+            AclAuthMethod it => it.HeapBytes(),
+            AclBindingRule it => it.HeapBytes(),
             ConfigEntry it => it.Content.HeapBytes(),
 
             // Derived, but as in Consul they stay when their instance is overwritten with another name.

@@ -176,7 +176,7 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
             cancellationToken
         );
 
-    /// <summary>Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill the token's share.</summary>
+    /// <summary>Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill the agent's memory.</summary>
     /// <param name="services">Those of the node.</param>
     /// <param name="reader">See <see cref="Asking.SoleReader"/>.</param>
     public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)

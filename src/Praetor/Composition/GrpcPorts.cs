@@ -43,7 +43,7 @@ internal sealed class GrpcPorts : IDisposable
     )
     {
         (_addresses, _certificates) = (agent.Config.Addresses, certificates);
-        var (server, memory) = (role as ServerRole, GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+        var server = role as ServerRole;
         _serverLeaf = server is null ? null : new ServerLeaf(agent.Leaves, () => server.ManagementSecret);
         Xds = new XdsServer(
             agent,

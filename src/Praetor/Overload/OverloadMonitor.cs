@@ -27,6 +27,9 @@ internal sealed partial class OverloadMonitor(
     // A report covers the current period and the previous one.
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(10);
 
+    // Caches fill again, but each drop makes the agent fetch their content anew.
+    private readonly TokenBucket _drops = new(1 / Period.TotalSeconds, burst: 1, time);
+
     // The totals of the rejections at the start of the previous period, by reason.
     private volatile long[] _reportedSince = Totals();
     private PressureLevel _logged;
@@ -44,7 +47,11 @@ internal sealed partial class OverloadMonitor(
             if (heap.Measure() is { } share)
             {
                 queue.Pressure.Update(share, queue.Clients);
-                ActOnRise();
+                LogRise();
+                if (queue.Pressure.Level >= PressureLevel.DropCaches && _drops.TryTake())
+                {
+                    dropCaches();
+                }
             }
 
             metrics.CountRejections();
@@ -89,12 +96,11 @@ internal sealed partial class OverloadMonitor(
     private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.TotalOf)];
 
     /// <summary>A level counts as left only at the end of a period, so a heap that hovers at a threshold floods no log.</summary>
-    private void ActOnRise()
+    private void LogRise()
     {
         if (queue.Pressure.Level > _logged)
         {
             _logged = queue.Pressure.Level;
-            dropCaches();
             LogPressure(logger, HeapPercent, OverloadMetrics.NameOf(_logged), string.Join("; ", BusiestClients()));
         }
     }

@@ -118,6 +118,14 @@ class Cluster:
         return within(180, lambda: all(call(it, "GET", "/v1/kv/probe/key?consistent").status == 200 for it in self.servers))
 
 
+class QuickEnvoy(Envoy):
+    """Acknowledges all resources, but decodes only small listeners. Python would need minutes for the others."""
+
+    def take(self, response):
+        is_wanted = lambda resource: len(resource) < 100_000 and URLS["listeners"].encode() in resource
+        super().take([(number, value) for number, value in response if number != 2 or is_wanted(value)])
+
+
 class Probe:
     """Writes, reads and renews a session at the leader and at the client agent, and follows a proxy at the leader."""
     SOURCE, SECONDS_MAX = "127.9.2.1", 2
@@ -130,7 +138,7 @@ class Probe:
         self.write_intentions({"*": "allow"})
         # The proxy is transparent, so its configuration includes the hostile services.
         register(cluster.leader, "probe", proxy_of("probe", Mode="transparent"))
-        self.proxy = Envoy(cluster.leader, "probe-proxy", "probe", self.token["X-Consul-Token"])
+        self.proxy = QuickEnvoy(cluster.leader, "probe-proxy", "probe", self.token["X-Consul-Token"])
         need(within(60, lambda: self.proxy.listener("public_listener")), "the probe's proxy got no listener")
 
     def start(self):

@@ -158,13 +158,6 @@ def xds_requests(proxy, token, window):
     return PREFACE + frame(SETTINGS, 0, 0, struct.pack(">HI", 4, window)) + headers(dict(sorted(head.items()))) + b"".join(data(message(node + it)) for it in wanted)
 
 
-class QuickEnvoy(Envoy):
-    """Acknowledges routes without decoding them, which would take Python longer than it takes the server to send them."""
-
-    def take(self, response):
-        super().take([it for it in response if it[0] != 2] if dict(response)[4] == URLS["routes"].encode() else response)
-
-
 def prepare_callers(cluster):
     open_mesh(cluster)
     token = cluster.token(RULES)

@@ -29,4 +29,6 @@ check("exceeds the quota" in large.put("/v1/snapshot", archive).text and large.g
 large.configure({"limits": {"state_max_size_mb": -1}}, name="b")
 large.put("/v1/agent/reload")
 check(large.put("/v1/snapshot", archive).status == 200 and write(50).status == 200, "a reload switches the quota off")
+large.configure({"limits": {"queue_timeout": "-1s"}}, name="b")
+check("must be positive" in large.put("/v1/agent/reload").text, "a negative queue timeout is rejected")
 done()

@@ -156,7 +156,37 @@ public sealed class FairQueueTests
             string.Join(' ', clients.Where((_, i) => reasons[i] is not null).Select(static it => it.Name))
         );
         Assert.Equal(closed, string.Join(' ', closedNames));
-        Assert.Null(await AdmitAsync(Token("a"), RequestKind.Write));
+        Assert.Null(await AdmitAsync(Token("a"), RequestKind.Brief));
+    }
+
+    /// <summary>Bug: the streams of all proxies were closed, admitted again, and closed again.</summary>
+    [Theory]
+    [InlineData(0.86)]
+    [InlineData(0.93)]
+    public async Task Many_clients_with_one_stream_each_keep_it_and_no_further_stream_is_admitted(double share)
+    {
+        for (var number = 0; number < 200; number++)
+        {
+            _ = Token($"{number}").Open(static () => Assert.Fail("A stream was closed."));
+        }
+
+        _queue.Pressure.Update(share, _queue.Clients);
+
+        Assert.Equal(RejectionReason.MemoryPressure, await AdmitAsync(Token("new"), RequestKind.Stream));
+        Assert.Null(await AdmitAsync(Token("new")));
+    }
+
+    [Fact]
+    public async Task Request_is_rejected_even_if_no_seat_is_ever_released()
+    {
+        Assert.Null(await AdmitAsync(Anonymous(1)));
+        var late = AdmitAsync(Anonymous(2));
+        _queue.Age();
+
+        _clock.Advance(2 * _queue.Timeout);
+        _queue.Age();
+
+        Assert.Equal(RejectionReason.QueueTimeout, await late.WaitAsync(TimeSpan.FromMinutes(1)));
     }
 
     private static Task<RejectionReason?> AdmitAsync(QueueClient client, RequestKind kind = RequestKind.Read) =>

@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Praetor.Model.Kv;
@@ -38,6 +39,20 @@ public sealed class AnswerBudgetTests
         Assert.Equal((500, WellKnownErrors.ReplyTooLong), (refusal.StatusCode, refusal.Message));
     }
 
+    /// <summary>Bug: the 250 requests of one connection could hold 500 MiB of headers.</summary>
+    [Fact]
+    public void Headers_of_HTTP2_count()
+    {
+        var features = RequestFeatures.Of("GET");
+        features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
+        using var exchange = new ApiExchange();
+        exchange.Begin(features);
+        exchange.Client = _queue.ClientOf("", address: null);
+        exchange.RequestHeaders["x"] = new string('x', 1 << 20);
+
+        Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
+    }
+
     /// <summary>Bug: twenty clients that did not read a list of 30 MB filled the memory of a follower.</summary>
     [Fact]
     public void Reply_of_another_server_counts_at_once()
@@ -47,6 +62,11 @@ public sealed class AnswerBudgetTests
         var reply = new IndexedDirEntries();
         ReplyCopies.Add(reply, 300_000);
         first.Keep(KvMethods.List, RpcResult.Of(reply));
+
+        // Bug: a reply that 64 requests shared counted 64 times.
+        second.Keep(KvMethods.List, RpcResult.Of(reply));
+        reply = new IndexedDirEntries();
+        ReplyCopies.Add(reply, 300_000);
 
         var refusal = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Of(reply)));
         first.End();

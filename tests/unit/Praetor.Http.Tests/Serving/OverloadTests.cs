@@ -59,6 +59,18 @@ public sealed class OverloadTests
         Assert.Equal(status, (await PutAsync(server, path, 10)).StatusCode);
     }
 
+    [Theory]
+    [InlineData("/v1/status/leader", RequestKind.Exempt)]
+    [InlineData("/v1/agent/metrics", RequestKind.Read)]
+    public void Anonymous_client_is_exempt_only_for_readiness_probes(string path, RequestKind kind) =>
+        Assert.Equal(
+            kind,
+            new Route(path, ["GET"], ReadAsync).KindOf(
+                "GET",
+                _queue.ClientOf(ClientId.OfAddress(null, ClientLevel.Anonymous))
+            )
+        );
+
     private Task<RunningServer> StartAsync(string path = "/v1/put") =>
         RunningServer.StartAsync([new Route(path, ["PUT"], ReadAsync)], new ApiSettings { Queue = _queue });
 

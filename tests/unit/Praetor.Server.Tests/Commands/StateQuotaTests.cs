@@ -151,6 +151,59 @@ public sealed class StateQuotaTests : IAsyncLifetime
         );
     }
 
+    [Fact]
+    public async Task Check_and_set_that_fails_at_a_full_state_gets_its_usual_response()
+    {
+        await FillAsync("a", _token);
+
+        Assert.False(
+            await _server.CallAsync(
+                KvMethods.Apply,
+                new KvsRequest
+                {
+                    Token = _token,
+                    Op = KvOp.Cas,
+                    Entry = EntryOf("a0"),
+                }
+            )
+        );
+    }
+
+    [Fact]
+    public async Task Policies_count_for_the_quota()
+    {
+        await OverfillAsync();
+
+        var error = await ErrorOfAsync(
+            AclMethods.PolicySet,
+            new AclPolicySetRequest
+            {
+                Token = Management,
+                Policy = new AclPolicy { Name = "more" },
+            }
+        );
+
+        Assert.EndsWith(StateQuota.Exceeded.Text, error?.Text, StringComparison.Ordinal);
+    }
+
+    /// <summary>Bug: maintenance mode had no effect at a full state, and a Consul agent stopped its sync at a new service.</summary>
+    [Fact]
+    public async Task Registrations_on_the_node_of_an_agent_use_the_reserve()
+    {
+        Assert.Null(await RegisterAsync(OnNode with { Check = new() { CheckID = "serfHealth" } }));
+        await FillAsync("a", _token);
+
+        Assert.Null(
+            await RegisterAsync(
+                OnNode with
+                {
+                    Check = new() { CheckID = "_node_maintenance", Notes = Text + Text },
+                }
+            )
+        );
+        Assert.Null(await RegisterAsync(OnNode with { Service = new() { Service = "a" } }));
+    }
+
     /// <summary>Many such transactions at once would each be credited with the same deletion.</summary>
     [Fact]
     public async Task Deletion_does_not_pay_for_a_new_key_in_the_same_transaction()
@@ -167,7 +220,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     [Fact]
     public async Task Write_whose_condition_fails_needs_room_too()
     {
-        await FillAsync("a", _token);
+        await OverfillAsync();
 
         Assert.Equal(
             StateQuota.Exceeded,
