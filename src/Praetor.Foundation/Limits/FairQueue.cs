@@ -19,6 +19,12 @@ public enum RequestKind
     /// <summary>Work that finishes by itself: a write, a unary gRPC call, or a step of a TLS handshake.</summary>
     Brief,
 
+    /// <summary>
+    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a seat only to begin, because
+    /// it then mostly waits for Raft. Queuing its continuations cost a tenth of the throughput.
+    /// </summary>
+    SmallWrite,
+
     /// <summary>Adds a service or a check to the agent's own memory.</summary>
     LocalRegistration,
 }
@@ -35,6 +41,9 @@ public enum RequestKind
 [SuppressMessage("Naming", "CA1711", Justification = "It is a queue of requests, although it is no collection.")]
 public sealed class FairQueue(int processors, long requestBytes, TimeProvider time)
 {
+    /// <summary>Decoding so many bytes takes about a millisecond at worst.</summary>
+    public const int SmallWriteBytes = 4096;
+
     // Two of a client's requests may block their threads, for example at a hanging disk, without stopping the others.
     private const int SpareSeats = 2;
 

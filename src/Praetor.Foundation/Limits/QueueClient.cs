@@ -18,7 +18,7 @@ public sealed class QueueClient
         _seats = seats;
     }
 
-    /// <summary>The client whose request the calling code belongs to; null outside of a request and in an exempt one.</summary>
+    /// <summary>The client whose request the calling code belongs to; null outside of a request and in an exempt or small one.</summary>
     public static QueueClient? Current => (SynchronizationContext.Current as RequestContext)?.Client;
 
     public ClientId Id { get; }
@@ -49,34 +49,18 @@ public sealed class QueueClient
 
     /// <summary>Runs an admitted request. It gives up its seat whenever it awaits, and queues for a seat to continue.</summary>
     /// <param name="close">Aborts the request under memory pressure, from any thread; null if the request holds little.</param>
-    public async ValueTask RunAsync<TRequest>(
+    public ValueTask RunAsync<TRequest>(
         RequestKind kind,
         TRequest request,
         Func<TRequest, ValueTask> handle,
         Action? close
-    )
-    {
-        if (kind == RequestKind.Exempt)
+    ) =>
+        kind switch
         {
-            await handle(request);
-            return;
-        }
-
-        using var context = RequestContext.Enter(this);
-        var began = Now;
-        ValueTask running;
-        try
-        {
-            running = handle(request);
-        }
-        finally
-        {
-            ReleaseSeat(began);
-        }
-
-        using var open = running.IsCompleted || close is null ? default : Open(close);
-        await running;
-    }
+            RequestKind.Exempt => handle(request),
+            RequestKind.SmallWrite => BeginInSeatAsync(request, handle),
+            _ => RunInContextAsync(request, handle, close),
+        };
 
     /// <summary>Counts a request or a stream as open until the result is disposed.</summary>
     /// <param name="close">Aborts it under memory pressure. May be called just after the disposal.</param>
@@ -129,6 +113,31 @@ public sealed class QueueClient
             {
                 // The request has just ended by itself.
             }
+        }
+    }
+
+    private async ValueTask RunInContextAsync<TRequest>(
+        TRequest request,
+        Func<TRequest, ValueTask> handle,
+        Action? close
+    )
+    {
+        using var context = RequestContext.Enter(this);
+        var running = BeginInSeatAsync(request, handle);
+        using var open = running.IsCompleted || close is null ? default : Open(close);
+        await running;
+    }
+
+    private ValueTask BeginInSeatAsync<TRequest>(TRequest request, Func<TRequest, ValueTask> handle)
+    {
+        var began = Now;
+        try
+        {
+            return handle(request);
+        }
+        finally
+        {
+            ReleaseSeat(began);
         }
     }
 

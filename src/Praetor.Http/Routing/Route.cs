@@ -42,18 +42,28 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
             "/v1/status/leader" or "/v1/status/peers" or "/v1/praetor/status" => RequestKind.Exempt,
             "/v1/agent/metrics" or "/v1/agent/reload" or "/v1/snapshot" => RequestKind.Exempt,
             "/v1/agent/service/register" or "/v1/agent/check/register" => RequestKind.LocalRegistration,
+
+            // A small transaction can read a large tree.
+            "/v1/txn" => RequestKind.Brief,
             _ => null,
         };
 
     /// <summary>How the fair queue treats a request. Without a token, only what readiness probes request is exempt.</summary>
-    public RequestKind KindOf(string method, QueueClient client)
+    public RequestKind KindOf(string method, long? bodyLength, QueueClient client)
     {
         if (Kind is { } kind && (!client.IsAnonymous || Pattern.StartsWith("/v1/status/", StringComparison.Ordinal)))
         {
             return kind;
         }
 
-        return method == "GET" ? RequestKind.Read : RequestKind.Brief;
+        if (method == "GET")
+        {
+            return RequestKind.Read;
+        }
+
+        return bodyLength <= FairQueue.SmallWriteBytes && !client.IsAnonymous
+            ? RequestKind.SmallWrite
+            : RequestKind.Brief;
     }
 
     public bool Takes(string method)

@@ -8,7 +8,6 @@ using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
-using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
 
@@ -210,29 +209,51 @@ internal sealed partial class ApiApplication(
         return RunInQueueAsync(exchange, route);
     }
 
-    private async ValueTask RunInQueueAsync(ApiExchange exchange, Route route)
+    private ValueTask RunInQueueAsync(ApiExchange exchange, Route route)
     {
         var client = settings.Queue.ClientOf(
             settings.Queue.Identify is null ? "" : exchange.Token,
             exchange.ClientAddress
         );
-        var kind = route.KindOf(exchange.Method, client);
+        var kind = route.KindOf(exchange.Method, exchange.RequestHeaders.ContentLength, client);
         exchange.Client = client;
         exchange.HoldHead();
-        if (await client.AdmitAsync(kind) is { } reason)
+
+        // Most requests get a seat at once, and then need no state machine here.
+        var admission = client.AdmitAsync(kind);
+        return admission.IsCompletedSuccessfully
+            ? RunOrRejectAsync(exchange, route, client, kind, admission.Result)
+            : WaitAsync(exchange, route, client, kind, admission);
+    }
+
+    private static async ValueTask WaitAsync(
+        ApiExchange exchange,
+        Route route,
+        QueueClient client,
+        RequestKind kind,
+        ValueTask<RejectionReason?> admission
+    ) => await RunOrRejectAsync(exchange, route, client, kind, await admission);
+
+    private static ValueTask RunOrRejectAsync(
+        ApiExchange exchange,
+        Route route,
+        QueueClient client,
+        RequestKind kind,
+        RejectionReason? rejection
+    )
+    {
+        if (rejection is { } reason)
         {
-            await exchange.AnswerErrorAsync(OverloadErrors.Of(reason));
-            return;
+            return exchange.AnswerErrorAsync(OverloadErrors.Of(reason));
         }
 
-        // Closing a small write would free little, and would leave its client in doubt about the outcome.
-        var isSmallWrite =
-            kind != RequestKind.Read && !client.IsAnonymous && exchange.BodyLength <= LargeBodies.SmallMax;
-        await client.RunAsync(
+        // Closing a write would leave its client in doubt about the outcome.
+        var mayClose = kind == RequestKind.Read || client.IsAnonymous;
+        return client.RunAsync(
             kind,
             (route, exchange),
             static it => it.route.Handler(it.exchange),
-            isSmallWrite ? null : exchange.Close
+            mayClose ? exchange.Close : null
         );
     }
 

@@ -35,7 +35,7 @@ internal sealed record CallAdmission(
         Queue.Identify is null ? ClientOfAddress : Queue.ClientOf(TokenOf(request), Address);
 
     /// <summary>Sessions, autopilot, consistent reads and <c>praetor status</c> must keep working under overload.</summary>
-    public static RequestKind KindOf(RpcMethod method, int length)
+    public static RequestKind KindOf(RpcMethod method, int length, QueueClient client)
     {
         var isVital =
             method.Name is "Session.Renew" or "Praetor.ReadIndex" or "Praetor.AgentReport"
@@ -45,7 +45,12 @@ internal sealed record CallAdmission(
             return RequestKind.Exempt;
         }
 
-        return method.IsRead ? RequestKind.Read : RequestKind.Brief;
+        if (method.IsRead)
+        {
+            return RequestKind.Read;
+        }
+
+        return length <= FairQueue.SmallWriteBytes && !client.IsAnonymous ? RequestKind.SmallWrite : RequestKind.Brief;
     }
 
     /// <summary>Resizes the claim to the memory that a request will take when it is decoded, and waits for room.</summary>

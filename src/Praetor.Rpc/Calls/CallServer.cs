@@ -142,7 +142,7 @@ internal sealed class CallServer(
     private async ValueTask<RpcError?> AnswerAsync(RpcMethod method, ReadOnlyMemory<byte> request, ServedStream served)
     {
         var client = admission.ClientOf(request.Span);
-        var kind = CallAdmission.KindOf(method, request.Length);
+        var kind = CallAdmission.KindOf(method, request.Length, client);
 
         // A read can wait for minutes, so that of an anonymous client must not stay in the memory of normal clients.
         using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.FreeBytes) : null;

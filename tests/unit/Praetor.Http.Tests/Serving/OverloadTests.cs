@@ -67,6 +67,7 @@ public sealed class OverloadTests
             kind,
             new Route(path, ["GET"], ReadAsync).KindOf(
                 "GET",
+                bodyLength: 0,
                 _queue.ClientOf(ClientId.OfAddress(null, ClientLevel.Anonymous))
             )
         );
