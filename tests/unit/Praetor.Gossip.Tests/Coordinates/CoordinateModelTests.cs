@@ -4,8 +4,8 @@ using Xunit;
 namespace Praetor.Gossip.Tests.Coordinates;
 
 /// <summary>
-/// The client's place beside that of a model written straight from the formulas (docs/internals/gossip.md names their papers),
-/// number by number: what no measurement of a network would notice, height and gravity among it.
+/// Compares the client's coordinate with a model written from the formulas in Dabek et al., "Vivaldi" (SIGCOMM 2004),
+/// and Ledlie et al., "Network Coordinates in the Wild" (NSDI 2007). This finds errors in height and gravity, which a simulated network hides.
 /// </summary>
 public sealed class CoordinateModelTests
 {

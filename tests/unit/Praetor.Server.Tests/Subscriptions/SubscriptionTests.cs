@@ -115,7 +115,7 @@ public sealed class SubscriptionTests
 
     /// <summary>Bug: each subscriber kept the names of its list outside of any budget.</summary>
     [Fact]
-    public async Task Address_has_a_share_of_the_memory_for_lists_and_gets_it_back()
+    public async Task Address_that_fills_the_memory_for_lists_does_not_lock_out_others()
     {
         await using var server = await RunningServer.StartAsync(RunningServer.Settings with { MemoryBytes = 64 << 20 });
         for (var i = 0; i < 100; i++)
@@ -123,14 +123,14 @@ public sealed class SubscriptionTests
             await server.RegisterAsync($"n{i}", $"s{i}".PadRight(200, 'x'));
         }
 
-        // A list takes 47 KB, and an address has 4 MiB.
+        // A list takes 47 KB, and the budget is 8 MiB.
         var open = new List<IAsyncEnumerator<SubscriptionEvent>>();
-        for (var i = 0; i < 100; i++)
+        for (var i = 0; i < 200; i++)
         {
             await OpenAsync(IPAddress.Loopback);
         }
 
-        Assert.IsType<NamesChanged>(open[80].Current);
+        Assert.IsType<NamesChanged>(open[160].Current);
         Assert.Equal(CallCode.ResourceExhausted, Assert.IsType<SubscriptionEnd>(open[^1].Current).Status.Code);
         Assert.IsType<NamesChanged>(await OpenAsync(IPAddress.IPv6Loopback));
         foreach (var events in open)
