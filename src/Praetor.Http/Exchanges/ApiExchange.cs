@@ -213,11 +213,6 @@ internal sealed partial class ApiExchange : IDisposable
 
     public ValueTask AnswerTextAsync(int status, string text, string contentType = PlainText)
     {
-        if (status == StatusCodes.Status429TooManyRequests)
-        {
-            Headers.RetryAfter = "1";
-        }
-
         AnswerText = text;
         _buffer.Advance(Encoding.UTF8.GetBytes(text, _buffer.GetSpan(Encoding.UTF8.GetMaxByteCount(text.Length))));
         return SendBufferAsync(status, contentType);

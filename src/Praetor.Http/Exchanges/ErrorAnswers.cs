@@ -10,7 +10,18 @@ internal static class ErrorAnswers
     public static ValueTask AnswerErrorAsync(this ApiExchange exchange, RpcError error)
     {
         exchange.Denial = error.Kind == RpcErrorKind.PermissionDenied ? error : null;
-        return exchange.AnswerTextAsync(StatusOf(error), error.Text);
+        return exchange.AnswerErrorAsync(StatusOf(error), error.Text);
+    }
+
+    /// <summary>Responds with an error. Status 429 also gets the header <c>Retry-After</c> (RFC 6585, section 4).</summary>
+    public static ValueTask AnswerErrorAsync(this ApiExchange exchange, int status, string text)
+    {
+        if (status == StatusCodes.Status429TooManyRequests)
+        {
+            exchange.Headers.RetryAfter = "1";
+        }
+
+        return exchange.AnswerTextAsync(status, text);
     }
 
     /// <summary>Answers 400 with a text.</summary>

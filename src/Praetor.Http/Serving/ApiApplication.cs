@@ -113,7 +113,7 @@ internal sealed partial class ApiApplication(
             return ValueTask.CompletedTask;
         }
 
-        return exchange.AnswerTextAsync(status, text);
+        return exchange.AnswerErrorAsync(status, text);
     }
 
     private ValueTask DispatchAsync(ApiExchange exchange)
