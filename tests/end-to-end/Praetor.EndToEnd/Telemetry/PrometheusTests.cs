@@ -69,7 +69,7 @@ public sealed partial class PrometheusTests : IAsyncLifetime
         static async Task<IEnumerable<string>> UnmeasuredAsync(AgentProcess agent) =>
             Help()
                 .Matches(await ReadAsync(agent))
-                .Where(static help => help.Groups[2].Value.StartsWith("Not measured", StringComparison.Ordinal))
+                .Where(static help => help.Groups[2].Value.Contains("lacks the feature", StringComparison.Ordinal))
                 // Some have a second name, with another "consul" in it.
                 .Select(static help => help.Groups[1].Value.Replace("consul_", "", StringComparison.Ordinal));
     }
