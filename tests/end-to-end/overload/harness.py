@@ -54,8 +54,9 @@ def start(which, mib, config=None, role=ALONE, wait=True):
                     env={"DOTNET_GCHeapHardLimit": f"{(mib << 20) * 3 // 4:x}"})
 
 
-def peak_mib(agent):
-    return int(re.search(r"VmHWM:\s*(\d+)", open(f"/proc/{agent.process.pid}/status").read())[1]) >> 10
+def resident_mib(agent, field="VmHWM"):
+    """Reads a field of /proc/PID/status. The default is the peak of the resident memory."""
+    return int(re.search(rf"{field}:\s*(\d+)", open(f"/proc/{agent.process.pid}/status").read())[1]) >> 10
 
 
 def metrics(agent):

@@ -114,7 +114,7 @@ def server_with_200_mib():
     def note(step):
         time.sleep(12)
         mib = lambda name: float(re.search(rf"^\w*{name}\w*(?:\{{.*\}})? (\S+)", metrics(agent), re.M)[1]) / (1 << 20)
-        notes.append(f"\n       {step}: state {mib('state_size'):.1f} MiB, heap {mib('heap_alloc_bytes'):.1f} MiB, peak RSS {peak_mib(agent)} MiB")
+        notes.append(f"\n       {step}: state {mib('state_size'):.1f} MiB, heap {mib('heap_alloc_bytes'):.1f} MiB, anonymous RSS {resident_mib(agent, 'RssAnon')} MiB, peak RSS {resident_mib(agent)} MiB")
 
     note("empty")
     all_succeed(lambda n: register_like_nomad(agent, f"app{n % 100}", n, header(token)), range(1000))
