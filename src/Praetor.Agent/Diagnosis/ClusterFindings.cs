@@ -205,6 +205,8 @@ internal static class ClusterFindings
             var remedy = rejected.Reason switch
             {
                 "size_limit" => "The error that the client receives names the limit. See docs/reference/limits.md",
+                "proxy_size" =>
+                    "The configuration of a proxy is too large. GET /v1/praetor/proxies on that agent names the proxy. Reduce its upstreams or routes",
                 "state_quota" => QuotaRemedy,
                 "queue_timeout" =>
                     "Give the agent more processors, stop the busiest clients, or raise limits.queue_timeout",

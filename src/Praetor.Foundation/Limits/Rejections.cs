@@ -6,6 +6,9 @@ public enum RejectionReason
     /// <summary>An object or a request exceeds one of the fixed size limits.</summary>
     SizeLimit,
 
+    /// <summary>The configuration of a proxy, or a part of it, exceeds its fixed size limit. No client receives this error.</summary>
+    ProxySize,
+
     /// <summary>The replicated state has reached its quota.</summary>
     StateQuota,
 

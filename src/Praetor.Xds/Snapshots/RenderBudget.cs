@@ -27,8 +27,9 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
     {
         if (IsUsedUp)
         {
+            Rejections.Count(RejectionReason.ProxySize);
             throw new TooLargeException(
-                SizeLimits.Reject(string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB"))
+                string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
             );
         }
     }

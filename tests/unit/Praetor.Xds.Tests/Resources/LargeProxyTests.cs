@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Foundation.Limits;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
@@ -61,9 +62,11 @@ public sealed class LargeProxyTests
     public void Sidecar_whose_upstreams_are_too_large_in_sum_gets_intentions_and_its_leaf_certificate()
     {
         _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+        var rejections = Rejections.TotalOf(RejectionReason.ProxySize);
 
         var state = Render(Transparent);
 
+        Assert.True(Rejections.TotalOf(RejectionReason.ProxySize) > rejections);
         AssertInboundIsCurrent(state);
         Assert.Empty(ServicesOf(state));
         Assert.EndsWith("Only its inbound listener is updated", state.Notes[0], StringComparison.Ordinal);
