@@ -66,7 +66,7 @@ internal sealed class EntryBatch(VersionedStore versions)
     /// <summary>Makes the kept entries visible, wakes the queries that watch their writes, and notifies the observers.</summary>
     public void Publish()
     {
-        Invariant.Check(_savepoint is null, "No part of an entry is published.");
+        Invariant.Check(_savepoint is null, "A batch is published only when no log entry is partly applied.");
         if (_writes is not { } writes)
         {
             return;

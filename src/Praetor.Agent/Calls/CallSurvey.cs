@@ -47,7 +47,7 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
 
         if (left < 0)
         {
-            _steps.Add(CallSteps.Unexamined(destination, "the route has too many targets"));
+            _steps.Add(CallSteps.Unexamined(destination, $"only the route's first {TargetsMax} targets are examined"));
         }
 
         await ExamineProxiesAsync();

@@ -206,7 +206,8 @@ internal static class ClusterFindings
             {
                 "size_limit" => "The error that the client receives names the limit. See docs/reference/limits.md",
                 "proxy_size" =>
-                    "The configuration of a proxy is too large. GET /v1/praetor/proxies on that agent names the proxy. Reduce its upstreams or routes",
+                    "The configuration of a proxy is too large. To find the proxy, send GET /v1/praetor/proxies to "
+                        + "the agent that rejected the request. Then give the proxy fewer upstreams or routes",
                 "state_quota" => QuotaRemedy,
                 "queue_timeout" =>
                     "Give the agent more processors, stop the busiest clients, or raise limits.queue_timeout",

@@ -82,7 +82,11 @@ internal sealed class PoolMetrics : IDisposable
             "{stream}",
             "Gossip TCP connections that were closed because too many were open or their source network is not allowed"
         );
-        _elsewhere = Count("praetor.gossip.packet.elsewhere", "{packet}", "Packets from a network that is not allowed");
+        _elsewhere = Count(
+            "praetor.gossip.packet.elsewhere",
+            "{packet}",
+            "Gossip packets that were dropped because their source network is not allowed"
+        );
         _events = Count("praetor.gossip.events", "{event}", "Gossip events that were delivered to the agent");
         _eventsDropped = Count(
             "praetor.gossip.events.dropped",

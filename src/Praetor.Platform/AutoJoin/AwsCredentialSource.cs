@@ -91,7 +91,9 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
     {
         if (url is not null && new Uri(url).Scheme != "http")
         {
-            throw new AutoJoinException($"{url}: container and instance credentials can be fetched only over HTTP");
+            throw new AutoJoinException(
+                $"{url}: cannot fetch the AWS credentials of a container or instance from this URL. Use an http:// URL"
+            );
         }
     }
 

@@ -50,7 +50,8 @@ internal sealed class ApiResources
         foreach (var (upstream, _) in facts.Upstreams.Where(static it => it.Watch is null))
         {
             log.Note(
-                $"without xDS the upstream {upstream.DestinationName} of the peer {upstream.DestinationPeer} has no listener"
+                $"the proxy opens no listener for the upstream {upstream.DestinationName}, because the upstream is in "
+                    + $"the peer {upstream.DestinationPeer} and the proxy runs without xDS"
             );
         }
 

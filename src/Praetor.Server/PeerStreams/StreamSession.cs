@@ -145,7 +145,7 @@ internal sealed partial class StreamSession
             null or { IsActive: false } => StreamOutcome.Deleted,
             { PeerId: var id } when id != _peering.PeerId => StreamOutcome.Of(
                 CallCode.Aborted,
-                "the peering was established with another token"
+                "the peering has been established again with a different peering token"
             ),
             _ => null,
         };

@@ -38,7 +38,7 @@ internal abstract class RadixSortedInner : RadixInner
         var branches = Branches;
         var children = Children;
         var index = branches[..Count].IndexOf(branch);
-        Invariant.Check(index >= 0, "A child that is removed exists.");
+        Invariant.Check(index >= 0, "Only an existing child can be removed.");
         branches[(index + 1)..Count].CopyTo(branches[index..]);
         children[(index + 1)..Count].CopyTo(children[index..]);
         Count--;

@@ -76,7 +76,7 @@ internal sealed class RadixInner48 : RadixInner
     public override void Remove(byte branch)
     {
         int place = _places[branch];
-        Invariant.Check(place > 0, "A child that is removed exists.");
+        Invariant.Check(place > 0, "Only an existing child can be removed.");
         _places[branch] = 0;
         Span<byte> places = _places;
         // The last child moves into the gap, so that the places in use stay together.
@@ -169,7 +169,7 @@ internal sealed class RadixInner256 : RadixInner
 
     public override void Remove(byte branch)
     {
-        Invariant.Check(_children[branch] is not null, "A child that is removed exists.");
+        Invariant.Check(_children[branch] is not null, "Only an existing child can be removed.");
         _children[branch] = null;
         Count--;
     }

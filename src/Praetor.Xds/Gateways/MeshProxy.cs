@@ -137,7 +137,8 @@ internal static class MeshProxy
             if (Service.Contains(ChainNames.ExportedPrefix, StringComparison.Ordinal))
             {
                 snapshot.Note(
-                    $"{Subject} is left out, because its name could conflict with the cluster of an exported service"
+                    $"{Subject} is left out, because its name contains \"{ChainNames.ExportedPrefix}\". "
+                        + "That text is reserved for the Envoy clusters of exported services"
                 );
                 return resources;
             }

@@ -57,7 +57,7 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
         }
         catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
-            snapshot.Restart($"{Subject}: {fault.Message}. Only its inbound listener is updated");
+            snapshot.Restart($"{Subject}: {fault.Message}. The proxy receives updates only for its inbound listener");
             var inbound = Sidecar.Render(snapshot, Proxy, ExtensionPass.AuthorizationServices(snapshot, Proxy));
             return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, inbound);
         }

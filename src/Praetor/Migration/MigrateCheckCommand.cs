@@ -34,8 +34,8 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
         );
         _fragments = Flags.AddList(
             "hcl",
-            "A setting in HCL that the agent gets from a flag and not from its files, such as 'data_dir = \"/opt/consul\"'. "
-                + "You can repeat this option."
+            "A setting in HCL, such as 'datacenter = \"dc2\"'. Use this option for a setting that the agent gets "
+                + "from a command-line flag instead of from its files. You can repeat this option."
         );
     }
 
@@ -47,10 +47,10 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
             The command changes nothing. It reads the datacenter of a running Consul agent through the HTTP API, and
             it reads the agent's configuration files if you name them.
 
-            With ACLs, use a management token. The command says what it could not check with a weaker token.
+            With ACLs, use a management token. With a weaker token, the command lists what it could not check.
 
-            The exit code is 3 if something would break. Otherwise, it is 2 if something could not be checked, and 0 if the
-            check is complete. The exit code is 1 if the command could not run.
+            The exit code is 0 if everything was checked and nothing would break, and 1 if the command could not run.
+            It is 2 if some checks were not possible, and 3 if something would break. If both apply, it is 3.
 
                 $ praetor migrate check /etc/consul.d
             """;

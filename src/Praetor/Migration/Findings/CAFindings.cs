@@ -76,7 +76,9 @@ internal static class CAFindings
                     Severity.NotChecked,
                     Areas.CA,
                     subject,
-                    "The login to Vault uses a file or the host's cloud identity. Praetor allows that only if the server's own connect.ca_config has the same settings.",
+                    "The CA logs in to Vault with a credential file or the host's cloud identity. "
+                        + "Praetor allows such a login only if connect.ca_config in the server's configuration files "
+                        + "has the same settings as the stored CA configuration.",
                     "Run the command on each server, and pass the server's configuration directory."
                 );
         }

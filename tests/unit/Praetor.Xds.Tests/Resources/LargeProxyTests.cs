@@ -69,7 +69,7 @@ public sealed class LargeProxyTests
         Assert.True(Rejections.TotalOf(RejectionReason.ProxySize) > rejections);
         AssertInboundIsCurrent(state);
         Assert.Empty(ServicesOf(state));
-        Assert.EndsWith("Only its inbound listener is updated", state.Notes[0], StringComparison.Ordinal);
+        Assert.EndsWith("updates only for its inbound listener", state.Notes[0], StringComparison.Ordinal);
     }
 
     [Fact]
