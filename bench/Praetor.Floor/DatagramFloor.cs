@@ -9,15 +9,15 @@ namespace Praetor.Floor;
 /// </summary>
 internal static class DatagramFloor
 {
-    public static void Start(int port, Func<byte[]> answer)
+    public static void Start(int port, Func<byte[]> response)
     {
         for (var i = 0; i < Environment.ProcessorCount; i++)
         {
-            new Thread(() => Serve(port, answer)) { IsBackground = true, Name = "udp floor" }.Start();
+            new Thread(() => Serve(port, response)) { IsBackground = true, Name = "udp floor" }.Start();
         }
     }
 
-    private static void Serve(int port, Func<byte[]> answer)
+    private static void Serve(int port, Func<byte[]> response)
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         socket.SetRawSocketOption(1, 15, BitConverter.GetBytes(1)); // SOL_SOCKET, SO_REUSEPORT
@@ -27,7 +27,7 @@ internal static class DatagramFloor
         while (true)
         {
             socket.ReceiveFrom(packet, SocketFlags.None, client);
-            var bytes = answer();
+            var bytes = response();
             bytes.AsSpan(2).CopyTo(packet.AsSpan(2));
             socket.SendTo(packet.AsSpan(0, bytes.Length), SocketFlags.None, client);
         }

@@ -32,9 +32,9 @@ builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = tru
 var app = builder.Build();
 
 // What a read answers: the agent's own bytes, which the bench posts here first. Those who wait for them get the next ones.
-var answer = new byte[2];
+var response = new byte[2];
 var posted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-DatagramFloor.Start(int.Parse(port, CultureInfo.InvariantCulture), () => answer);
+DatagramFloor.Start(int.Parse(port, CultureInfo.InvariantCulture), () => response);
 
 app.Run(async context =>
 {
@@ -46,7 +46,7 @@ app.Run(async context =>
     {
         using var body = new MemoryStream();
         await context.Request.Body.CopyToAsync(body);
-        answer = body.ToArray();
+        response = body.ToArray();
         Interlocked
             .Exchange(ref posted, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously))
             .SetResult();
@@ -71,8 +71,8 @@ app.Run(async context =>
     headers["X-Consul-Knownleader"] = "true";
     headers["X-Consul-Lastcontact"] = "0";
     headers["X-Consul-Query-Backend"] = "blocking-query";
-    headers.ContentLength = answer.Length;
-    await context.Response.BodyWriter.WriteAsync(answer);
+    headers.ContentLength = response.Length;
+    await context.Response.BodyWriter.WriteAsync(response);
 });
 await app.RunAsync();
 return 0;

@@ -36,7 +36,7 @@ internal sealed class ReplicatedFloor : IDisposable
             _open.Add(client);
             var stream = client.GetStream();
             _others.Add(stream);
-            Start(() => ReadAnswers(stream));
+            Start(() => ReadResponses(stream));
         }
 
         var own = Open(folder, "own");
@@ -134,7 +134,7 @@ internal sealed class ReplicatedFloor : IDisposable
         }
     }
 
-    private void ReadAnswers(NetworkStream stream)
+    private void ReadResponses(NetworkStream stream)
     {
         var number = new byte[8];
         while (stream.ReadAtLeast(number, 8, throwOnEndOfStream: false) == 8)

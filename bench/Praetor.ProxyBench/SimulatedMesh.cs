@@ -140,7 +140,7 @@ internal sealed class SimulatedMesh(string binary, int count, bool isTransparent
         while (await call.ReadAsync() is { } response)
         {
             _arrivals.Add(response.TypeUrl, proxy);
-            await envoy.AnswerAsync(response);
+            await envoy.RespondAsync(response);
         }
     }
 

@@ -60,7 +60,7 @@ public abstract class ApplicationTests(AgentProcess agent) : IClassFixture<Agent
     protected static Task<string> GetAsync(WebApplication app, string address) =>
         app.Services.GetRequiredService<HttpClient>().GetStringAsync(address);
 
-    protected static Task AnswersAsync(WebApplication caller, string address, WebApplication callee) =>
+    protected static Task RespondsAsync(WebApplication caller, string address, WebApplication callee) =>
         Eventually.TrueAsync(async () => await GetAsync(caller, address) == callee.Urls.Last(), address);
 
     protected static async Task<string[]> ResolveAsync(WebApplication app, string name)

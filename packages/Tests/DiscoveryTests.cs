@@ -20,7 +20,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         );
         await Eventually.TrueAsync(() => bystander.WasDropped);
         await using var next = await StartAsync("quiet");
-        await AnswersAsync(old, proxy.Urls.Single(), next);
+        await RespondsAsync(old, proxy.Urls.Single(), next);
     }
 
     // microsoft/aspire#16400; gravitee-io/issues#2069
@@ -34,17 +34,17 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
         );
         await using var other = await StartAsync("other");
         await RegisterAsync("raced", app);
-        await AnswersAsync(app, "http://raced", app);
+        await RespondsAsync(app, "http://raced", app);
         bystander.Steps.Writer.TryWrite(async () =>
         {
             await Eventually.TrueAsync(async () =>
                 (await Agent.Client.Health.ListInstancesAsync("raced")).Value[0].Service.Port == 1
             );
             await RegisterAsync("raced", other);
-            await AnswersAsync(other, "http://raced", other);
+            await RespondsAsync(other, "http://raced", other);
         });
         await Agent.Client.Agent.RegisterServiceAsync(new() { Name = "raced", Port = 1 });
-        await AnswersAsync(app, "http://raced", other);
+        await RespondsAsync(app, "http://raced", other);
     }
 
     [Fact]
@@ -90,7 +90,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
     public async Task Other_settings_of_a_service_do_not_hide_the_catalog()
     {
         await using var app = await StartAsync("timed", it => it.Configuration["Services:timed:Timeout"] = "5");
-        await AnswersAsync(app, "http://timed", app);
+        await RespondsAsync(app, "http://timed", app);
     }
 
     [Fact]
@@ -159,7 +159,7 @@ public sealed class DiscoveryTests(AgentProcess agent) : ApplicationTests(agent)
             it => it.Configuration["Praetor:Address"] = $"{gateway.Address}"
         );
         await RegisterAsync("forgotten", app);
-        await AnswersAsync(app, "http://forgotten", app);
+        await RespondsAsync(app, "http://forgotten", app);
         gateway.Fault = it => it.Method == "GET" ? Gateway.Answer(502, "") : null;
         // The second shows that the client has seen the first.
         await gateway.FaultsAsync(2);

@@ -57,7 +57,7 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
         await using var own = new AgentProcess { Configuration = $$"""addresses { http = "{{address}} 127.0.0.1" }""" };
         await own.InitializeAsync();
         Set("CONSUL_HTTP_ADDR", address);
-        await AskAsync(new());
+        await RequestAsync(new());
     }
 
     [Fact]
@@ -97,26 +97,26 @@ public sealed class EnvironmentTests(AgentProcess agent) : IClassFixture<AgentPr
         await RefusalAsync(new());
         Set("CONSUL_CLIENT_CERT", $"{_folder}/dc1-client-consul-0.pem");
         Set("CONSUL_CLIENT_KEY", $"{_folder}/dc1-client-consul-0-key.pem");
-        await AskAsync(new());
+        await RequestAsync(new());
         Assert.Contains(
             "certificate chain",
             await RefusalAsync(new() { Tls = { CaFile = $"{_folder}/foreign-agent-ca.pem" } })
         );
         Set("CONSUL_TLS_SERVER_NAME", "server.dc2.consul");
         Assert.Contains("NameMismatch", await RefusalAsync(new()));
-        await AskAsync(new() { Tls = { ServerName = "server.dc1.consul" } });
+        await RequestAsync(new() { Tls = { ServerName = "server.dc1.consul" } });
         Set("CONSUL_CACERT", $"{_folder}/consul-agent-ca-key.pem");
-        await Assert.ThrowsAsync<ArgumentException>(() => AskAsync(new()));
+        await Assert.ThrowsAsync<ArgumentException>(() => RequestAsync(new()));
     }
 
-    private static async Task AskAsync(PraetorClientOptions options)
+    private static async Task RequestAsync(PraetorClientOptions options)
     {
         using var client = new PraetorClient(options);
         Assert.Equal(["dc1"], (await client.Catalog.ListDatacentersAsync()).Value);
     }
 
     private static async Task<string> RefusalAsync(PraetorClientOptions options) =>
-        (await Assert.ThrowsAsync<PraetorUnreachableException>(() => AskAsync(options))).Message;
+        (await Assert.ThrowsAsync<PraetorUnreachableException>(() => RequestAsync(options))).Message;
 
     private void Set(string name, string value)
     {

@@ -22,7 +22,7 @@ internal sealed class Gateway : IAsyncDisposable
         var builder = Applications.Builder(agent);
         builder.Services.AddHttpForwarder();
         var gateway = new Gateway(builder.Build());
-        gateway._app.Use(gateway.AnswerAsync);
+        gateway._app.Use(gateway.RespondAsync);
         gateway._app.MapForwarder("/{**all}", $"{agent.Address}");
         await gateway._app.StartAsync();
         return gateway;
@@ -46,7 +46,7 @@ internal sealed class Gateway : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    private Task AnswerAsync(HttpContext context, RequestDelegate forward)
+    private Task RespondAsync(HttpContext context, RequestDelegate forward)
     {
         var fault = Fault(context.Request);
         Interlocked.Add(ref _faults, fault is null ? 0 : 1);

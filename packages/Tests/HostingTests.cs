@@ -20,7 +20,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         builder.Services.AddHealthChecks().AddCheck("db", () => new(health, "password"));
         await using var app = await StartAsync(builder, "checked");
         await Eventually.TrueAsync(() => HasAsync(CheckStatus.Warning));
-        await AnswersAsync(app, "http://checked", app);
+        await RespondsAsync(app, "http://checked", app);
         health = HealthStatus.Unhealthy;
         await Eventually.TrueAsync(() => HasAsync(CheckStatus.Critical));
         Assert.DoesNotContain(
@@ -31,7 +31,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
             !(await ResolveAsync(app, "http://checked")).Contains(app.Urls.Single())
         );
         health = HealthStatus.Healthy;
-        await AnswersAsync(app, "http://checked", app);
+        await RespondsAsync(app, "http://checked", app);
 
         async Task<bool> HasAsync(CheckStatus status) =>
             (await Agent.Client.Health.ListInstancesAsync("checked")).Value.Any(it => it.Status == status);
@@ -52,7 +52,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         await Eventually.TrueAsync(async () =>
             (await ResolveAsync(staying, "http://orders")).SequenceEqual(staying.Urls)
         );
-        await AnswersAsync(staying, leaving.Urls.Single(), leaving);
+        await RespondsAsync(staying, leaving.Urls.Single(), leaving);
         shutdown.Cancel();
         await stopped;
     }
@@ -63,8 +63,8 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         var builder = Applications.Builder(Agent);
         builder.Configuration["Praetor:Service:Tags:0"] = "v2";
         await using var app = await StartAsync(builder, "tagged");
-        await AnswersAsync(app, "http://_v2.tagged", app);
-        await AnswersAsync(app, "https+http://tagged.service.consul", app);
+        await RespondsAsync(app, "http://_v2.tagged", app);
+        await RespondsAsync(app, "https+http://tagged.service.consul", app);
         foreach (
             var other in new[]
             {
@@ -90,15 +90,15 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         builder.Configuration["Praetor:Service:HeartbeatInterval"] = "00:00:00.3";
         await using var app = await StartAsync(builder, "early");
         await own.InitializeAsync();
-        await AnswersAsync(app, "http://early", app);
+        await RespondsAsync(app, "http://early", app);
         // Without a check, so that a late heartbeat cannot be the last thing that the caller learns.
         await own.Client.Agent.RegisterServiceAsync(new() { Name = "steady", Port = new Uri(app.Urls.Single()).Port });
-        await AnswersAsync(app, "http://steady", app);
+        await RespondsAsync(app, "http://steady", app);
 
         await own.KillAsync();
-        await AnswersAsync(app, "http://steady", app);
+        await RespondsAsync(app, "http://steady", app);
         // This name gets a new provider, as a name does that was not called for a while.
-        await AnswersAsync(app, "http://steady.service.consul", app);
+        await RespondsAsync(app, "http://steady.service.consul", app);
 
         await own.InitializeAsync();
         await Eventually.TrueAsync(async () => (await own.Client.Health.ListInstancesAsync("early")).Value.Count == 1);
@@ -127,7 +127,7 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
     {
         await using var proxy = await ProxyAsync($"{scheme}://{name}");
         await using var app = await StartAsync(name);
-        await AnswersAsync(proxy, $"{proxy.Urls.Single()}/host", app);
+        await RespondsAsync(proxy, $"{proxy.Urls.Single()}/host", app);
     }
 
     // microsoft/aspire#1158

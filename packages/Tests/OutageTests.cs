@@ -80,7 +80,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     [Fact]
     public async Task Watch_follows_the_rules_for_indexes()
     {
-        var answers = new Queue<object>([
+        var responses = new Queue<object>([
             0UL,
             7UL,
             7UL,
@@ -89,16 +89,16 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
             3UL,
             new PraetorDeniedException("no"),
         ]);
-        List<ulong> asked = [],
+        List<ulong> requested = [],
             yielded = [];
         var watch = agent.Client.WatchAsync(
             (_, query, _) =>
             {
-                asked.Add(query.WaitIndex);
-                var answer = answers.Dequeue();
-                return answer is ulong index
+                requested.Add(query.WaitIndex);
+                var response = responses.Dequeue();
+                return response is ulong index
                     ? Task.FromResult(new QueryResult<int>(0, index))
-                    : throw (Exception)answer;
+                    : throw (Exception)response;
             }
         );
 
@@ -110,7 +110,7 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
             }
         });
 
-        Assert.Equal([0, 1, 7, 7, 3, 0, 3], asked);
+        Assert.Equal([0, 1, 7, 7, 3, 0, 3], requested);
         Assert.Equal([0, 7, 3, 3], yielded);
     }
 
@@ -153,10 +153,10 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
         return new(options);
     }
 
-    private async Task<WebApplication> ServeAsync(RequestDelegate answer)
+    private async Task<WebApplication> ServeAsync(RequestDelegate response)
     {
         var app = Applications.Builder(agent).Build();
-        app.Run(answer);
+        app.Run(response);
         await app.StartAsync();
         return app;
     }

@@ -17,7 +17,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
     public async Task Registered_name_can_be_called(string name)
     {
         await using var app = await StartAsync(name);
-        await AnswersAsync(app, $"http://{name}.service.consul", app);
+        await RespondsAsync(app, $"http://{name}.service.consul", app);
     }
 
     // Steeltoe#442; Ocelot#350, #954, #1370. The last is the order of the templates' launchSettings.json.
@@ -43,7 +43,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
                     );
             }
         );
-        await AnswersAsync(app, $"http://{name}", app);
+        await RespondsAsync(app, $"http://{name}", app);
     }
 
     // Steeltoe#540; Ocelot#2311
@@ -107,7 +107,7 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
     {
         await using var old = await StartAsync("same", Configure);
         await using var next = await StartAsync("same", Configure);
-        await AnswersAsync(next, "http://same", next);
+        await RespondsAsync(next, "http://same", next);
         await old.StopAsync();
         Assert.Contains("same", await Agent.Client.Agent.ListServicesAsync());
 

@@ -99,10 +99,10 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     [Theory]
     [InlineData("[null]")]
     [InlineData("""[{"Key":"a"}]""")]
-    public async Task Watch_outlasts_nonsense(string answer)
+    public async Task Watch_outlasts_nonsense(string response)
     {
         await using var gateway = await Gateway.StartAsync(agent);
-        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(200, answer, "2") : null;
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(200, response, "2") : null;
         await _keys.PutStringAsync("nonsense/Size", "5");
         using var settings = Load("nonsense", it => it.Client.Addresses[0] = gateway.Address);
         await Eventually.TrueAsync(() => !_errors.IsEmpty);

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
+using Praetor.Agent.AgentCommands;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Caching;
 using Praetor.Agent.Checks;
@@ -10,7 +11,6 @@ using Praetor.Agent.Leaves;
 using Praetor.Agent.Local;
 using Praetor.Agent.Loops;
 using Praetor.Agent.Membership;
-using Praetor.Agent.Orders;
 using Praetor.Agent.Persistence;
 using Praetor.Agent.Proxies;
 using Praetor.Agent.Registration;
@@ -44,7 +44,7 @@ public sealed class LocalAgent
     private readonly ServiceReaper _reaper;
     private readonly CoordinateSync _coordinates;
     private readonly RemoteExecutor _remoteExecutor;
-    private readonly OrderLoop _orders;
+    private readonly AgentCommandLoop _agentCommands;
     private volatile AgentConfig _config;
 
     /// <summary>Makes an agent; nothing runs yet.</summary>
@@ -81,14 +81,14 @@ public sealed class LocalAgent
         _exposed = new ExposedCheckLoop(Local, (config.Ports.ExposeMin, config.Ports.ExposeMax), seams.Time);
         Registrar = CreateRegistrar(config, seams);
         _remoteExecutor = CreateRemoteExecutor(config, seams);
-        _orders = new OrderLoop(this, () => Tokens, seams.Time, Logger<OrderLoop>());
+        _agentCommands = new AgentCommandLoop(this, () => Tokens, seams.Time, Logger<AgentCommandLoop>());
         Events = new AgentEvents(
             config.Node.Name,
             Local,
             seams.Server,
             _antiEntropy.CompareSoon,
             _remoteExecutor.Requested,
-            _orders.Wake,
+            _agentCommands.Wake,
             new EventSeams(seams.Time, seams.Ids),
             Logger<AgentEvents>()
         );
@@ -164,7 +164,7 @@ public sealed class LocalAgent
     public (int Ttls, int Probes) CheckCounts => _runner.Counts;
 
     /// <summary>The node's own entry as the agent registers it in the catalog.</summary>
-    public NodeFacts Facts =>
+    public LocalNode LocalNode =>
         new()
         {
             Id = NodeId,
@@ -200,7 +200,7 @@ public sealed class LocalAgent
         background.Run("anti-entropy", token => _antiEntropy.RunAsync(() => _runner.Now, token), stopping);
         background.Run("reaper", _reaper.RunAsync, stopping);
         background.Run("remote-exec", _remoteExecutor.RunAsync, stopping);
-        background.Run("orders", _orders.RunAsync, stopping);
+        background.Run("orders", _agentCommands.RunAsync, stopping);
         background.Run("telemetry", Telemetry.RunAsync, stopping);
         if (!_config.Node.DisableCoordinates)
         {
@@ -293,7 +293,7 @@ public sealed class LocalAgent
         new(
             Local,
             seams.Server,
-            () => Facts with { IsNameTaken = Pools.Lan.View.IsNameTaken },
+            () => LocalNode with { IsNameTaken = Pools.Lan.View.IsNameTaken },
             () => Tokens,
             () => Pools.Lan.View.Members.Length,
             new SyncSettings(

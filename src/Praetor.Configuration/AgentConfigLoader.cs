@@ -14,7 +14,7 @@ namespace Praetor.Configuration;
 public static class AgentConfigLoader
 {
     /// <summary>Loads and checks. Called at start, on reload and by <c>validate</c>.</summary>
-    public static ConfigOutcome Load(ConfigInput input, IConfigFiles files, INetworkFacts network)
+    public static ConfigOutcome Load(ConfigInput input, IConfigFiles files, IHostNetwork network)
     {
         if (!ConfigInput.IsKnownFormat(input.Format))
         {
@@ -67,7 +67,7 @@ public static class AgentConfigLoader
     /// The configuration that is in effect after a reload: the loaded values of the keys that reload, and the running values of all others.
     /// Otherwise a changed <c>node_name</c> or port would reach some parts of the agent and not its listeners and pools.
     /// </summary>
-    public static ConfigOutcome Reloaded(AgentConfig running, AgentConfig loaded, INetworkFacts network)
+    public static ConfigOutcome Reloaded(AgentConfig running, AgentConfig loaded, IHostNetwork network)
     {
         var raw = new RawConfig();
         foreach (var key in AgentKeys.Schema.Keys)

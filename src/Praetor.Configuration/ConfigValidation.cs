@@ -18,7 +18,7 @@ public sealed record ConfigValidation(bool IsValid, IReadOnlyList<string> Output
         string format,
         bool quiet,
         IConfigFiles files,
-        INetworkFacts network
+        IHostNetwork network
     )
     {
         if (paths.Count == 0)

@@ -18,7 +18,7 @@ public sealed record ConnectConfig
     public required bool IsPeeringEnabled { get; init; }
 
     /// <summary>The configuration of the certificate authority, which counts only while the servers have stored none.</summary>
-    public required CAConfiguration Authority { get; init; }
+    public required CAConfiguration CA { get; init; }
 
     /// <summary>Whether configuration entries are merged into the agent's proxies and gateways.</summary>
     public required bool MergesServiceConfig { get; init; }
@@ -31,7 +31,7 @@ public sealed record ConnectConfig
         {
             Enabled = read.Get(ConnectKeys.Enabled),
             IsPeeringEnabled = read.Get(ConnectKeys.PeeringEnabled),
-            Authority = AuthorityConversion.Of(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
+            CA = CAConversion.Of(read.Get(ConnectKeys.CaProvider), read.Get(ConnectKeys.CaConfig)),
             MergesServiceConfig = read.Get(ConnectKeys.EnableCentralServiceConfig),
             MeshGatewayWanFederation = read.Get(ConnectKeys.MeshGatewayWanFederation),
         };

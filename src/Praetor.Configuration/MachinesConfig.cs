@@ -4,10 +4,10 @@ using Praetor.Configuration.Keys;
 namespace Praetor.Configuration;
 
 /// <summary>What <c>init</c> and <c>join TOKEN</c> configure beyond Consul's keys.</summary>
-/// <param name="AuthorityKeyFile">The key of the servers' authority; empty if this agent does not have it.</param>
+/// <param name="CAKeyFile">The key of the servers' authority; empty if this agent does not have it.</param>
 /// <param name="RemembersServers">Whether the servers of the last run are added to <c>retry_join</c>.</param>
-public sealed record MachinesConfig(string AuthorityKeyFile, bool RemembersServers)
+public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
 {
     internal static MachinesConfig Read(ConfigReader read) =>
-        new(read.Get(MachineKeys.AuthorityKeyFile), read.Get(MachineKeys.RememberServers));
+        new(read.Get(MachineKeys.CAKeyFile), read.Get(MachineKeys.RememberServers));
 }

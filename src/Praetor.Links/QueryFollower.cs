@@ -33,7 +33,7 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
 
     /// <summary>Asks at once, and then again until the token is cancelled.</summary>
     /// <exception cref="OperationCanceledException">The only way in which it ends, unless the query throws.</exception>
-    public async Task RunAsync(FollowedQuery ask, CancellationToken cancellationToken)
+    public async Task RunAsync(FollowedQuery request, CancellationToken cancellationToken)
     {
         var pace = new QueryPace();
         var (index, failures, pause) = (0UL, 0, TimeSpan.Zero);
@@ -46,12 +46,12 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             }
 
             var began = time.GetTimestamp();
-            if ((await ask(index, cancellationToken)).TryGet(out var answered, out _))
+            if ((await request(index, cancellationToken)).TryGet(out var responded, out _))
             {
                 var rest = UnchangedInterval - time.GetElapsedTime(began);
-                pause = answered == index && rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
+                pause = responded == index && rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
                 // A lower index comes from servers that were restored: waiting for the old one could take forever.
-                (index, failures) = (answered < index ? 0 : answered, 0);
+                (index, failures) = (responded < index ? 0 : responded, 0);
             }
             else
             {

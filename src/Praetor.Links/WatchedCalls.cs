@@ -92,7 +92,7 @@ public static class WatchedCalls
         {
             _faultOfServer = faultOfServer;
             _ended = new ResettableTimeout(Timeout.InfiniteTimeSpan, time, cancellationToken);
-            _timer = time.CreateTimer(static watch => ((Watch)watch!).Ask(), this, Interval, Interval); // Not null: this.
+            _timer = time.CreateTimer(static watch => ((Watch)watch!).Request(), this, Interval, Interval); // Not null: this.
         }
 
         /// <summary>Cancelled by the caller, or when the server is lost.</summary>
@@ -107,7 +107,7 @@ public static class WatchedCalls
             _ended.Dispose();
         }
 
-        private void Ask()
+        private void Request()
         {
             if (_faultOfServer() is { } reason)
             {

@@ -1,7 +1,7 @@
 using Praetor.Agent.Checks;
-using Praetor.Client.Connecting;
 using Praetor.Probes.Docker;
 using Praetor.Probes.OSServices;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes;
 

@@ -16,7 +16,7 @@ namespace Praetor.Probes;
 public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckProbe
 {
     // A status takes two bytes, and some servers add fields of their own.
-    private const int AnswerLengthMax = 64 * 1024;
+    private const int ResponseLengthMax = 64 * 1024;
 
     /// <inheritdoc/>
     public CheckKind Kind => CheckKind.Grpc;
@@ -80,7 +80,7 @@ public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheck
             new GrpcChannelOptions
             {
                 HttpClient = client,
-                MaxReceiveMessageSize = AnswerLengthMax,
+                MaxReceiveMessageSize = ResponseLengthMax,
                 CompressionProviders = [],
             }
         );

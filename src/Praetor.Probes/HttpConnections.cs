@@ -2,8 +2,8 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Text;
 using Praetor.Certificates.Connections;
-using Praetor.Client.Connecting;
 using Praetor.Model.Services;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes;
 

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using Praetor.Certificates.Connections;
-using Praetor.Client.Connecting;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes;
 

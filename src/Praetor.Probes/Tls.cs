@@ -33,7 +33,7 @@ internal static class Tls
         var name = type.TlsServerName.Length > 0 ? type.TlsServerName : agent?.ServerName ?? host;
         var client = new TlsClient
         {
-            Trust = type.TlsSkipVerify ? null : agent?.Authorities ?? CertificateTrust.Machine,
+            Trust = type.TlsSkipVerify ? null : agent?.CACertificates ?? CertificateTrust.Machine,
             Certificate = agent?.Certificate,
         };
         var options = client.Options(name);

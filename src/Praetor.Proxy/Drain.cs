@@ -10,7 +10,7 @@ namespace Praetor.Proxy;
 /// start before the signal or after it, and no connection is refused in between.
 /// </remarks>
 /// <param name="pages">The ports of the admin pages. They stay open to the end, unless another process can answer in the place of this one.</param>
-internal sealed class Drain(IReadOnlyList<MeshProxy> proxies, IReadOnlyList<ListeningPort> pages, TimeProvider time)
+internal sealed class Drain(IReadOnlyList<RunningProxy> proxies, IReadOnlyList<ListeningPort> pages, TimeProvider time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(50);
 

@@ -13,7 +13,7 @@ using Praetor.Proxy.Sources;
 namespace Praetor.Proxy;
 
 /// <summary>What one process of <c>connect proxy</c> runs.</summary>
-public sealed record ProxyPlan
+public sealed record ProxyOptions
 {
     /// <summary>One for each sidecar or gateway. They share no key, no token and no connection.</summary>
     public required IReadOnlyList<ProxySource> Sources { get; init; }
@@ -44,7 +44,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
     /// <summary>Serves traffic until it has drained. False if a loop has failed, which is logged.</summary>
     /// <param name="draining">Begins the drain.</param>
     /// <param name="stopping">Ends it, and closes all connections.</param>
-    public async Task<bool> RunAsync(ProxyPlan plan, CancellationToken draining, CancellationToken stopping)
+    public async Task<bool> RunAsync(ProxyOptions plan, CancellationToken draining, CancellationToken stopping)
     {
         OpenFileLimit.Raise();
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
@@ -61,7 +61,10 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         var services = new ProxyServices(time, _logger, new SocketWebClient(time), new AccessLogWriter(log));
         var descriptors = new DescriptorLimit(OpenFileLimit.Current, time, loggers.CreateLogger<DescriptorLimit>());
         using var servers = new HttpServers(log, time);
-        List<MeshProxy> proxies = [.. plan.Sources.Select(it => new MeshProxy(it, services, servers, descriptors))];
+        List<RunningProxy> proxies =
+        [
+            .. plan.Sources.Select(it => new RunningProxy(it, services, servers, descriptors)),
+        ];
         var (visitors, pages) = (new AcceptedConnections(descriptors, log), new AdminPages(proxies, services.Metrics));
 
         // It outlives the connections, whose last lines it writes.
@@ -102,7 +105,7 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
     }
 
     private async Task DrainAsync(
-        List<MeshProxy> proxies,
+        List<RunningProxy> proxies,
         List<ListeningPort> pagePorts,
         TimeSpan drainTime,
         CancellationToken draining,

@@ -1,7 +1,7 @@
-using Praetor.Client;
-using Praetor.Client.Connecting;
 using Praetor.Foundation.Flags;
 using Praetor.Registrator.Services;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
 using Praetor.Templates;
 
 namespace Praetor.Registrator;
@@ -173,7 +173,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         var folder = variable("DOCKER_CERT_PATH") is { Length: > 0 } path ? path : $"{variable("HOME")}/.docker";
         return new ClientTlsSettings
         {
-            AuthorityFile = Path.Combine(folder, "ca.pem"),
+            CAFile = Path.Combine(folder, "ca.pem"),
             CertificateFile = Path.Combine(folder, "cert.pem"),
             KeyFile = Path.Combine(folder, "key.pem"),
         };

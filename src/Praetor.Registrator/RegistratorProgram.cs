@@ -1,6 +1,6 @@
-using Praetor.Client;
 using Praetor.Foundation.Network;
-using Praetor.Registrator.Following;
+using Praetor.Registrator.Sync;
+using Praetor.RestClient;
 using Praetor.Templates;
 
 namespace Praetor.Registrator;
@@ -51,7 +51,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
         {
             try
             {
-                await writer.AskAsync(agent.Status.LeaderAsync, stopping);
+                await writer.RequestAsync(agent.Status.LeaderAsync, stopping);
                 return;
             }
             catch (ApiException failure) when (left > 0)

@@ -1,6 +1,6 @@
-using Praetor.Client;
-using Praetor.Client.Connecting;
 using Praetor.Registrator.Services;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Registrator;
 

@@ -22,7 +22,7 @@ internal sealed class TagTemplate
     public TagTemplate(string text)
     {
         _text = text;
-        _ = Parse(new WebAnswers());
+        _ = Parse(new WebResponses());
     }
 
     /// <summary>The tags, with commas between them.</summary>
@@ -32,21 +32,21 @@ internal sealed class TagTemplate
     {
         var members = inspection.Members.Append(("ID", inspection["Id"]));
         var dot = new GoMap(GoType.AnyMap, members.Select(static it => ((object)it.Item1, ValueOf(it.Item2))));
-        var answers = new WebAnswers();
-        var template = Parse(answers);
+        var responses = new WebResponses();
+        var template = Parse(responses);
         while (true)
         {
-            answers.Missing = null;
+            responses.Missing = null;
             try
             {
                 return template.Execute(dot, cancellationToken);
             }
-            catch (TemplateException) when (answers.Missing is { } url && answers.ByUrl.Count < UrlsMax)
+            catch (TemplateException) when (responses.Missing is { } url && responses.ByUrl.Count < UrlsMax)
             {
-                var answer = await web.SendAsync(new WebCall(new Uri(url)), cancellationToken);
-                answers.ByUrl[url] = answer.IsSuccess
-                    ? GoString.FromBytes(answer.Body)
-                    : throw new IOException($"httpGet: the response has the status {answer.Status}");
+                var response = await web.SendAsync(new WebCall(new Uri(url)), cancellationToken);
+                responses.ByUrl[url] = response.IsSuccess
+                    ? GoString.FromBytes(response.Body)
+                    : throw new IOException($"httpGet: the response has the status {response.Status}");
             }
         }
     }
@@ -66,9 +66,10 @@ internal sealed class TagTemplate
             var scalar => scalar,
         };
 
-    private Template Parse(WebAnswers answers) => Template.Parse(_text, Functions(answers), new() { Name = "tags" });
+    private Template Parse(WebResponses responses) =>
+        Template.Parse(_text, Functions(responses), new() { Name = "tags" });
 
-    private static FunctionSet Functions(WebAnswers answers) =>
+    private static FunctionSet Functions(WebResponses responses) =>
         new FunctionSet()
             .Add(new("strSlice", [GoType.String, GoType.Int], static (_, all) => Slice(all)) { IsVariadic = true })
             .Add("sIndex", static (nint at, IReadOnlyList<string> items) => ItemOf(items, at))
@@ -87,7 +88,7 @@ internal sealed class TagTemplate
                 "matchAllElements",
                 static (string pattern, IReadOnlyList<string> items) => GoValues.ListOf(Matching(pattern, items))
             )
-            .Add("httpGet", (string url) => answers.Of(url))
+            .Add("httpGet", (string url) => responses.Of(url))
             .Add("jsonParse", static (string json, string path) => MemberOf(json, path));
 
     // The execution has checked the types of the arguments, so none is null.
@@ -129,7 +130,7 @@ internal sealed class TagTemplate
     }
 
     /// <summary>Functions cannot wait. So httpGet ends the execution with a missing URL, and the template is executed again with its answer.</summary>
-    private sealed class WebAnswers
+    private sealed class WebResponses
     {
         public Dictionary<string, string> ByUrl { get; } = [];
 
@@ -142,8 +143,8 @@ internal sealed class TagTemplate
                 throw new TemplateException("the address is not an HTTP or HTTPS URL");
             }
 
-            Missing = ByUrl.TryGetValue(url, out var answer) ? null : url;
-            return answer ?? throw new TemplateException($"more than {UrlsMax} addresses");
+            Missing = ByUrl.TryGetValue(url, out var response) ? null : url;
+            return response ?? throw new TemplateException($"more than {UrlsMax} addresses");
         }
     }
 }

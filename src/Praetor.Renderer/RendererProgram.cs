@@ -1,10 +1,10 @@
 using System.Text;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Platform.Processes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Running;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer;
 

@@ -247,14 +247,14 @@ public sealed record ServerSeams
     public required ICertificateIssuer Certificates { get; init; }
 
     /// <summary>The TLS of the server port as it is now. From any thread.</summary>
-    public Func<ServerTlsFacts> Tls { get; init; } = static () => new(new(), []);
+    public Func<ServerTlsDetails> Tls { get; init; } = static () => new(new(), []);
 
     /// <summary>The report of the agent in which the server runs, for the member with this name. From any thread.</summary>
     public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
         static (_, _) => new(RpcError.Invalid("this server is not running inside an agent"));
 
     /// <summary>The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.</summary>
-    public string? AuthorityKey { get; init; }
+    public string? CAKey { get; init; }
 
     /// <summary>The last hour of the agent in which the server runs. From any thread.</summary>
     public Func<AgentLoad> ReadLoad { get; init; } = static () => AgentLoad.Empty;

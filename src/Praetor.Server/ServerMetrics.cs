@@ -1,9 +1,9 @@
 using System.Diagnostics.Metrics;
 using Praetor.Consensus.Driver;
 using Praetor.Gossip.Pool;
-using Praetor.Server.Authority;
 using Praetor.Server.Autopilot;
 using Praetor.Server.Backups;
+using Praetor.Server.CA;
 using Praetor.Server.Commands;
 using Praetor.Server.Group;
 using Praetor.Server.Leadership;
@@ -81,10 +81,10 @@ internal sealed class ServerMetrics : IDisposable
         RaftNode raft,
         GossipPool lan,
         AutopilotDuty autopilot,
-        CertificateAuthority authority
+        CertificateAuthority ca
     )
     {
-        authority.Observe(_meter);
+        ca.Observe(_meter);
         quota.Observe(_meter);
         _ = new StateMetrics(_meter, store, _datacenter);
         BackupMetrics.Observe(_meter, store, _time);

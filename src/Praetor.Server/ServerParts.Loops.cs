@@ -40,7 +40,7 @@ internal sealed partial class ServerParts
     /// <summary>Creates the server's gauges. Call it only after Raft has started, because a metrics sink can read a gauge as soon as it exists.</summary>
     public void CreateGauges()
     {
-        Metrics.Observe(_store, Quota, Raft, _seams.Lan, _autopilot, _authority);
+        Metrics.Observe(_store, Quota, Raft, _seams.Lan, _autopilot, _ca);
         if (_settings.IsPeeringEnabled)
         {
             Metrics.Observe(Streams, Raft);
@@ -89,16 +89,16 @@ internal sealed partial class ServerParts
         CreateSessionExpiry().AddTo(tasks);
         _acl.AddTo(tasks);
         new AutopilotDefaults(_store, _proposals, _settings, Logger<AutopilotDefaults>()).AddTo(tasks);
-        new ServerFactWriter(
+        new FeatureFlagWriter(
             _store,
             _proposals,
             _directory,
             _intentions,
             _settings,
             _seams.Ids,
-            Logger<ServerFactWriter>()
+            Logger<FeatureFlagWriter>()
         ).AddTo(tasks);
-        _authority.AddTo(tasks, _jitter);
+        _ca.AddTo(tasks, _jitter);
         entries.AddTo(tasks);
         new TombstoneReaper(_store, _proposals, _settings, metrics, Logger<TombstoneReaper>()).AddTo(tasks);
         // The last one with rounds: its first round can take many proposals, one after another.

@@ -3,6 +3,7 @@ using Praetor.Server.Acl;
 using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Replication;
 using Praetor.Server.Acl.Resolution;
+using Praetor.Server.AgentCommands;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.Catalog;
 using Praetor.Server.ConfigEntries;
@@ -16,7 +17,6 @@ using Praetor.Server.Journal;
 using Praetor.Server.Kv;
 using Praetor.Server.Machines;
 using Praetor.Server.Mesh;
-using Praetor.Server.Orders;
 using Praetor.Server.Peerings;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.PreparedQueries;
@@ -97,15 +97,19 @@ internal sealed partial class ServerParts
         new HealthHandlers(_queries, _settings).AddTo(methods);
         new DumpHandlers(_queries).AddTo(methods);
         new SummaryHandler(_queries, _settings).AddTo(methods);
-        new OrderHandlers(_seams.Lan, _store, new JournalNotes(_proposals, _settings), _seams.Ids, _seams.Time).AddTo(
-            methods
-        );
+        new AgentCommandHandlers(
+            _seams.Lan,
+            _store,
+            new JournalNotes(_proposals, _settings),
+            _seams.Ids,
+            _seams.Time
+        ).AddTo(methods);
         new OverviewHandlers(_store, _seams.Time).AddTo(methods);
         new DiscoveryChainHandlers(_queries, _settings).AddTo(methods);
         new TopologyHandlers(_queries, _proposals, _settings).AddTo(methods);
         new ProxyReportHandlers(_seams.Lan, _store, Raft, _seams.Time).AddTo(methods);
         new ExportHandlers(_queries, _settings).AddTo(methods);
-        _authority.AddTo(methods, _queries);
+        _ca.AddTo(methods, _queries);
         new CoordinateHandlers(_coordinates, _proposals, _queries, _store, _seams.Servers).AddTo(methods);
         new PreparedQueryHandlers(_proposals, _queries, _store, _directory, _seams.Ids).AddTo(methods);
         var failover = new QueryFailover(
@@ -128,7 +132,7 @@ internal sealed partial class ServerParts
         new OperatorHandlers(Raft, _store, _proposals, _directory, _progress, _autopilot).AddTo(methods);
         new StateHashHandlers(Raft, _local, _proposals, Hashes, _directory, _seams.Remote, _seams.Time).AddTo(methods);
         var introTokens = IntroTokens is { Error: null } valid ? valid.Value : null;
-        new AutoConfigHandlers(_authority.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
+        new AutoConfigHandlers(_ca.Leaves, _acl.Writer, introTokens, _store, _settings, _seams).AddTo(methods);
         new MachineHandlers(_acl.Writer, _store, _settings, _seams).AddTo(methods);
         LoadHandler.AddTo(methods, _seams.ReadLoad);
         new ReadersHandler(_seams.Reads, _settings).AddTo(methods);
@@ -148,7 +152,7 @@ internal sealed partial class ServerParts
         new EstablishHandler(_store, _proposals, _streamStatuses, _settings, _seams).AddTo(methods);
     }
 
-    private void AddAclMethods(AclMethodTable methods, CallerRights callers)
+    private void AddAclMethods(AclMethodTable methods, CallerPermissions callers)
     {
         AuthorizeHandler.AddTo(methods);
         new TokenReadHandlers(_queries, _store, callers, _settings, _seams.Time).AddTo(methods);

@@ -7,9 +7,9 @@ using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Login;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.Acl.Resolution;
-using Praetor.Server.Authority;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.Autopilot;
+using Praetor.Server.CA;
 using Praetor.Server.Catalog;
 using Praetor.Server.Commands;
 using Praetor.Server.Coordinates;
@@ -48,10 +48,10 @@ internal sealed partial class ServerParts
     private readonly IntentionMigration _intentions;
     private readonly Jitter _jitter;
     private readonly RecordLocks _recordLocks;
-    private readonly CallerRights _callers;
+    private readonly CallerPermissions _callers;
     private readonly BlockingQuery _queries;
     private readonly AclObjects _acl;
-    private readonly CertificateAuthority _authority;
+    private readonly CertificateAuthority _ca;
     private readonly ProgressReader _progress;
     private readonly AutopilotDuty _autopilot;
 
@@ -80,17 +80,11 @@ internal sealed partial class ServerParts
         UnappliedAcls = new UnappliedChanges(Raft, settings);
         Tokens = CreateTokenResolver();
         _recordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        _callers = new CallerRights(Tokens, _store, namesAuthors: settings.Journal.IsOn);
+        _callers = new CallerPermissions(Tokens, _store, namesAuthors: settings.Journal.IsOn);
         _queries = CreateQueries();
         _jitter = new Jitter(NewRandom());
         _acl = new AclObjects(_proposals, _store, settings, seams);
-        _authority = new CertificateAuthority(
-            _store,
-            _proposals,
-            new PrimaryLink(_forwarding, settings),
-            settings,
-            seams
-        );
+        _ca = new CertificateAuthority(_store, _proposals, new PrimaryLink(_forwarding, settings), settings, seams);
         var login = new LoginSeams(seams.Web, seams.Time, seams.Ids, Logger<IntroTokens>());
         IntroTokens = settings.AutoConfig is { } own
             ? AutoConfig.IntroTokens.Of(own, login)

@@ -35,7 +35,7 @@ public sealed record ServerSettings
     public AclSettings Acl { get; init; } = new();
 
     /// <summary>Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.</summary>
-    public bool IsMeshEnabled => Authority is not null;
+    public bool IsMeshEnabled => CA is not null;
 
     /// <summary>Whether this cluster may have peers (<c>peering.enabled</c>).</summary>
     public bool IsPeeringEnabled { get; init; } = true;
@@ -102,7 +102,7 @@ public sealed record ServerSettings
     public TimeSpan? LogVerificationInterval { get; init; }
 
     /// <summary>The configuration of the certificate authority that the first leader stores; null if the mesh is turned off.</summary>
-    public CAConfiguration? Authority { get; init; }
+    public CAConfiguration? CA { get; init; }
 
     /// <summary>Whether client agents get their certificates here with a token (<c>auto_encrypt.allow_tls</c>).</summary>
     public bool AllowsAutoEncrypt { get; init; }

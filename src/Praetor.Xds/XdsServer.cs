@@ -52,9 +52,9 @@ public sealed class XdsServer
     {
         (_agent, Time) = (agent, seams.Time);
         var logger = seams.Loggers.CreateLogger<XdsServer>();
-        var queries = new QueryRunner(new AgentQueries(agent, Time).AskAsync, Time, new Jitter(seams.Random), logger);
-        Facts = new FactGraph(SiteOf(agent, seams), queries.FollowAsync, logger);
-        Log = new ProxyLog(Time, logger);
+        var queries = new QueryRunner(new AgentQueries(agent, Time).FetchAsync, Time, new Jitter(seams.Random), logger);
+        Graph = new RenderGraph(SiteOf(agent, seams), queries.FollowAsync, logger);
+        Log = new RenderLog(Time, logger);
         _reporter = new ProxyReporter(agent, this, Time, logger);
         Kept = new KeptProxies(Time);
         Metrics = new XdsMetrics(
@@ -72,9 +72,9 @@ public sealed class XdsServer
 
     internal TimeProvider Time { get; }
 
-    internal FactGraph Facts { get; }
+    internal RenderGraph Graph { get; }
 
-    internal ProxyLog Log { get; }
+    internal RenderLog Log { get; }
 
     internal KeptProxies Kept { get; }
 
@@ -94,7 +94,7 @@ public sealed class XdsServer
     public void Run(FairQueue queue, Background background, CancellationToken stopping)
     {
         // One write can wake thousands of these queries, so together they are one client of the fair queue.
-        background.Run("xds-queries", token => queue.RunLoopAsync(Facts.RunAsync, token), stopping);
+        background.Run("xds-queries", token => queue.RunLoopAsync(Graph.RunAsync, token), stopping);
         background.Run("proxy-reports", _reporter.RunAsync, stopping);
         if (Sessions is { } sessions)
         {
@@ -138,7 +138,7 @@ public sealed class XdsServer
         ];
     }
 
-    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.FactsOf(leaf.CertPEM).AuthorityKeyId;
+    internal string SigningKeyOf(IssuedCert leaf) => _agent.Certificates.DetailsOf(leaf.CertPEM).AuthorityKeyId;
 
     internal void Add(ProxyStream stream)
     {
@@ -174,7 +174,7 @@ public sealed class XdsServer
         }
     }
 
-    internal static Site SiteOf(LocalAgent agent, XdsSeams seams)
+    internal static AgentSettings SiteOf(LocalAgent agent, XdsSeams seams)
     {
         var own = agent.Config.Addresses.Advertise;
         List<(IPAddress, int)> sources =
@@ -188,7 +188,7 @@ public sealed class XdsServer
         }
 
         string[] domains = [agent.Config.Node.Domain.Trim('.'), agent.Config.Node.AltDomain.Trim('.')];
-        return new Site(
+        return new AgentSettings(
             agent.Config.Node.Datacenter,
             agent.Config.Acl.Settings.ProxiesAllowWithoutIntention,
             [.. sources.Distinct()]

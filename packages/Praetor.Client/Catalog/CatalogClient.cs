@@ -27,10 +27,10 @@ internal sealed class CatalogClient(ApiTransport transport) : ICatalogClient
         CancellationToken cancellationToken
     )
     {
-        var answer = await transport
+        var response = await transport
             .SendAsync(new ApiRequest(HttpMethod.Get, "catalog/services", options), cancellationToken)
             .ConfigureAwait(false);
-        return answer.With(ApiJson.Decode(answer.Value, ApiJson.Default.IReadOnlyDictionaryStringStringArray));
+        return response.With(ApiJson.Decode(response.Value, ApiJson.Default.IReadOnlyDictionaryStringStringArray));
     }
 
     public Task RegisterAsync(

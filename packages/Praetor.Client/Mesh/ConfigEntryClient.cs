@@ -11,13 +11,15 @@ internal sealed class ConfigEntryClient(ApiTransport transport) : IConfigEntryCl
         CancellationToken cancellationToken
     )
     {
-        var answer = await transport
+        var response = await transport
             .SendAsync(
                 new ApiRequest(HttpMethod.Get, "config/", options).For(kind).For(name).OrAbsent(),
                 cancellationToken
             )
             .ConfigureAwait(false);
-        return answer.With(answer.Value is null ? null : ApiJson.Decode(answer.Value, ApiJson.Default.JsonObject));
+        return response.With(
+            response.Value is null ? null : ApiJson.Decode(response.Value, ApiJson.Default.JsonObject)
+        );
     }
 
     public Task<QueryResult<IReadOnlyList<JsonObject>>> ListAsync(

@@ -39,7 +39,7 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(ServiceRegistration))]
 [JsonSerializable(typeof(SessionDefinition))]
 [JsonSerializable(typeof(SessionEntry[]))]
-[JsonSerializable(typeof(TransactionAnswer))]
+[JsonSerializable(typeof(TransactionResponse))]
 [JsonSerializable(typeof(TransactionStep[]))]
 internal sealed partial class ApiJson : JsonSerializerContext
 {

@@ -39,13 +39,13 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         CancellationToken cancellationToken
     )
     {
-        var answer = await SendAsync(request, cancellationToken).ConfigureAwait(false);
+        var reply = await SendAsync(request, cancellationToken).ConfigureAwait(false);
         // Go writes some empty lists as null.
-        var isEmpty = answer.Value is null || answer.Value.AsSpan().StartsWith("null"u8);
-        var items = isEmpty ? [] : ApiJson.Decode(answer.Value, type);
+        var isEmpty = reply.Value is null || reply.Value.AsSpan().StartsWith("null"u8);
+        var items = isEmpty ? [] : ApiJson.Decode(reply.Value, type);
         return Array.Exists(items, it => it is null)
             ? throw new PraetorUnreachableException("The agent's answer cannot be read: an item is null.")
-            : answer.With<IReadOnlyList<T>>(items);
+            : reply.With<IReadOnlyList<T>>(items);
     }
 
     /// <summary>Returns the body of the answer; null for something that may be absent, and is.</summary>
@@ -59,7 +59,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             activity?.SetTag("server.address", _agents[agent].Host).SetTag("server.port", _agents[agent].Port);
             try
             {
-                return await AskAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
+                return await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
             }
             catch (PraetorException failure)
             {
@@ -109,7 +109,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         return !request.IsLocal && failure.IsOutage && (request.Method == HttpMethod.Get || wasNotSent);
     }
 
-    private async Task<QueryResult<byte[]?>> AskAsync(
+    private async Task<QueryResult<byte[]?>> RequestAsync(
         Uri agent,
         ApiRequest request,
         CancellationToken cancellationToken
@@ -132,7 +132,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             using var response = await http()
                 .SendAsync(message, HttpCompletionOption.ResponseHeadersRead, deadline.Token)
                 .ConfigureAwait(false);
-            return await ApiAnswer.ReadAsync(request, response, deadline.Token).ConfigureAwait(false);
+            return await ApiResponse.ReadAsync(request, response, deadline.Token).ConfigureAwait(false);
         }
         catch (Exception failure)
             when (failure is HttpRequestException or IOException or System.Net.Sockets.SocketException)

@@ -19,10 +19,10 @@ internal static class Transaction
             [.. steps],
             ApiJson.Default.TransactionStepArray
         );
-        var answer = await transport
-            .ReadAsync(request, ApiJson.Default.TransactionAnswer, cancellationToken)
+        var response = await transport
+            .ReadAsync(request, ApiJson.Default.TransactionResponse, cancellationToken)
             .ConfigureAwait(false);
-        var results = answer.Results ?? [];
+        var results = response.Results ?? [];
         return new()
         {
             Keys = [.. results.Select(it => it?.KV).OfType<KeyValueEntry>()],
@@ -40,6 +40,6 @@ internal sealed record TransactionStep(
     CheckOperation? Check
 );
 
-internal sealed record TransactionAnswer(StepResult?[]? Results);
+internal sealed record TransactionResponse(StepResult?[]? Results);
 
 internal sealed record StepResult(KeyValueEntry? KV, CatalogNode? Node, ServiceInstance? Service, CheckResult? Check);

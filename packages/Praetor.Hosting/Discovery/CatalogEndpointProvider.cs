@@ -16,11 +16,11 @@ internal sealed partial class CatalogEndpointProvider(
 ) : IServiceEndpointProvider
 {
     // How long a call waits for an answer: long enough to pass two agents that hang, unless instances are known from before.
-    private static readonly TimeSpan FirstAnswerMax = TimeSpan.FromSeconds(12);
+    private static readonly TimeSpan FirstResponseMax = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan RefreshMax = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stopping = new();
-    private readonly TaskCompletionSource _answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _responded = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private CancellationTokenSource _changed = new();
     private volatile IReadOnlyList<ServiceEntry> _instances = reader.LastKnown(service);
     private Task? _watching;
@@ -30,8 +30,8 @@ internal sealed partial class CatalogEndpointProvider(
     public async ValueTask PopulateAsync(IServiceEndpointBuilder endpoints, CancellationToken cancellationToken)
     {
         _watching ??= WatchAsync();
-        await _answered
-            .Task.WaitAsync(_instances.Count > 0 ? RefreshMax : FirstAnswerMax, cancellationToken)
+        await _responded
+            .Task.WaitAsync(_instances.Count > 0 ? RefreshMax : FirstResponseMax, cancellationToken)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         // The token first, so that no change after the reading of the instances is missed.
         endpoints.AddChangeToken(new CancellationChangeToken(Volatile.Read(ref _changed).Token));
@@ -65,7 +65,7 @@ internal sealed partial class CatalogEndpointProvider(
             _instances = found.Value;
             _isFailing = false;
             await SignalChangeAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            _answered.TrySetResult();
+            _responded.TrySetResult();
         }
     }
 
@@ -74,7 +74,7 @@ internal sealed partial class CatalogEndpointProvider(
         LogNotFollowed(logger, _isFailing ? LogLevel.Debug : LogLevel.Warning, service, failure.Message);
         _isFailing = true;
         reader.NoteFailure(service);
-        _answered.TrySetResult();
+        _responded.TrySetResult();
         return true;
     }
 

@@ -28,7 +28,7 @@ internal sealed class InstanceReader
         CancellationToken cancellationToken
     )
     {
-        var found = await AskAsync(client, service, index, cancellationToken).ConfigureAwait(false);
+        var found = await RequestAsync(client, service, index, cancellationToken).ConfigureAwait(false);
         // An agent that returns has lost its instances or let their checks expire, so they get time to report.
         while (
             found.Value.All(it => it.Status == CheckStatus.Critical)
@@ -36,7 +36,7 @@ internal sealed class InstanceReader
         )
         {
             await Task.Delay(_forKnown.Pause, cancellationToken).ConfigureAwait(false);
-            found = await AskAsync(client, service, 0, cancellationToken).ConfigureAwait(false);
+            found = await RequestAsync(client, service, 0, cancellationToken).ConfigureAwait(false);
         }
 
         if (found.Value.Count > 0)
@@ -52,7 +52,7 @@ internal sealed class InstanceReader
     }
 
     /// <summary>Waits at the agent if the budget has a connection for that, and polls otherwise.</summary>
-    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> AskAsync(
+    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> RequestAsync(
         IPraetorClient client,
         string service,
         ulong index,

@@ -8,12 +8,17 @@ namespace Praetor.Acl.Authorizer;
 /// <summary>Says which rule decides. It asks the same <see cref="RuleSet"/> as the enforcement, so the two cannot disagree.</summary>
 public static class Explanations
 {
-    public static AclExplanation Explain(this Authorizer rights, AclResource resource, AclAccess access, string name)
+    public static AclExplanation Explain(
+        this Authorizer permissions,
+        AclResource resource,
+        AclAccess access,
+        string name
+    )
     {
         var bytes = Encoding.UTF8.GetBytes(name);
-        var deciding = rights.Rules.Decide(resource, access, bytes);
-        var allows = rights.Rules.Allows(deciding, resource, access);
-        var rules = rights
+        var deciding = permissions.Rules.Decide(resource, access, bytes);
+        var allows = permissions.Rules.Allows(deciding, resource, access);
+        var rules = permissions
             .Sources.SelectMany(source =>
                 RulesOf(source).Where(Matches).Select(rule => Describe(rule, source, rule == deciding))
             )
@@ -23,12 +28,13 @@ public static class Explanations
             + (resource.HasNames ? $" on {GoQuote.Quote(name)}" : "");
         return new AclExplanation
         {
-            AccessorID = rights.AccessorId,
+            AccessorID = permissions.AccessorId,
             Allow = allows,
             Reason =
                 rules.Find(rule => rule.Decides) is { } first
                     ? $"The rule {first.Rule} ({first.Level}) of {OriginOf(first)} {verdict}."
-                : rights.Token is null ? $"The built-in identity {GoQuote.Quote(rights.AccessorId)} {verdict}."
+                : permissions.Token is null
+                    ? $"The built-in identity {GoQuote.Quote(permissions.AccessorId)} {verdict}."
                 : $"None of the token's rules applies in this datacenter, and the default policy {verdict}.",
             Rules = [.. rules.Where(rule => rule.Decides), .. rules.Where(rule => !rule.Decides)],
         };

@@ -1,18 +1,18 @@
 using Praetor.Acl.Rules;
 using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
-using Rights = Praetor.Acl.Authorizer.Authorizer;
+using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
 /// <summary>Gives the rights of a token from the reply to an expanded read.</summary>
 public static class ExpandedTokens
 {
-    public static RpcResult<Rights> RightsOf(RpcResult<AclTokenReply> result, string datacenter)
+    public static RpcResult<Permissions> PermissionsOf(RpcResult<AclTokenReply> result, string datacenter)
     {
         if (!result.TryGet(out var reply, out var error))
         {
-            return error.IsAclDisabled ? Rights.ManageAll : error;
+            return error.IsAclDisabled ? Permissions.ManageAll : error;
         }
 
         if (reply.Token is not { } token)
@@ -32,7 +32,7 @@ public static class ExpandedTokens
             datacenter
         );
         return new RuleSets(reply.AgentAclDefaultPolicy == "allow").Of(sources).TryGet(out var rules, out error)
-            ? new Rights(rules, token.AccessorID) { Token = token, Sources = sources }
+            ? new Permissions(rules, token.AccessorID) { Token = token, Sources = sources }
             : error;
     }
 }

@@ -39,7 +39,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         };
         return _tokens.GetAsync(
             secret,
-            stopping => AskAsync(AclMethods.TokenRead, request, stopping),
+            stopping => RequestAsync(AclMethods.TokenRead, request, stopping),
             cancellationToken
         );
     }
@@ -58,7 +58,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         };
         return _roles.GetAsync(
             KeyOf(secret, ids),
-            stopping => AskAsync(AclMethods.RoleResolve, request, stopping),
+            stopping => RequestAsync(AclMethods.RoleResolve, request, stopping),
             cancellationToken
         );
     }
@@ -78,7 +78,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         return _policies.GetAsync(
             KeyOf(secret, ids),
             async stopping =>
-                (await AskAsync(AclMethods.PolicyResolve, request, stopping)).TryGet(out var reply, out var error)
+                (await RequestAsync(AclMethods.PolicyResolve, request, stopping)).TryGet(out var reply, out var error)
                     ? RpcResult.Of(reply with { Policies = [.. (reply.Policies ?? []).Select(WithSharedText)] })
                     : error,
             cancellationToken
@@ -103,7 +103,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     private static string KeyOf(string secret, string[] ids) => string.Join(' ', [secret, .. ids]);
 
     /// <summary>Asks any server, and the leader if that one refuses: a follower may not have a token that was created a moment ago.</summary>
-    private async ValueTask<RpcResult<TReply>> AskAsync<TRequest, TReply>(
+    private async ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken stopping

@@ -31,7 +31,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
     public async ValueTask<RpcResult<CachedReply<T>>> GetAsync(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> ask,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
         CancellationToken cancellationToken
     )
     {
@@ -43,14 +43,14 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
         if (cached is not null && settings.DownPolicy == "async-cache")
         {
-            TryJoinCall(key, ask, waiter: null, isKnown: true);
+            TryJoinCall(key, request, waiter: null, isKnown: true);
             return cached;
         }
 
         var waiter = new TaskCompletionSource<RpcResult<CachedReply<T>>>(
             TaskCreationOptions.RunContinuationsAsynchronously
         );
-        return TryJoinCall(key, ask, waiter, isKnown: cached is not null)
+        return TryJoinCall(key, request, waiter, isKnown: cached is not null)
             ? await CancellableWait.WaitAsync(waiter, cancellationToken)
             : new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.CallsRateLimited);
     }
@@ -60,7 +60,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     /// <summary>Begins the call for a key unless it is under way. A token that was valid before is never refused.</summary>
     private bool TryJoinCall(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> ask,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
         TaskCompletionSource<RpcResult<CachedReply<T>>>? waiter,
         bool isKnown
     )
@@ -75,7 +75,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
                 }
 
                 _calls.Add(key, call = new Call());
-                tasks.Begin(stopping => CallAsync(key, ask, stopping));
+                tasks.Begin(stopping => CallAsync(key, request, stopping));
             }
 
             if (waiter is not null)
@@ -89,7 +89,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
     private async Task CallAsync(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> ask,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
         CancellationToken stopping
     )
     {
@@ -101,28 +101,28 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         {
             using var overdue =
                 settings.ExtendsCache && _replies.Find(key) is not null
-                    ? time.CreateTimer(_ => AnswerFromCache(key), null, OverdueAfter, Timeout.InfiniteTimeSpan)
+                    ? time.CreateTimer(_ => ServeFromCache(key), null, OverdueAfter, Timeout.InfiniteTimeSpan)
                     : null;
-            result = Keep(key, await ask(stopping));
+            result = Keep(key, await request(stopping));
         }
         finally
         {
             lock (_lock)
             {
-                _calls[key].Answer(result);
+                _calls[key].Respond(result);
                 _calls.Remove(key);
             }
         }
     }
 
     /// <summary>The reply stays stale, so the server's answer applies as soon as it arrives.</summary>
-    private void AnswerFromCache(string key)
+    private void ServeFromCache(string key)
     {
         if (_replies.Find(key) is { } cached)
         {
             lock (_lock)
             {
-                _calls.GetValueOrDefault(key)?.Answer(cached);
+                _calls.GetValueOrDefault(key)?.Respond(cached);
             }
         }
     }
@@ -151,21 +151,21 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     private sealed class Call
     {
         private readonly List<TaskCompletionSource<RpcResult<CachedReply<T>>>> _waiters = [];
-        private RpcResult<CachedReply<T>>? _answer;
+        private RpcResult<CachedReply<T>>? _response;
 
         public void Add(TaskCompletionSource<RpcResult<CachedReply<T>>> waiter)
         {
             _waiters.Add(waiter);
-            if (_answer is { } answer)
+            if (_response is { } response)
             {
-                Answer(answer);
+                Respond(response);
             }
         }
 
-        public void Answer(RpcResult<CachedReply<T>> answer)
+        public void Respond(RpcResult<CachedReply<T>> response)
         {
-            _answer = answer;
-            _waiters.ForEach(waiter => waiter.TrySetResult(answer));
+            _response = response;
+            _waiters.ForEach(waiter => waiter.TrySetResult(response));
             _waiters.Clear();
         }
     }

@@ -6,7 +6,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Model.Rpc;
-using Rights = Praetor.Acl.Authorizer.Authorizer;
+using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
@@ -68,17 +68,17 @@ public sealed class TokenResolver : IDisposable
     /// <summary>The token's rights, or the error for an unknown token. For a token in use it neither waits nor allocates.</summary>
     /// <param name="secret">Empty for the anonymous token.</param>
     /// <param name="cancellationToken">Ends the wait for a server.</param>
-    public ValueTask<RpcResult<Rights>> ResolveAsync(string secret, CancellationToken cancellationToken)
+    public ValueTask<RpcResult<Permissions>> ResolveAsync(string secret, CancellationToken cancellationToken)
     {
         if (!IsEnabled)
         {
-            return new(Rights.ManageAll);
+            return new(Permissions.ManageAll);
         }
 
-        if (Cached(secret) is { } rights)
+        if (Cached(secret) is { } permissions)
         {
             _metrics.Hit();
-            return new(rights);
+            return new(permissions);
         }
 
         return LookUpAsync(OrAnonymous(secret), cancellationToken);
@@ -98,7 +98,7 @@ public sealed class TokenResolver : IDisposable
 
         if (_resolved.Find(secret) is { } known)
         {
-            return ClientId.OfToken(known.Rights.AccessorId);
+            return ClientId.OfToken(known.Permissions.AccessorId);
         }
 
         var view = _seams.State?.UnconfirmedView;
@@ -116,22 +116,28 @@ public sealed class TokenResolver : IDisposable
     }
 
     /// <summary>Whether the token exists and has the rules that a request was decided with before it waited.</summary>
-    public async ValueTask<bool> StillHasAsync(string secret, Rights rights, CancellationToken cancellationToken) =>
-        (await ResolveAsync(secret, cancellationToken)).TryGet(out var present, out _) && present.HasSameRules(rights);
+    public async ValueTask<bool> StillHasAsync(
+        string secret,
+        Permissions permissions,
+        CancellationToken cancellationToken
+    ) =>
+        (await ResolveAsync(secret, cancellationToken)).TryGet(out var present, out _)
+        && present.HasSameRules(permissions);
 
     /// <summary>Follows a token while a request waits or streams.</summary>
     /// <param name="secret">Empty for the anonymous token.</param>
-    /// <param name="rights">What the request was decided with.</param>
-    public TokenWatch Watch(string secret, Rights rights) => IsEnabled ? _watches.Add(secret, rights) : default;
+    /// <param name="permissions">What the request was decided with.</param>
+    public TokenWatch Watch(string secret, Permissions permissions) =>
+        IsEnabled ? _watches.Add(secret, permissions) : default;
 
     public void Dispose() => _metrics.Dispose();
 
     /// <summary>Steps 2 and 3; null if the token must be looked up.</summary>
-    internal Rights? Cached(string secret)
+    internal Permissions? Cached(string secret)
     {
         if (SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]))
         {
-            return RecoveryRights;
+            return RecoveryPermissions;
         }
 
         return
@@ -139,11 +145,11 @@ public sealed class TokenResolver : IDisposable
             && (_seams.State is null || known.HoldsIn(_seams.State))
             && (known.Found.StaleAt == Timestamps.Never || _seams.Time.GetTimestamp() < known.Found.StaleAt)
             && !IsExpired(known.Found)
-            ? known.Rights
+            ? known.Permissions
             : null;
     }
 
-    private Rights RecoveryRights =>
+    private Permissions RecoveryPermissions =>
         field ??= new(
             new RuleSet(
                 [
@@ -155,11 +161,11 @@ public sealed class TokenResolver : IDisposable
             $"agent-recovery:{_seams.NodeName}"
         );
 
-    private async ValueTask<RpcResult<Rights>> LookUpAsync(string secret, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<Permissions>> LookUpAsync(string secret, CancellationToken cancellationToken)
     {
         if (_seams.Time.GetTimestamp() < Volatile.Read(ref _disabledUntil))
         {
-            return Rights.ManageAll;
+            return Permissions.ManageAll;
         }
 
         if (secret is "allow" or "deny" or "manage" || secret.Length > SecretLengthMax)
@@ -179,7 +185,7 @@ public sealed class TokenResolver : IDisposable
         var view = _seams.State is { } state ? await state.ViewAsync(cancellationToken) : null;
         if (SecretText.Matches(secret, view?.ServerSecret ?? ""))
         {
-            return new Rights(Rights.ManageAll.Rules, "server-management-token");
+            return new Permissions(Permissions.ManageAll.Rules, "server-management-token");
         }
 
         var lookup = new TokenLookup(secret, view, _remote, _seams.Datacenter);
@@ -192,38 +198,40 @@ public sealed class TokenResolver : IDisposable
         return Unresolved(error ?? TokenErrors.NotFound);
     }
 
-    private RpcResult<Rights> Keep(string secret, FoundToken found, (long, ulong)? version)
+    private RpcResult<Permissions> Keep(string secret, FoundToken found, (long, ulong)? version)
     {
         var before = _resolved.Find(secret);
         var merged =
             before is not null && RuleSets.HaveSameTexts(before.Found.Sources, found.Sources)
-                ? before.Rights.Rules
+                ? before.Permissions.Rules
                 : _ruleSets.Of(found.Sources);
         if (!merged.TryGet(out var rules, out var error))
         {
             return error;
         }
 
-        var rights = new Rights(rules, found.Token.AccessorID)
+        var permissions = new Permissions(rules, found.Token.AccessorID)
         {
             Token = found.Token,
             Sources = found.Sources,
             HoldsInAllDatacenters = !found.IsLimited && !Settings.AllowsByDefault,
         };
-        return _resolved.Set(secret, new Resolved(found, rights, version)).Rights;
+        return _resolved.Set(secret, new Resolved(found, permissions, version)).Permissions;
     }
 
-    private RpcResult<Rights> Unresolved(RpcError error)
+    private RpcResult<Permissions> Unresolved(RpcError error)
     {
         // Clients may be switched on before their servers. A server stays closed when the primary datacenter is open.
         if (error.IsAclDisabled && _seams.State is null)
         {
             Volatile.Write(ref _disabledUntil, _seams.Time.TimestampAfter(DisabledTtl));
-            return Rights.ManageAll;
+            return Permissions.ManageAll;
         }
 
         var allows = Settings.ExtendsCache ? Settings.AllowsByDefault : Settings.DownPolicy == "allow";
-        return error.IsOutage || error.IsAclDisabled ? new Rights(new RuleSet([], allows), "primary-dc-down") : error;
+        return error.IsOutage || error.IsAclDisabled
+            ? new Permissions(new RuleSet([], allows), "primary-dc-down")
+            : error;
     }
 
     private bool IsExpired(FoundToken found) =>
@@ -231,7 +239,7 @@ public sealed class TokenResolver : IDisposable
 
     private static string OrAnonymous(string secret) => secret.Length == 0 ? AnonymousToken.Secret : secret;
 
-    private sealed record Resolved(FoundToken Found, Rights Rights, (long Epoch, ulong Index)? Version)
+    private sealed record Resolved(FoundToken Found, Permissions Permissions, (long Epoch, ulong Index)? Version)
     {
         // An index of the state at which the rights were right. A thread that writes an older one only causes another comparison.
         private ulong _confirmedAt = Version?.Index ?? 0;

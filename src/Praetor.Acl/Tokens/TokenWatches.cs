@@ -1,5 +1,5 @@
 using Praetor.Foundation.Loops;
-using Rights = Praetor.Acl.Authorizer.Authorizer;
+using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
@@ -20,13 +20,13 @@ public readonly record struct TokenWatch : IDisposable
 }
 
 /// <summary>A token with the rights that some waiting requests were decided with.</summary>
-internal sealed class WatchedToken(string secret, Rights rights)
+internal sealed class WatchedToken(string secret, Permissions permissions)
 {
     private int _requests;
 
     public string Secret => secret;
 
-    public Rights Rights => rights;
+    public Permissions Permissions => permissions;
 
     /// <summary>Not disposed: it has no timer, and requests may still read its token.</summary>
     public CancellationTokenSource Changed { get; } = new();
@@ -58,7 +58,7 @@ internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeP
     private readonly List<WatchedToken> _all = [];
     private readonly Dictionary<string, WatchedToken> _newest = [];
 
-    public TokenWatch Add(string secret, Rights rights)
+    public TokenWatch Add(string secret, Permissions permissions)
     {
         WatchedToken? watched;
         bool isFirst;
@@ -68,10 +68,10 @@ internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeP
             if (
                 !_newest.TryGetValue(secret, out watched)
                 || watched.Changed.IsCancellationRequested
-                || !watched.Rights.HasSameRules(rights)
+                || !watched.Permissions.HasSameRules(permissions)
             )
             {
-                _newest[secret] = watched = new WatchedToken(secret, rights);
+                _newest[secret] = watched = new WatchedToken(secret, permissions);
                 _all.Add(watched);
             }
 
@@ -96,7 +96,7 @@ internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeP
             var now = time.GetTimestamp();
             foreach (var watched in needed)
             {
-                if (now >= watched.CheckAt && tokens.Cached(watched.Secret)?.HasSameRules(watched.Rights) != true)
+                if (now >= watched.CheckAt && tokens.Cached(watched.Secret)?.HasSameRules(watched.Permissions) != true)
                 {
                     BeginCheck(watched);
                 }
@@ -132,7 +132,7 @@ internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeP
         watched.CheckAt = Timestamps.Never;
         tasks.Begin(async stopping =>
         {
-            if (!await tokens.StillHasAsync(watched.Secret, watched.Rights, stopping))
+            if (!await tokens.StillHasAsync(watched.Secret, watched.Permissions, stopping))
             {
                 watched.Changed.Cancel();
             }

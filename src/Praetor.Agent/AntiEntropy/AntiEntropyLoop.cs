@@ -21,7 +21,7 @@ namespace Praetor.Agent.AntiEntropy;
 internal sealed partial class AntiEntropyLoop(
     LocalState local,
     IServerLink link,
-    Func<NodeFacts> facts,
+    Func<LocalNode> localNode,
     Func<SyncTokens> tokens,
     Func<int> members,
     SyncSettings settings,
@@ -40,7 +40,7 @@ internal sealed partial class AntiEntropyLoop(
     // As often as Consul: attempts without a leader follow each other faster here.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(15);
 
-    private readonly CatalogWriter _writer = new(local, link, facts, tokens, metrics, logger);
+    private readonly CatalogWriter _writer = new(local, link, localNode, tokens, metrics, logger);
     private readonly WakeSignal _wake = new(time);
     private readonly RateLimitedLog _failed = new(time, FailureLogInterval);
     private readonly long _started = time.GetTimestamp();
@@ -193,7 +193,7 @@ internal sealed partial class AntiEntropyLoop(
     /// <returns>Why the catalog could not be read, or does not give this agent its node; otherwise null.</returns>
     private async ValueTask<RpcError?> CompareAsync(CancellationToken cancellationToken)
     {
-        var current = facts();
+        var current = localNode();
         var request = new NodeSpecificRequest
         {
             Datacenter = current.Datacenter,
@@ -225,7 +225,7 @@ internal sealed partial class AntiEntropyLoop(
         // New facts: the agent may have joined while the calls waited for a server.
         if (
             remote.NodeServices.Node is { } node
-            && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, facts())
+            && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, localNode())
         )
         {
             return RpcError.Invalid($"Node name {node.Name} is in use by a running agent at {node.Address}");
@@ -263,7 +263,7 @@ internal sealed partial class AntiEntropyLoop(
     /// </summary>
     private async ValueTask<RpcError?> ClaimNodeAsync(
         Node? known,
-        NodeFacts current,
+        LocalNode current,
         CancellationToken cancellationToken
     )
     {

@@ -26,13 +26,13 @@ internal static class CatalogComparison
 
     /// <summary>The view with the sync flags of all entries set.</summary>
     /// <param name="view">The agent's services and checks.</param>
-    /// <param name="facts">Its node.</param>
+    /// <param name="localNode">Its node.</param>
     /// <param name="remote">The node and its services in the catalog.</param>
     /// <param name="remoteChecks">The node's checks in the catalog.</param>
     /// <param name="isFiltered">Whether the catalog may have more than the agent's token can read, so that no removal may be skipped.</param>
     public static LocalView Compare(
         LocalView view,
-        NodeFacts facts,
+        LocalNode localNode,
         NodeServiceList remote,
         IReadOnlyList<HealthCheck>? remoteChecks,
         bool isFiltered = false
@@ -41,7 +41,7 @@ internal static class CatalogComparison
         // 1.
         var result = view with
         {
-            IsNodeInSync = remote.Node is { } node && IsSame(facts, node),
+            IsNodeInSync = remote.Node is { } node && IsSame(localNode, node),
         };
 
         // 2.
@@ -58,7 +58,7 @@ internal static class CatalogComparison
 
         foreach (var unknown in services.Values.OrderBy(static it => it.ID, StringComparer.Ordinal))
         {
-            if (!(facts.IsServer && unknown.ID == ServerServiceId))
+            if (!(localNode.IsServer && unknown.ID == ServerServiceId))
             {
                 result = result.With(
                     new ServiceEntry
@@ -105,17 +105,17 @@ internal static class CatalogComparison
     /// Whether the catalog's node is that of a living agent at another address. A copy of a whole machine has its name and its ID, so the
     /// catalog would take the copy's requests for the original's.
     /// </summary>
-    public static bool IsOfAnotherAgent(Node node, IReadOnlyList<HealthCheck>? checks, NodeFacts facts) =>
-        facts.IsNameTaken
-        && node.Address != facts.Address
+    public static bool IsOfAnotherAgent(Node node, IReadOnlyList<HealthCheck>? checks, LocalNode localNode) =>
+        localNode.IsNameTaken
+        && node.Address != localNode.Address
         && (checks ?? []).Any(static it => it is { CheckID: SerfHealth, Status: HealthStatus.Passing });
 
-    private static bool IsSame(NodeFacts facts, Node node) =>
-        node.ID == facts.Id
-        && node.Address == facts.Address
-        && SameMaps(node.TaggedAddresses, facts.TaggedAddresses)
-        && SameMaps(node.Meta, facts.Meta)
-        && (node.Locality is null ? facts.Locality is null : node.Locality.SameContent(facts.Locality));
+    private static bool IsSame(LocalNode localNode, Node node) =>
+        node.ID == localNode.Id
+        && node.Address == localNode.Address
+        && SameMaps(node.TaggedAddresses, localNode.TaggedAddresses)
+        && SameMaps(node.Meta, localNode.Meta)
+        && (node.Locality is null ? localNode.Locality is null : node.Locality.SameContent(localNode.Locality));
 
     private static LocalView Missing(LocalView view, ServiceEntry entry) =>
         entry.IsDeleted ? view.RemoveDeleted(entry) : view.With(entry with { IsInSync = false });

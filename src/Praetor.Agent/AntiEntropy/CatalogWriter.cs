@@ -14,7 +14,7 @@ namespace Praetor.Agent.AntiEntropy;
 internal sealed partial class CatalogWriter(
     LocalState local,
     IServerLink link,
-    Func<NodeFacts> facts,
+    Func<LocalNode> node,
     Func<SyncTokens> tokens,
     SyncMetrics metrics,
     ILogger<AntiEntropyLoop> logger
@@ -81,7 +81,7 @@ internal sealed partial class CatalogWriter(
 
     private async ValueTask WriteAsync(PendingSync item, WriteOutcome outcome, CancellationToken cancellationToken)
     {
-        if (SyncPlan.StepOf(item, local.View, facts(), tokens()) is not { } step)
+        if (SyncPlan.StepOf(item, local.View, node(), tokens()) is not { } step)
         {
             return;
         }

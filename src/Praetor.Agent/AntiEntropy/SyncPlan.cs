@@ -40,39 +40,39 @@ internal static class SyncPlan
     }
 
     /// <summary>The step that an item takes now; null when it needs none any more.</summary>
-    public static SyncStep? StepOf(PendingSync item, LocalView view, NodeFacts facts, SyncTokens tokens) =>
+    public static SyncStep? StepOf(PendingSync item, LocalView view, LocalNode node, SyncTokens tokens) =>
         item switch
         {
             { ServiceId: { } id } => view.Services.TryGetValue(id, out var service)
-                ? StepOf(service, view, facts, tokens)
+                ? StepOf(service, view, node, tokens)
                 : null,
             { CheckId: { } id } => view.Checks.TryGetValue(id, out var check)
-                ? StepOf(check, view, facts, tokens)
+                ? StepOf(check, view, node, tokens)
                 : null,
-            _ => view.IsNodeInSync ? null : new SyncStep.Register(NodeRegistration(view, facts, tokens), null, []),
+            _ => view.IsNodeInSync ? null : new SyncStep.Register(NodeRegistration(view, node, tokens), null, []),
         };
 
     /// <summary>The request that registers the node alone.</summary>
-    public static RegisterRequest NodeRegistration(LocalView view, NodeFacts facts, SyncTokens tokens) =>
-        Registration(view, facts) with
+    public static RegisterRequest NodeRegistration(LocalView view, LocalNode node, SyncTokens tokens) =>
+        Registration(view, node) with
         {
             Token = tokens.OwnToken,
         };
 
-    private static SyncStep? StepOf(ServiceEntry entry, LocalView view, NodeFacts facts, SyncTokens tokens) =>
-        entry.IsDeleted ? RemoveService(view, facts, tokens, entry)
+    private static SyncStep? StepOf(ServiceEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
+        entry.IsDeleted ? RemoveService(view, node, tokens, entry)
         : entry.IsInSync || entry.AwaitsCentralConfig ? null
-        : RegisterService(view, facts, tokens, entry);
+        : RegisterService(view, node, tokens, entry);
 
-    private static SyncStep? StepOf(CheckEntry entry, LocalView view, NodeFacts facts, SyncTokens tokens) =>
-        entry.IsDeleted ? RemoveCheck(view, facts, tokens, entry)
+    private static SyncStep? StepOf(CheckEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
+        entry.IsDeleted ? RemoveCheck(view, node, tokens, entry)
         // The check's request would contain its service.
         : entry.IsInSync || view.Service(entry.Check.ServiceID) is { AwaitsCentralConfig: true } ? null
-        : RegisterCheck(view, facts, tokens, entry);
+        : RegisterCheck(view, node, tokens, entry);
 
     private static SyncStep.RemoveService RemoveService(
         LocalView view,
-        NodeFacts facts,
+        LocalNode node,
         SyncTokens tokens,
         ServiceEntry entry
     )
@@ -85,15 +85,10 @@ internal static class SyncPlan
             view.LiveServices.Select(static it => it.Service.ID),
             tokens
         );
-        return new(Removal(facts, first) with { ServiceID = id }, entry, second);
+        return new(Removal(node, first) with { ServiceID = id }, entry, second);
     }
 
-    private static SyncStep.RemoveCheck RemoveCheck(
-        LocalView view,
-        NodeFacts facts,
-        SyncTokens tokens,
-        CheckEntry entry
-    )
+    private static SyncStep.RemoveCheck RemoveCheck(LocalView view, LocalNode node, SyncTokens tokens, CheckEntry entry)
     {
         var id = entry.Check.CheckID;
         var (first, second) = TokensToRemove(
@@ -103,20 +98,20 @@ internal static class SyncPlan
             view.LiveChecks.Select(static it => it.Check.CheckID),
             tokens
         );
-        return new(Removal(facts, first) with { CheckID = id }, entry, second);
+        return new(Removal(node, first) with { CheckID = id }, entry, second);
     }
 
-    private static DeregisterRequest Removal(NodeFacts facts, string token) =>
+    private static DeregisterRequest Removal(LocalNode node, string token) =>
         new()
         {
-            Datacenter = facts.Datacenter,
-            Node = facts.Name,
+            Datacenter = node.Datacenter,
+            Node = node.Name,
             Token = token,
         };
 
     private static SyncStep.Register RegisterService(
         LocalView view,
-        NodeFacts facts,
+        LocalNode node,
         SyncTokens tokens,
         ServiceEntry entry
     )
@@ -127,7 +122,7 @@ internal static class SyncPlan
             .. view.ChecksOf(entry.Service.ID).Where(check => !check.IsInSync && tokens.Of(check) == token),
         ];
         return new SyncStep.Register(
-            WithChecks(Registration(view, facts) with { Service = entry.Service, Token = token }, checks),
+            WithChecks(Registration(view, node) with { Service = entry.Service, Token = token }, checks),
             entry,
             checks
         );
@@ -135,13 +130,13 @@ internal static class SyncPlan
 
     private static SyncStep.Register RegisterCheck(
         LocalView view,
-        NodeFacts facts,
+        LocalNode node,
         SyncTokens tokens,
         CheckEntry entry
     ) =>
         new(
             WithChecks(
-                Registration(view, facts) with
+                Registration(view, node) with
                 {
                     Service = ServiceFor(entry, view),
                     Token = tokens.Of(entry),
@@ -162,16 +157,16 @@ internal static class SyncPlan
             ? owner.Service
             : null;
 
-    private static RegisterRequest Registration(LocalView view, NodeFacts facts) =>
+    private static RegisterRequest Registration(LocalView view, LocalNode node) =>
         new()
         {
-            Datacenter = facts.Datacenter,
-            ID = facts.Id,
-            Node = facts.Name,
-            Address = facts.Address,
-            TaggedAddresses = facts.TaggedAddresses,
-            NodeMeta = facts.Meta,
-            Locality = facts.Locality,
+            Datacenter = node.Datacenter,
+            ID = node.Id,
+            Node = node.Name,
+            Address = node.Address,
+            TaggedAddresses = node.TaggedAddresses,
+            NodeMeta = node.Meta,
+            Locality = node.Locality,
             SkipNodeUpdate = view.IsNodeInSync,
         };
 

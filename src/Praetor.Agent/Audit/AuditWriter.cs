@@ -97,8 +97,9 @@ public sealed partial class AuditWriter(
             await Task.WhenAny(audited.Caller, Task.Delay(QueueCheckInterval, time, stopping));
         }
 
-        return !audited.Caller.IsCanceled && (await audited.Caller.WaitAsync(stopping)).TryGet(out var rights, out _)
-            ? rights
+        return
+            !audited.Caller.IsCanceled && (await audited.Caller.WaitAsync(stopping)).TryGet(out var permissions, out _)
+            ? permissions
             : null;
     }
 

@@ -39,9 +39,9 @@ internal static class AutoConfigFile
 
     /// <summary>Replaces the file as a whole; durable when this completes.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>
-    public static ValueTask WriteAsync(IDisk disk, AutoConfigResponse answer)
+    public static ValueTask WriteAsync(IDisk disk, AutoConfigResponse response)
     {
-        var json = new JsonFormatter(JsonFormatter.Settings.Default.WithIndentation()).Format(answer);
+        var json = new JsonFormatter(JsonFormatter.Settings.Default.WithIndentation()).Format(response);
         return ReplacedFile.WriteAsync(disk, Name, Encoding.UTF8.GetBytes(json));
     }
 }

@@ -53,10 +53,10 @@ internal sealed partial class CertificateRenewal(
         if (
             result.Error is not null
             && (isRefused || lacksToken || Leaf.Expires <= seams.Time.GetUtcNow())
-            && await enrollment.TryAskAsync(tokens.OwnToken, stopping)
+            && await enrollment.TryRequestAsync(tokens.OwnToken, stopping)
         )
         {
-            (_leaf, _reached) = (enrollment.Answer.Certificate is null ? _leaf : null, null);
+            (_leaf, _reached) = (enrollment.Response.Certificate is null ? _leaf : null, null);
             await tokens.ReplaceAsync(AgentTokenKind.Agent, (given, enrollment.GivenToken), stopping);
         }
 
@@ -110,11 +110,11 @@ internal sealed partial class CertificateRenewal(
         }
 
         leaf = _source.SoonerValid(Leaf, leaf);
-        var answer = enrollment.Answer.Clone();
-        (answer.Certificate, answer.CARoots) = (AutoConfigForms.Of(leaf.Certificate), AutoConfigForms.Of(reply));
+        var response = enrollment.Response.Clone();
+        (response.Certificate, response.CARoots) = (AutoConfigForms.Of(leaf.Certificate), AutoConfigForms.Of(reply));
         try
         {
-            await enrollment.UseAsync(answer);
+            await enrollment.UseAsync(response);
         }
         catch (CryptographicException unusable)
         {
@@ -128,17 +128,17 @@ internal sealed partial class CertificateRenewal(
     /// <summary>It came with no roots that this loop has seen, so any of them that has another signing key replaces it.</summary>
     private Leaf LeafInUse()
     {
-        var pem = enrollment.Answer.Certificate.CertPEM;
-        var facts = seams.Certificates.FactsOf(pem);
+        var pem = enrollment.Response.Certificate.CertPEM;
+        var node = seams.Certificates.DetailsOf(pem);
         var certificate = new IssuedCert
         {
             CertPEM = pem,
-            ValidAfter = GoTime.From(facts.Terms.NotBefore),
-            ValidBefore = GoTime.From(facts.Terms.NotAfter),
+            ValidAfter = GoTime.From(node.Terms.NotBefore),
+            ValidBefore = GoTime.From(node.Terms.NotAfter),
         };
-        var roots = new KnownRoots(0, "", facts.AuthorityKeyId, default)
+        var roots = new KnownRoots(0, "", node.AuthorityKeyId, default)
         {
-            ActiveRootId = enrollment.Answer.CARoots?.ActiveRootID ?? "",
+            ActiveRootId = enrollment.Response.CARoots?.ActiveRootID ?? "",
         };
         return _source.LeafOf(certificate, roots);
     }

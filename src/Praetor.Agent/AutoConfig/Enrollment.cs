@@ -23,7 +23,7 @@ public sealed partial class Enrollment
     private readonly AgentConfig _config;
     private readonly EnrollmentSeams _seams;
     private readonly ILogger _logger;
-    private volatile AutoConfigResponse _answer = new();
+    private volatile AutoConfigResponse _response = new();
 
     /// <param name="config">From the agent's own files and flags.</param>
     /// <param name="seams">The servers, the disk and so on.</param>
@@ -34,10 +34,10 @@ public sealed partial class Enrollment
     }
 
     /// <summary>The keys that the servers have given last; null without <c>auto_config</c>. From any thread.</summary>
-    public AutoConfigValues? Values => _config.AutoConfig.Enabled ? _answer.Config : null;
+    public AutoConfigValues? Values => _config.AutoConfig.Enabled ? _response.Config : null;
 
     /// <summary>What is in use. It is replaced, never changed.</summary>
-    internal AutoConfigResponse Answer => _answer;
+    internal AutoConfigResponse Response => _response;
 
     /// <summary>The agent token among the <see cref="Values"/>; empty for none.</summary>
     internal string GivenToken => Values?.ACL?.Tokens?.Agent ?? "";
@@ -58,7 +58,7 @@ public sealed partial class Enrollment
         var disk = _config.Acl.PersistsTokens ? _seams.Disk : null;
         var tokens = new AgentTokenStore(new AgentTokens(), disk, NullLogger<AgentTokenStore>.Instance);
         tokens.Load(_config.Acl);
-        for (var failures = 1; !await TryAskAsync(tokens.OwnToken, cancellationToken); failures++)
+        for (var failures = 1; !await TryRequestAsync(tokens.OwnToken, cancellationToken); failures++)
         {
             delayed();
             await Task.Delay(Retries.After(failures, _seams.Jitter), _seams.Time, cancellationToken);
@@ -70,18 +70,18 @@ public sealed partial class Enrollment
     /// <param name="tokens">Has the agent's token of the moment, and gets the one of a later answer.</param>
     /// <param name="stopping">Ends it.</param>
     public Task RunAsync(IServerLink link, AgentTokenStore tokens, CancellationToken stopping) =>
-        _answer.Certificate is null
+        _response.Certificate is null
             ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
             : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, _seams).RunAsync(stopping);
 
     /// <summary>Asks each server once, without a certificate, and uses the first answer. Logs why there is none.</summary>
-    internal async ValueTask<bool> TryAskAsync(string token, CancellationToken cancellationToken)
+    internal async ValueTask<bool> TryRequestAsync(string token, CancellationToken cancellationToken)
     {
         try
         {
-            if ((await First.AskAsync(token, cancellationToken)).TryGet(out var answer, out var error))
+            if ((await First.RequestAsync(token, cancellationToken)).TryGet(out var response, out var error))
             {
-                await UseAsync(answer);
+                await UseAsync(response);
                 return true;
             }
 
@@ -96,13 +96,13 @@ public sealed partial class Enrollment
     }
 
     /// <exception cref="CryptographicException">Its certificate cannot be used. Nothing has changed.</exception>
-    internal async ValueTask UseAsync(AutoConfigResponse answer)
+    internal async ValueTask UseAsync(AutoConfigResponse response)
     {
-        Use(answer);
+        Use(response);
         try
         {
             await (
-                _config.AutoConfig.Enabled ? AutoConfigFile.WriteAsync(_seams.Disk, answer) : ValueTask.CompletedTask
+                _config.AutoConfig.Enabled ? AutoConfigFile.WriteAsync(_seams.Disk, response) : ValueTask.CompletedTask
             );
         }
         catch (StorageException broken)
@@ -112,18 +112,18 @@ public sealed partial class Enrollment
         }
     }
 
-    private void Use(AutoConfigResponse answer)
+    private void Use(AutoConfigResponse response)
     {
-        if (answer.Certificate is { } leaf && leaf.CertPEM != _answer.Certificate?.CertPEM)
+        if (response.Certificate is { } leaf && leaf.CertPEM != _response.Certificate?.CertPEM)
         {
-            var expires = _seams.Certificates.FactsOf(leaf.CertPEM).Terms.NotAfter;
+            var expires = _seams.Certificates.DetailsOf(leaf.CertPEM).Terms.NotAfter;
             // With auto_config that wish is a key of the configuration, which the agent's files may override.
-            var verifiesName = !_config.AutoConfig.Enabled && answer.Config?.TLS?.VerifyServerHostname == true;
+            var verifiesName = !_config.AutoConfig.Enabled && response.Config?.TLS?.VerifyServerHostname == true;
             _seams.Use(leaf.CertPEM, leaf.PrivateKeyPEM, verifiesName);
             LogCertificate(_logger, leaf.SerialNumber, expires);
         }
 
-        _answer = answer;
+        _response = response;
     }
 
     /// <summary>A certificate that has expired is taken too: the renewal replaces it, and meanwhile the agent runs its checks.</summary>
@@ -131,9 +131,9 @@ public sealed partial class Enrollment
     {
         try
         {
-            if (AutoConfigFile.Load(_seams.Disk) is { Config: { } kept } answer && kept.NodeName == _config.Node.Name)
+            if (AutoConfigFile.Load(_seams.Disk) is { Config: { } kept } response && kept.NodeName == _config.Node.Name)
             {
-                Use(answer);
+                Use(response);
                 return true;
             }
         }

@@ -2,7 +2,7 @@ using System.Net;
 using Praetor.Configuration;
 using Praetor.Foundation.Signing;
 using Praetor.Links;
-using Praetor.Mesh.Authority;
+using Praetor.Mesh.CA;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Protos;
@@ -15,9 +15,7 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
 {
     /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
     public string NewKey() =>
-        ProviderSettings
-            .Of(config.Connect.Authority with { Provider = ProviderSettings.BuiltIn })
-            .TryGet(out var own, out _)
+        ProviderSettings.Of(config.Connect.CA with { Provider = ProviderSettings.BuiltIn }).TryGet(out var own, out _)
             ? seams.Certificates.NewKey(own.PrivateKeyType, own.PrivateKeyBits)
             : seams.Certificates.NewKey("ec", 256);
 
@@ -44,7 +42,10 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
 
     /// <summary>Tries each server once. The answer of <c>auto_encrypt</c> is given in the form of the other, and both with the private key.</summary>
     /// <exception cref="IOException">No server is found, or the JWT cannot be read.</exception>
-    public async ValueTask<RpcResult<AutoConfigResponse>> AskAsync(string token, CancellationToken cancellationToken)
+    public async ValueTask<RpcResult<AutoConfigResponse>> RequestAsync(
+        string token,
+        CancellationToken cancellationToken
+    )
     {
         var key = NewKey();
         // The servers put in their trust domain.
@@ -55,10 +56,10 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
             var result = config.AutoConfig.Enabled
                 ? await ConfigureAsync(server, request, cancellationToken)
                 : await EncryptAsync(server, request, token, cancellationToken);
-            if (result.TryGet(out var answer, out var error))
+            if (result.TryGet(out var response, out var error))
             {
-                answer.Certificate?.PrivateKeyPEM = key;
-                return answer;
+                response.Certificate?.PrivateKeyPEM = key;
+                return response;
             }
 
             errors.Add(error.Text);
@@ -91,14 +92,14 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
         CancellationToken cancellationToken
     )
     {
-        var asked = new AutoEncryptRequest
+        var requested = new AutoEncryptRequest
         {
             Datacenter = config.Node.Datacenter,
             Token = token,
             CSR = request,
         };
         if (
-            !(await server.CallAsync(AutoConfigMethods.Sign, asked, cancellationToken)).TryGet(
+            !(await server.CallAsync(AutoConfigMethods.Sign, requested, cancellationToken)).TryGet(
                 out var reply,
                 out var error
             )

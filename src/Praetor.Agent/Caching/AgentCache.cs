@@ -49,7 +49,7 @@ public sealed class AgentCache(
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 
-    private readonly ChildTasks _following = new(logger);
+    private readonly ChildTasks _followers = new(logger);
     private readonly CacheMetrics _metrics = new(meters);
 
     // Guards the entries with their LastUse and Bytes, and the sum of those.
@@ -61,7 +61,7 @@ public sealed class AgentCache(
     public Task RunAsync(CancellationToken stopping)
     {
         _metrics.Observe(CountEntries);
-        return _following.RunAsync(stopping);
+        return _followers.RunAsync(stopping);
     }
 
     /// <summary>Drops all replies, to free memory.</summary>
@@ -145,7 +145,7 @@ public sealed class AgentCache(
         where TRequest : QueryOptions
     {
         var key = KeyOf(method, request);
-        if (!request.MustRevalidate && Find(key) is KeptReply<TReply> { HasOtherRights: false } kept)
+        if (!request.MustRevalidate && Find(key) is KeptReply<TReply> { HasOtherPermissions: false } kept)
         {
             var age = time.GetElapsedTime(kept.Fetched);
             if (request.MaxAge == GoDuration.Zero || age <= request.MaxAge.ToTimeSpan())
@@ -159,10 +159,10 @@ public sealed class AgentCache(
         if (
             result.TryGet(out var reply, out _)
             && key.Request.Length <= RequestLengthMax
-            && resolved.TryGet(out var rights, out _)
+            && resolved.TryGet(out var permissions, out _)
         )
         {
-            var entry = new KeptReply<TReply>(reply, time.GetTimestamp(), tokens.Watch(request.Token, rights));
+            var entry = new KeptReply<TReply>(reply, time.GetTimestamp(), tokens.Watch(request.Token, permissions));
             lock (_gate)
             {
                 AddLocked(key, entry);
@@ -194,14 +194,14 @@ public sealed class AgentCache(
             entry = new FollowedReply<TReply>(
                 async (index, stopping) =>
                 {
-                    var asked = (TRequest)(
+                    var requested = (TRequest)(
                         request with
                         {
                             MinQueryIndex = index,
                             MaxQueryTime = GoDuration.From(WaitMax),
                         }
                     );
-                    var result = await FetchAsync(method, asked, stopping);
+                    var result = await FetchAsync(method, requested, stopping);
                     if (result.TryGet(out var reply, out _) && reply.Index != index)
                     {
                         Measure(key, entry, method, reply);
@@ -214,7 +214,7 @@ public sealed class AgentCache(
                 jitter
             );
             AddLocked(key, entry);
-            _following.Begin(stopping => RunAsync(key, entry, request.Token, stopping));
+            _followers.Begin(stopping => RunAsync(key, entry, request.Token, stopping));
             return entry;
         }
     }
@@ -333,7 +333,7 @@ public sealed class AgentCache(
     private static CacheKey KeyOf<TRequest, TReply>(RpcMethod<TRequest, TReply> method, TRequest request)
         where TRequest : QueryOptions
     {
-        var asked = (TRequest)(
+        var requested = (TRequest)(
             request with
             {
                 MinQueryIndex = 0,
@@ -347,7 +347,7 @@ public sealed class AgentCache(
             }
         );
         var bytes = new ArrayBufferWriter<byte>();
-        method.EncodeRequest(bytes, asked);
+        method.EncodeRequest(bytes, requested);
         return new CacheKey(method.Name, ByteString.Copy(bytes.WrittenSpan));
     }
 }

@@ -37,7 +37,7 @@ internal sealed class KeptReply<TReply>(TReply reply, long fetched, TokenWatch w
     public long Fetched => fetched;
 
     /// <summary>Whether the token has changed or is gone since then.</summary>
-    public bool HasOtherRights => watch.Changed.IsCancellationRequested;
+    public bool HasOtherPermissions => watch.Changed.IsCancellationRequested;
 
     public override void End() => watch.Dispose();
 }
@@ -82,8 +82,8 @@ internal sealed class FollowedReply<TReply>(
 
         try
         {
-            using var watch = (await tokens.ResolveAsync(token, ended.Token)).TryGet(out var rights, out _)
-                ? tokens.Watch(token, rights)
+            using var watch = (await tokens.ResolveAsync(token, ended.Token)).TryGet(out var permissions, out _)
+                ? tokens.Watch(token, permissions)
                 : default;
             using var changed = CancellationTokenSource.CreateLinkedTokenSource(ended.Token, watch.Changed);
             var follower = new QueryFollower(Retries, jitter, time) { Rate = ConfiguredRate };

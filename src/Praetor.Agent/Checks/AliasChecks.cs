@@ -106,9 +106,11 @@ internal sealed class AliasChecks(
         {
             var token = entry.Token.Length > 0 ? entry.Token : tokens.AgentTokens[AgentTokenKind.Default];
             if (
-                (await tokens.ResolveAsync(token, late.Token)).TryGet(out var rights, out _)
+                (await tokens.ResolveAsync(token, late.Token)).TryGet(out var permissions, out _)
                 && found.Quoted.All(it =>
-                    it.ServiceID.Length > 0 ? rights.CanReadService(it.ServiceName) : rights.CanReadNode(nodeName)
+                    it.ServiceID.Length > 0
+                        ? permissions.CanReadService(it.ServiceName)
+                        : permissions.CanReadNode(nodeName)
                 )
             )
             {

@@ -103,7 +103,7 @@ internal sealed class CheckSchedule(Random random)
         }
 
         Arm(check, NextRun(check, now));
-        return check.Thresholds.Judge(status);
+        return check.Thresholds.Evaluate(status);
     }
 
     /// <summary>

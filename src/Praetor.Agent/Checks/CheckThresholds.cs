@@ -24,7 +24,7 @@ internal sealed class CheckThresholds
 
     /// <summary>Counts a probe's result towards the thresholds for a change of status.</summary>
     /// <returns>The check's new status; null if it does not change.</returns>
-    public string? Judge(string status)
+    public string? Evaluate(string status)
     {
         if (status is HealthStatus.Passing or HealthStatus.Warning)
         {

@@ -19,9 +19,9 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
     /// <param name="time">The clock for retries.</param>
     /// <param name="jitter">Varies the pauses before retries.</param>
     public QueryWatches<RemoteNode, NodeHealth> Watch(Action changed, TimeProvider time, Jitter jitter) =>
-        new(AskAsync, changed, (node, error) => LogFailed(logger, node.Name, error.Text), time, jitter);
+        new(RequestAsync, changed, (node, error) => LogFailed(logger, node.Name, error.Text), time, jitter);
 
-    private async ValueTask<RpcResult<WatchedAnswer<NodeHealth>>> AskAsync(
+    private async ValueTask<RpcResult<WatchResult<NodeHealth>>> RequestAsync(
         RemoteNode node,
         ulong index,
         CancellationToken cancellationToken
@@ -59,7 +59,7 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
             found.HealthChecks ?? [],
             (list.NodeServices?.Services ?? []).Select(static it => it.ID).ToHashSet(StringComparer.Ordinal)
         );
-        return new WatchedAnswer<NodeHealth>(found.Index, health);
+        return new WatchResult<NodeHealth>(found.Index, health);
     }
 
     [LoggerMessage(

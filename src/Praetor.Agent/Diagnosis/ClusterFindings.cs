@@ -69,10 +69,10 @@ internal static class ClusterFindings
 
     private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
     {
-        var answering = agents.Count(static it => it is { Voter: true, Failure: "", EntriesBehind: 0 });
+        var responding = agents.Count(static it => it is { Voter: true, Failure: "", EntriesBehind: 0 });
         var quorum = status.Voters / 2 + 1;
         var count = Invariant(
-            $"{answering} of {Math.Max(status.Voters, status.VotersExpected)} voting servers are healthy"
+            $"{responding} of {Math.Max(status.Voters, status.VotersExpected)} voting servers are healthy"
         );
         if (!agents.Any(static it => it is { Server: true, Failure: "" }))
         {
@@ -97,19 +97,19 @@ internal static class ClusterFindings
             return Critical(
                 "no-leader",
                 Invariant($"{status.Datacenter} has no leader: {count}, and {quorum} are needed"),
-                answering < quorum
+                responding < quorum
                     ? "Start the missing servers. If they are lost, follow docs/howto/recover-a-cluster.md"
                     : "An election takes a few seconds. If no leader is elected, fix the other findings and read the servers' logs"
             );
         }
 
-        return answering <= quorum
+        return responding <= quorum
                 ? Warning(
                     "quorum",
                     $"{count}: one more failure will cause an outage of {status.Datacenter}",
                     "Start the missing servers, or add servers until there are three or five"
                 )
-            : answering < status.VotersExpected ? Warning("quorum", count, "Start or replace the missing servers")
+            : responding < status.VotersExpected ? Warning("quorum", count, "Start or replace the missing servers")
             : null;
     }
 

@@ -15,13 +15,13 @@ namespace Praetor.Agent.Diagnosis;
 public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServers remote, TimeProvider time)
 {
     // A server needs three seconds to find that a port drops packets.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(6);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(6);
 
     /// <param name="token">The secret with which the servers are asked for their reports.</param>
-    /// <param name="rights">Its rights, which decide which failed client agents are named.</param>
+    /// <param name="permissions">Its rights, which decide which failed client agents are named.</param>
     public async ValueTask<RpcResult<ClusterStatus>> RunAsync(
         string token,
-        Authorizer rights,
+        Authorizer permissions,
         CancellationToken cancellationToken
     )
     {
@@ -32,19 +32,19 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             return refusal;
         }
 
-        var answers = await Task.WhenAll(
-            own.Servers().Select(it => AskAsync(it.Member, it.Server, token, cancellationToken))
+        var responses = await Task.WhenAll(
+            own.Servers().Select(it => RequestAsync(it.Member, it.Server, token, cancellationToken))
         );
-        var servers = await ServersOfAsync(answers, token, cancellationToken);
+        var servers = await ServersOfAsync(responses, token, cancellationToken);
         var clients = pool
             .View.Members.Where(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server)
-            .Where(it => it.Name == pool.Name || (it.Status == MemberStatus.Failed && rights.CanReadNode(it.Name)))
+            .Where(it => it.Name == pool.Name || (it.Status == MemberStatus.Failed && permissions.CanReadNode(it.Name)))
             .Select(it => StatusOf(it) with { Failure = it.Name == pool.Name ? "" : "failed in gossip" });
         var status = new ClusterStatus
         {
             Datacenter = agent.Config.Node.Datacenter,
             Voters = servers.Count(static it => it.Voter),
-            VotersExpected = answers.Select(static it => it.Server.Expect).DefaultIfEmpty().Max(),
+            VotersExpected = responses.Select(static it => it.Server.Expect).DefaultIfEmpty().Max(),
             Agents =
             [
                 .. servers
@@ -52,15 +52,18 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                     .Select(it => it.Node == pool.Name ? it with { Report = it.Report ?? report } : it),
             ],
         };
-        var isTokenUnknown = await IsOwnTokenUnknownAsync(answers, cancellationToken);
+        var isTokenUnknown = await IsOwnTokenUnknownAsync(responses, cancellationToken);
         return status with { Findings = ClusterFindings.Of(status, isTokenUnknown) };
     }
 
     /// <summary>Only the leader is asked: a follower may not have a new token yet, and the agent's cache may keep a deleted one.</summary>
-    private async ValueTask<bool> IsOwnTokenUnknownAsync(ServerAnswer[] answers, CancellationToken cancellationToken)
+    private async ValueTask<bool> IsOwnTokenUnknownAsync(
+        ServerResponse[] responses,
+        CancellationToken cancellationToken
+    )
     {
         var secret = agent.OwnToken;
-        if (secret.Length == 0 || Array.Find(answers, static it => it.Leader == it.Status.Address) is not { } leader)
+        if (secret.Length == 0 || Array.Find(responses, static it => it.Leader == it.Status.Address) is not { } leader)
         {
             return false;
         }
@@ -81,16 +84,16 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
 
     /// <summary>The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most members.</summary>
     private async ValueTask<List<AgentStatus>> ServersOfAsync(
-        ServerAnswer[] answers,
+        ServerResponse[] responses,
         string token,
         CancellationToken cancellationToken
     )
     {
-        var best = answers.MaxBy(static it => (it.Leader == it.Status.Address, it.Leader.Length > 0, it.Peers.Count));
+        var best = responses.MaxBy(static it => (it.Leader == it.Status.Address, it.Leader.Length > 0, it.Peers.Count));
         var (voters, health) = best is { Status.Failure: "" }
             ? await GroupAtAsync(best, token, cancellationToken)
             : ([], []);
-        var known = answers.Select(it =>
+        var known = responses.Select(it =>
             it.Status with
             {
                 Leader = it.Status.Address == best?.Leader,
@@ -102,7 +105,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             }
         );
         var unknown = voters
-            .Except(answers.Select(static it => it.Status.Address))
+            .Except(responses.Select(static it => it.Status.Address))
             .Select(static address => new AgentStatus
             {
                 Node = address,
@@ -116,7 +119,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
 
     /// <summary>The voters' addresses, and from a leader also their health: a server whose disk hangs still answers. Without the right, all members count as voters.</summary>
     private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
-        ServerAnswer asked,
+        ServerResponse requested,
         string token,
         CancellationToken cancellationToken
     )
@@ -124,7 +127,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         var request = new DCSpecificRequest { Datacenter = agent.Config.Node.Datacenter, Token = token };
         var voters = (
             await CallAsync(
-                asked.Server,
+                requested.Server,
                 OperatorMethods.RaftGetConfiguration,
                 request with
                 {
@@ -134,10 +137,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             )
         ).TryGet(out var raft, out _)
             ? [.. (raft.Servers ?? []).Where(static it => it.Voter).Select(static it => it.Address)]
-            : asked.Peers;
+            : requested.Peers;
         return
-            asked.Leader == asked.Status.Address
-            && (await CallAsync(asked.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
+            requested.Leader == requested.Status.Address
+            && (await CallAsync(requested.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
                 out var health,
                 out _
             )
@@ -145,7 +148,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             : (voters, []);
     }
 
-    private async Task<ServerAnswer> AskAsync(
+    private async Task<ServerResponse> RequestAsync(
         SerfMember member,
         ServerMember server,
         string token,
@@ -153,19 +156,19 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     )
     {
         var status = StatusOf(member) with { Server = true, Address = server.Address.Address };
-        var question = new DCSpecificRequest();
+        var query = new DCSpecificRequest();
         if (
-            !(await CallAsync(server, StatusMethods.Leader, question, cancellationToken)).TryGet(
+            !(await CallAsync(server, StatusMethods.Leader, query, cancellationToken)).TryGet(
                 out var leader,
                 out var error
             )
-            || !(await CallAsync(server, StatusMethods.Peers, question, cancellationToken)).TryGet(
+            || !(await CallAsync(server, StatusMethods.Peers, query, cancellationToken)).TryGet(
                 out var peers,
                 out error
             )
         )
         {
-            return new ServerAnswer(server, status with { Failure = error.Text }, "", []);
+            return new ServerResponse(server, status with { Failure = error.Text }, "", []);
         }
 
         if (server.IsPraetor)
@@ -189,7 +192,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             );
         }
 
-        return new ServerAnswer(server, status, leader, peers ?? []);
+        return new ServerResponse(server, status, leader, peers ?? []);
     }
 
     private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -203,7 +206,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
                 server.Name == agent.Pools.Lan.Name
                     ? agent.Server.CallAsync(method, request, ended)
                     : remote.CallAsync(server.Address, method, request, ended),
-            AnswerTimeMax,
+            ResponseTimeMax,
             time,
             cancellationToken
         );
@@ -227,7 +230,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         };
     }
 
-    private sealed record ServerAnswer(
+    private sealed record ServerResponse(
         ServerMember Server,
         AgentStatus Status,
         string Leader,

@@ -27,7 +27,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
     public GossipPool? Wan { get; init; }
 
     /// <summary>Tries the ports of the living servers, and those of the member that asks.</summary>
-    public async ValueTask<RpcResult<AgentReport>> MakeAsync(string asker, CancellationToken cancellationToken)
+    public async ValueTask<RpcResult<AgentReport>> MakeAsync(string requester, CancellationToken cancellationToken)
     {
         try
         {
@@ -39,9 +39,9 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
             var began = time.GetUtcNow();
             var trials = Servers()
                 .Select(static it => it.Member)
-                .Concat(pool.View.Find(asker) is { } member ? [member] : [])
+                .Concat(pool.View.Find(requester) is { } member ? [member] : [])
                 .DistinctBy(static it => it.Name)
-                .Where(it => it.Name != pool.Name && (it.Status == MemberStatus.Alive || it.Name == asker))
+                .Where(it => it.Name != pool.Name && (it.Status == MemberStatus.Alive || it.Name == requester))
                 .SelectMany(it => TrialsOf(it, cancellationToken));
             var closed = Task.WhenAll(trials);
             var copied = Task.WhenAll(Servers().Select(it => FindCopyAsync(it.Server, cancellationToken)));
@@ -116,7 +116,10 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
     private IEnumerable<Task<ClosedPort?>> TrialsOf(SerfMember member, CancellationToken cancellationToken)
     {
         var gossip = new IPEndPoint(member.Address, member.Port);
-        yield return UnlessAsync(pool.Trials.AnswersPingAsync(member.Name, gossip, cancellationToken), $"{gossip}/udp");
+        yield return UnlessAsync(
+            pool.Trials.RespondsToPingAsync(member.Name, gossip, cancellationToken),
+            $"{gossip}/udp"
+        );
         yield return UnlessAsync(pool.Trials.ConnectsAsync(gossip, cancellationToken), $"{gossip}/tcp");
         if (ServerMember.Of(member.Name, member.Address, member.Tags)?.Address.Address is { } port)
         {

@@ -22,55 +22,55 @@ public sealed class ReaderSurvey(
 )
 {
     // Less than the interval at which the console asks.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(2);
 
-    /// <param name="rights">Those of the request's token, which decide which nodes are named.</param>
+    /// <param name="permissions">Those of the request's token, which decide which nodes are named.</param>
     public async ValueTask<ReaderList> RunAsync(
         ReaderRequest request,
-        Authorizer rights,
+        Authorizer permissions,
         CancellationToken cancellationToken
     )
     {
         var servers = own.Servers().Where(it => it.Member.Name != pool.Name && it.Member.Status == MemberStatus.Alive);
-        (string Node, ReaderList List)[] answers =
+        (string Node, ReaderList List)[] responses =
         [
             (pool.Name, reads.Of(request)),
-            .. await Task.WhenAll(servers.Select(it => AskAsync(it.Server, request, cancellationToken))),
+            .. await Task.WhenAll(servers.Select(it => RequestAsync(it.Server, request, cancellationToken))),
         ];
         var members = pool.View.Members.ToLookup(static it => it.Address.ToString(), StringComparer.Ordinal);
         var readers =
-            from answer in answers
-            from reader in answer.List.Readers ?? []
-            let node = reader.Via == ReaderEntry.Agent ? ClientAmong([.. members[reader.Address]]) : answer.Node
+            from response in responses
+            from reader in response.List.Readers ?? []
+            let node = reader.Via == ReaderEntry.Agent ? ClientAmong([.. members[reader.Address]]) : response.Node
             where node is not null
             orderby reader.Time descending
             select reader with
             {
-                Node = rights.CanReadNode(node) ? node : "",
+                Node = permissions.CanReadNode(node) ? node : "",
             };
         return new ReaderList
         {
-            Complete = answers.All(static it => it.List.Complete),
+            Complete = responses.All(static it => it.List.Complete),
             Readers = [.. readers.DistinctBy(static it => it with { Time = default, Blocking = false })],
         };
     }
 
     /// <summary>The list is empty and incomplete if the server is Consul's, denies the call or does not answer.</summary>
-    private async Task<(string, ReaderList)> AskAsync(
+    private async Task<(string, ReaderList)> RequestAsync(
         ServerMember server,
         ReaderRequest request,
         CancellationToken cancellationToken
     )
     {
-        var answer = server.IsPraetor
+        var response = server.IsPraetor
             ? await CallDeadline.RunAsync(
                 ended => remote.CallAsync(server.Address, StatusMethods.Readers, request, ended),
-                AnswerTimeMax,
+                ResponseTimeMax,
                 time,
                 cancellationToken
             )
             : ReaderList.Empty;
-        return (server.Name, answer.TryGet(out var list, out _) ? list : ReaderList.Empty);
+        return (server.Name, response.TryGet(out var list, out _) ? list : ReaderList.Empty);
     }
 
     /// <summary>Null if only servers have the address: they forward the reads of others, which they have recorded themselves.</summary>

@@ -20,7 +20,7 @@ namespace Praetor.Agent.Events;
 /// <param name="server">Calls a server, which broadcasts fired events.</param>
 /// <param name="leaderChanged">Called when a leader is elected or has restored a snapshot; must not wait.</param>
 /// <param name="remoteExecRequested">Called for an event of <c>consul exec</c>; must not wait.</param>
-/// <param name="orderWaits">Called when the leader has an order for this agent; must not wait.</param>
+/// <param name="agentCommandWaits">Called when the leader has an order for this agent; must not wait.</param>
 /// <param name="seams">The clock, and IDs for events fired here.</param>
 /// <param name="logger">For the events.</param>
 public sealed partial class AgentEvents(
@@ -29,7 +29,7 @@ public sealed partial class AgentEvents(
     IServerLink server,
     Action leaderChanged,
     Action<UserEvent> remoteExecRequested,
-    Action orderWaits,
+    Action agentCommandWaits,
     EventSeams seams,
     ILogger<AgentEvents> logger
 )
@@ -56,11 +56,11 @@ public sealed partial class AgentEvents(
             LogRestored(logger);
             leaderChanged();
         }
-        else if (received.Name == PoolEventNames.OrderWaits)
+        else if (received.Name == PoolEventNames.AgentCommandWaits)
         {
             if (Encoding.UTF8.GetString(received.Payload ?? []) == nodeName)
             {
-                orderWaits();
+                agentCommandWaits();
             }
         }
         else if (received.Name.StartsWith(PoolEventNames.UserPrefix, StringComparison.Ordinal))

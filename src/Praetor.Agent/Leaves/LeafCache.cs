@@ -36,7 +36,7 @@ public sealed partial class LeafCache
     private readonly TokenResolver _tokens;
     private readonly TimeProvider _time;
     private readonly QueryFollower _follower;
-    private readonly ChildTasks _following;
+    private readonly ChildTasks _followers;
     private readonly RateLimitedLog _clockWarnings;
     private readonly ILogger _logger;
 
@@ -56,39 +56,39 @@ public sealed partial class LeafCache
     {
         (_source, _tokens, _time, _logger) = (source, tokens, time, logger);
         _follower = new QueryFollower(Retries, jitter, time);
-        _following = new ChildTasks(logger);
+        _followers = new ChildTasks(logger);
         _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
     }
 
     internal long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
     /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
-    public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);
+    public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
     /// <summary>The leaf of a service. If the caller has it already: the next one, or the same when the wait is over.</summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
-        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var rights, out var refusal))
+        if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var refusal))
         {
             return new(refusal, Age: null);
         }
 
         if (
-            (rights.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is
+            (permissions.Require(ResourceOf(query.Kind), AclAccess.Write, query.Service) ?? FaultOf(query.Service)) is
             { } fault
         )
         {
             return new(fault, Age: null);
         }
 
-        using var watch = _tokens.Watch(query.Token, rights);
+        using var watch = _tokens.Watch(query.Token, permissions);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
         var key = query.Key;
         var entry = Enter(key);
         try
         {
             var reply = await ReadAsync(entry, query, ended.Token);
-            if (await _tokens.StillHasAsync(query.Token, rights, cancellationToken))
+            if (await _tokens.StillHasAsync(query.Token, permissions, cancellationToken))
             {
                 return reply;
             }
@@ -138,7 +138,10 @@ public sealed partial class LeafCache
         CancellationToken cancellationToken
     )
     {
-        var wait = query.Wait.ToTimeSpan() is var asked && asked > TimeSpan.Zero && asked < WaitMax ? asked : WaitMax;
+        var wait =
+            query.Wait.ToTimeSpan() is var requested && requested > TimeSpan.Zero && requested < WaitMax
+                ? requested
+                : WaitMax;
         var began = _time.GetTimestamp();
         var known = entry.Leaf?.Certificate;
         var isWaiting = known is not null && query.Index >= known.ModifyIndex;
@@ -269,7 +272,7 @@ public sealed partial class LeafCache
             _roots = roots;
             if (before is null)
             {
-                _following.Begin(stopping => _follower.RunAsync(FollowAsync, stopping));
+                _followers.Begin(stopping => _follower.RunAsync(FollowAsync, stopping));
             }
             else if (before != roots)
             {

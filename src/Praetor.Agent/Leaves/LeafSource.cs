@@ -152,7 +152,7 @@ internal sealed class LeafSource(
         return new Leaf
         {
             Certificate = certificate,
-            AuthorityKeyId = issuer.FactsOf(certificate.CertPEM).AuthorityKeyId,
+            AuthorityKeyId = issuer.DetailsOf(certificate.CertPEM).AuthorityKeyId,
             Roots = roots,
             Fetched = now,
             RenewAt = renewal,

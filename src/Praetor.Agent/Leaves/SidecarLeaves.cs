@@ -28,7 +28,7 @@ internal sealed partial class SidecarLeaves(
     {
         var wake = new WakeSignal(time);
         var watches = new QueryWatches<(string Service, string Token), IssuedCert>(
-            AskAsync,
+            RequestAsync,
             wake.Raise,
             (sidecar, error) => LogFailed(logger, sidecar.Service, error.Text),
             time,
@@ -36,7 +36,7 @@ internal sealed partial class SidecarLeaves(
         );
         // A failure is that of the leaves too, which is logged.
         var roots = new QueryWatches<string, IndexedCARoots>(
-            AskForRootsAsync,
+            FetchRootsAsync,
             wake.Raise,
             static (_, _) => { },
             time,
@@ -72,7 +72,7 @@ internal sealed partial class SidecarLeaves(
                 .Where(static sidecar => sidecar.Service.Length > 0),
         ];
 
-    private async ValueTask<RpcResult<WatchedAnswer<IssuedCert>>> AskAsync(
+    private async ValueTask<RpcResult<WatchResult<IssuedCert>>> RequestAsync(
         (string Service, string Token) sidecar,
         ulong index,
         CancellationToken cancellationToken
@@ -85,11 +85,11 @@ internal sealed partial class SidecarLeaves(
             Index = index,
         };
         return (await leaves.ReadAsync(query, cancellationToken)).Result.TryGet(out var leaf, out var error)
-            ? new WatchedAnswer<IssuedCert>(leaf.ModifyIndex, leaf)
+            ? new WatchResult<IssuedCert>(leaf.ModifyIndex, leaf)
             : error;
     }
 
-    private async ValueTask<RpcResult<WatchedAnswer<IndexedCARoots>>> AskForRootsAsync(
+    private async ValueTask<RpcResult<WatchResult<IndexedCARoots>>> FetchRootsAsync(
         string token,
         ulong index,
         CancellationToken cancellationToken
@@ -105,7 +105,7 @@ internal sealed partial class SidecarLeaves(
             out var roots,
             out var error
         )
-            ? new WatchedAnswer<IndexedCARoots>(roots.Index, roots)
+            ? new WatchResult<IndexedCARoots>(roots.Index, roots)
             : error;
     }
 

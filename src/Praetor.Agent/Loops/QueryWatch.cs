@@ -5,24 +5,24 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Loops;
 
 /// <summary>Follows what the servers answer about one thing, with queries that wait for a change.</summary>
-internal sealed class QueryWatch<TKey, TAnswer>(
+internal sealed class QueryWatch<TKey, TResponse>(
     TKey thing,
-    WatchedQuery<TKey, TAnswer> ask,
+    WatchedQuery<TKey, TResponse> request,
     Action changed,
     Action<TKey, RpcError> failed,
     TimeProvider time,
     Jitter jitter
 ) : IDisposable
-    where TAnswer : class
+    where TResponse : class
 {
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromMinutes(1));
 
     private readonly CancellationTokenSource _ended = new();
-    private volatile TAnswer? _answer;
+    private volatile TResponse? _response;
     private volatile RpcError? _error;
 
     /// <summary>The latest answer; null before the first one.</summary>
-    public TAnswer? Answer => _answer;
+    public TResponse? Response => _response;
 
     /// <summary>Why the last query failed; null if it did not.</summary>
     public RpcError? Error => _error;
@@ -36,7 +36,7 @@ internal sealed class QueryWatch<TKey, TAnswer>(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token, stopping);
         try
         {
-            await new QueryFollower(Retries, jitter, time).RunAsync(AskAsync, ended.Token);
+            await new QueryFollower(Retries, jitter, time).RunAsync(RequestAsync, ended.Token);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
@@ -47,9 +47,9 @@ internal sealed class QueryWatch<TKey, TAnswer>(
     /// <summary>Only when the watch has ended.</summary>
     public void Dispose() => _ended.Dispose();
 
-    private async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken cancellationToken)
     {
-        if (!(await ask(thing, index, cancellationToken)).TryGet(out var answer, out var error))
+        if (!(await request(thing, index, cancellationToken)).TryGet(out var response, out var error))
         {
             _error = error;
             changed();
@@ -58,8 +58,8 @@ internal sealed class QueryWatch<TKey, TAnswer>(
         }
 
         _error = null;
-        _answer = answer.Value;
+        _response = response.Value;
         changed();
-        return answer.Index;
+        return response.Index;
     }
 }

@@ -8,20 +8,20 @@ namespace Praetor.Agent.Loops;
 /// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one waiting query for each
 /// thing. For one loop alone.
 /// </summary>
-/// <param name="ask">Asks about one thing.</param>
+/// <param name="request">Asks about one thing.</param>
 /// <param name="changed">Called when there is an answer or an error. Must not wait.</param>
 /// <param name="failed">Called when a query failed, with the reason; it is repeated.</param>
 /// <param name="time">The clock for retries.</param>
 /// <param name="jitter">Varies the pauses before retries.</param>
-internal sealed class QueryWatches<TKey, TAnswer>(
-    WatchedQuery<TKey, TAnswer> ask,
+internal sealed class QueryWatches<TKey, TResponse>(
+    WatchedQuery<TKey, TResponse> request,
     Action changed,
     Action<TKey, RpcError> failed,
     TimeProvider time,
     Jitter jitter
 )
     where TKey : notnull
-    where TAnswer : class
+    where TResponse : class
 {
     private readonly Dictionary<TKey, RunningWatch> _watches = [];
     private readonly List<RunningWatch> _ending = [];
@@ -51,13 +51,13 @@ internal sealed class QueryWatches<TKey, TAnswer>(
 
         foreach (var thing in things.Where(thing => !_watches.ContainsKey(thing)))
         {
-            var watch = new QueryWatch<TKey, TAnswer>(thing, ask, OnChanged, failed, time, jitter);
+            var watch = new QueryWatch<TKey, TResponse>(thing, request, OnChanged, failed, time, jitter);
             _watches.Add(thing, new RunningWatch(watch, ObserveAsync(watch, stopping)));
         }
     }
 
     /// <summary>The latest answer about a thing; null before the first one.</summary>
-    public TAnswer? Find(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Answer;
+    public TResponse? Find(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Response;
 
     /// <summary>Why the last query about a thing failed; null if it did not.</summary>
     public RpcError? ErrorOf(TKey thing) => _watches.GetValueOrDefault(thing)?.Watch.Error;
@@ -77,7 +77,7 @@ internal sealed class QueryWatches<TKey, TAnswer>(
         }
     }
 
-    private async Task ObserveAsync(QueryWatch<TKey, TAnswer> watch, CancellationToken stopping)
+    private async Task ObserveAsync(QueryWatch<TKey, TResponse> watch, CancellationToken stopping)
     {
         try
         {
@@ -97,15 +97,15 @@ internal sealed class QueryWatches<TKey, TAnswer>(
         changed();
     }
 
-    private sealed record RunningWatch(QueryWatch<TKey, TAnswer> Watch, Task Ended);
+    private sealed record RunningWatch(QueryWatch<TKey, TResponse> Watch, Task Ended);
 }
 
 /// <summary>Waits until the index of the answer about a thing is above a known one.</summary>
-internal delegate ValueTask<RpcResult<WatchedAnswer<TAnswer>>> WatchedQuery<TKey, TAnswer>(
+internal delegate ValueTask<RpcResult<WatchResult<TResponse>>> WatchedQuery<TKey, TResponse>(
     TKey thing,
     ulong index,
     CancellationToken cancellationToken
 );
 
 /// <summary>An answer and its index.</summary>
-internal readonly record struct WatchedAnswer<T>(ulong Index, T Value);
+internal readonly record struct WatchResult<T>(ulong Index, T Value);

@@ -39,7 +39,7 @@ public static class MemberTags
         tags["acls"] = config.Acl.Enabled ? "1" : "0";
         tags["ft_fs"] = "1";
         tags["ft_si"] = "1";
-        if (config.Tls.Rpc is { HasAuthorities: true, HasCertificate: true })
+        if (config.Tls.Rpc is { HasCACertificates: true, HasCertificate: true })
         {
             tags["use_tls"] = "1";
         }

@@ -43,8 +43,8 @@ internal sealed partial class ProxyConfigLoop(
     /// <summary>Updates the proxies until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
-        var answers = new QueryWatches<ProxyQuery, ServiceConfigResponse>(
-            AskAsync,
+        var responses = new QueryWatches<ProxyQuery, ServiceConfigResponse>(
+            RequestAsync,
             _wake.Raise,
             LogFailed,
             time,
@@ -53,11 +53,11 @@ internal sealed partial class ProxyConfigLoop(
         local.Changed += _wake.Raise;
         try
         {
-            var seen = (Proxies: -1L, Answers: -1L);
+            var seen = (Proxies: -1L, Responses: -1L);
             while (true)
             {
                 var view = local.View;
-                var current = (view.ProxyVersion, answers.Version);
+                var current = (view.ProxyVersion, responses.Version);
                 if (current == seen)
                 {
                     await _wake.WaitAsync(TimeSpan.MaxValue, stopping);
@@ -70,10 +70,10 @@ internal sealed partial class ProxyConfigLoop(
                     id => QueryOf(view.Services[id]),
                     StringComparer.Ordinal
                 );
-                answers.Follow(queries.Values.ToHashSet(), stopping);
+                responses.Follow(queries.Values.ToHashSet(), stopping);
                 foreach (var (id, query) in queries)
                 {
-                    if ((answers.Find(query) ?? WithoutAnswer(answers.ErrorOf(query))) is { } central)
+                    if ((responses.Find(query) ?? WithoutResponse(responses.ErrorOf(query))) is { } central)
                     {
                         local.Change(now => Merge(now, id, query, central));
                     }
@@ -83,7 +83,7 @@ internal sealed partial class ProxyConfigLoop(
         finally
         {
             local.Changed -= _wake.Raise;
-            await answers.StopAsync();
+            await responses.StopAsync();
         }
     }
 
@@ -107,7 +107,7 @@ internal sealed partial class ProxyConfigLoop(
     /// A proxy is registered without central configuration if the servers refuse to answer, for lack of rights for example. While they cannot
     /// answer, it waits: the catalog cannot be written either.
     /// </summary>
-    private static ServiceConfigResponse? WithoutAnswer(RpcError? error) =>
+    private static ServiceConfigResponse? WithoutResponse(RpcError? error) =>
         error?.Kind is null or RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited
             ? null
             : ServiceConfigResponse.Empty;
@@ -156,7 +156,7 @@ internal sealed partial class ProxyConfigLoop(
             );
     }
 
-    private async ValueTask<RpcResult<WatchedAnswer<ServiceConfigResponse>>> AskAsync(
+    private async ValueTask<RpcResult<WatchResult<ServiceConfigResponse>>> RequestAsync(
         ProxyQuery query,
         ulong index,
         CancellationToken cancellationToken
@@ -171,7 +171,7 @@ internal sealed partial class ProxyConfigLoop(
             cancellationToken
         );
         return result.TryGet(out var reply, out var error)
-            ? new WatchedAnswer<ServiceConfigResponse>(reply.Index, reply)
+            ? new WatchResult<ServiceConfigResponse>(reply.Index, reply)
             : error;
     }
 

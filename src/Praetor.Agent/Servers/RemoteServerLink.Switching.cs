@@ -83,7 +83,7 @@ public sealed partial class RemoteServerLink
         if (
             Servers is [var current, _, ..]
             && current == server
-            && await AskForLeaderAsync(server, stopping) is { } fault
+            && await QueryLeaderAsync(server, stopping) is { } fault
         )
         {
             await TryChooseServerWithLeaderAsync(server, fault, stopping);
@@ -113,7 +113,7 @@ public sealed partial class RemoteServerLink
         if (
             reply is not QueryMeta { KnownLeader: true } meta
             || meta.LastContact.ToTimeSpan() <= BehindMax
-            || (request is IServerRequest { Datacenter: { Length: > 0 } asked } && asked != server.Datacenter)
+            || (request is IServerRequest { Datacenter: { Length: > 0 } requested } && requested != server.Datacenter)
         )
         {
             return;
@@ -137,7 +137,7 @@ public sealed partial class RemoteServerLink
     {
         foreach (var server in Servers.Where(it => it != leaderless))
         {
-            if (await AskForLeaderAsync(server, cancellationToken) is null)
+            if (await QueryLeaderAsync(server, cancellationToken) is null)
             {
                 lock (_gate)
                 {
@@ -155,14 +155,14 @@ public sealed partial class RemoteServerLink
     }
 
     /// <summary>Null if the server names a leader in time; otherwise why not.</summary>
-    private async ValueTask<RpcError?> AskForLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
+    private async ValueTask<RpcError?> QueryLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
     {
-        var asked = await CallDeadline.RunAsync(
+        var requested = await CallDeadline.RunAsync(
             ended => remote.CallAsync(server, StatusMethods.Leader, new(), ended),
             LeaderSearchMax,
             time,
             cancellationToken
         );
-        return asked.Error ?? (asked.Value.Length > 0 ? null : RpcError.NoLeader);
+        return requested.Error ?? (requested.Value.Length > 0 ? null : RpcError.NoLeader);
     }
 }

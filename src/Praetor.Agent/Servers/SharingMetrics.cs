@@ -29,7 +29,7 @@ public sealed class SharingMetrics : IDisposable
 
     internal void Shared() => _shared.Add(1);
 
-    internal void AnsweredFromView(TimeSpan age) => _age.Record(age.TotalSeconds);
+    internal void ServedFromView(TimeSpan age) => _age.Record(age.TotalSeconds);
 
     public void Dispose() => _meter.Dispose();
 }

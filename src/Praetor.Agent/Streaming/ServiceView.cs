@@ -29,7 +29,7 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
 }
 
 /// <summary>The reply of a server that had the same instances as a view, and the timestamp at which its call began.</summary>
-internal sealed record Confirmation(long AskedAt, QueryMeta Reply);
+internal sealed record Confirmation(long RequestedAt, QueryMeta Reply);
 
 /// <summary>
 /// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes again when the
@@ -170,9 +170,9 @@ internal sealed partial class ServiceView(
             {
                 restores ??= _content.Restores;
                 // As a server does: those who wait while the state is restored get the restored one.
-                var isAnswer =
+                var isResponse =
                     _content.Index > minIndex || _content.Restores > restores || waitOver.IsCancellationRequested;
-                if (_isOver || isAnswer)
+                if (_isOver || isResponse)
                 {
                     return _isOver || _content.Index == 0
                         ? null

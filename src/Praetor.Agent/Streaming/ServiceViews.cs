@@ -36,7 +36,7 @@ public sealed class ServiceViews(
     /// <summary>Some 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last client has its answer.</summary>
     private const long UnusedBytesMax = 64 * 1024 * 1024;
 
-    private readonly ChildTasks _following = new(logger);
+    private readonly ChildTasks _followers = new(logger);
     private readonly CancellationTokenSource _leaving = new();
     private readonly ByteBudget _unusedViews = new(Math.Min(UnusedBytesMax, HeapLimit.Bytes / 6));
     private readonly InstancePool _pool = new();
@@ -47,7 +47,7 @@ public sealed class ServiceViews(
     private readonly Dictionary<ViewKey, ServiceView> _views = [];
 
     /// <summary>Runs the views until stopping.</summary>
-    public Task RunAsync(CancellationToken stopping) => _following.RunAsync(stopping);
+    public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
     /// <summary>Answers a query when the index is above the client's, or when its wait is over.</summary>
     public ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitAsync(
@@ -146,7 +146,7 @@ public sealed class ServiceViews(
             view = new ServiceView(key, servers, remote, _unusedViews, _pool, time, _jitter, logger);
             view.TryEnter();
             _views[key] = view;
-            _following.Begin(stopping => RunAsync(view, stopping));
+            _followers.Begin(stopping => RunAsync(view, stopping));
             return view;
         }
     }

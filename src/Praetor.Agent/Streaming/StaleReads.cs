@@ -77,13 +77,13 @@ public sealed class StaleReads(
     {
         if (method != (object)HealthMethods.ServiceNodes || request is not ServiceSpecificRequest read || !Serves(read))
         {
-            return ChangesAnswers(method, request)
+            return ChangesResponses(method, request)
                 ? WriteAsync(method, request, cancellationToken)
                 : inner.CallAsync(method, request, cancellationToken);
         }
 
         var key = ViewKey.Of(read);
-        return TryAnswer(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
+        return TryRespond(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
             : isCounted ? inner.CallAsync(method, request, cancellationToken)
             : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
     }
@@ -122,7 +122,7 @@ public sealed class StaleReads(
         && (read.Datacenter.Length == 0 || read.Datacenter == datacenter)
         && StreamedHealth.FitsView(read);
 
-    private static bool ChangesAnswers<TRequest>(RpcMethod method, TRequest request) =>
+    private static bool ChangesResponses<TRequest>(RpcMethod method, TRequest request) =>
         !method.IsRead
         && (
             method.Name is "Catalog.Register" or "Catalog.Deregister"
@@ -152,7 +152,7 @@ public sealed class StaleReads(
         return result;
     }
 
-    private IndexedCheckServiceNodes? TryAnswer(ViewKey key, ServiceSpecificRequest read, out bool isCounted)
+    private IndexedCheckServiceNodes? TryRespond(ViewKey key, ServiceSpecificRequest read, out bool isCounted)
     {
         Service? service;
         long writtenAt;
@@ -170,20 +170,20 @@ public sealed class StaleReads(
 
         if (
             service.View?.ReadConfirmed() is not var (instances, index, confirmation)
-            || confirmation.AskedAt <= writtenAt
+            || confirmation.RequestedAt <= writtenAt
         )
         {
             return null;
         }
 
-        var elapsed = time.GetElapsedTime(confirmation.AskedAt);
+        var elapsed = time.GetElapsedTime(confirmation.RequestedAt);
         var age = GoDuration.From(elapsed + confirmation.Reply.LastContact.ToTimeSpan());
         if (elapsed > TokenCheckAgeMax || (read.MaxStaleDuration > GoDuration.Zero && age > read.MaxStaleDuration))
         {
             return null;
         }
 
-        metrics.AnsweredFromView(age.ToTimeSpan());
+        metrics.ServedFromView(age.ToTimeSpan());
         return new IndexedCheckServiceNodes
         {
             Nodes = read.Select(instances),
@@ -265,7 +265,7 @@ public sealed class StaleReads(
             AllowStale = true,
             Services = [.. ofToken.Select(static it => it.Key.Service)],
         };
-        var askedAt = time.GetTimestamp();
+        var requestedAt = time.GetTimestamp();
         var result = await CallDeadline.RunAsync(
             ended => inner.CallAsync(HealthMethods.ServiceVersions, request, ended),
             ConfirmationTimeout,
@@ -292,7 +292,7 @@ public sealed class StaleReads(
             }
 
             service.View ??= views.Enter(service.Key);
-            service.View?.Confirm(version, new Confirmation(askedAt, reply));
+            service.View?.Confirm(version, new Confirmation(requestedAt, reply));
         }
 
         return error;

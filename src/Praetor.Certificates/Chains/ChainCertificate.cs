@@ -30,7 +30,7 @@ internal sealed class ChainCertificate
     private readonly int _version;
 
     // Null without the extension Basic Constraints.
-    private bool? _isAuthority;
+    private bool? _isCA;
     private X509KeyUsageFlags _keyUsages;
     private string?[] _purposes = [];
 
@@ -108,7 +108,7 @@ internal sealed class ChainCertificate
 
     /// <summary>Whether its key may sign certificates. A certificate before version 3 cannot say so, and may only if it is configured.</summary>
     public bool MaySign(bool isConfigured) =>
-        (_isAuthority ?? (isConfigured && _version < 3))
+        (_isCA ?? (isConfigured && _version < 3))
         && (_keyUsages == X509KeyUsageFlags.None || _keyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign));
 
     /// <summary>Whether its extended key usages permit a purpose; without any they permit all.</summary>
@@ -136,7 +136,7 @@ internal sealed class ChainCertificate
         switch (extension)
         {
             case X509BasicConstraintsExtension { Oid.Value: "2.5.29.19" } basic:
-                _isAuthority = basic.CertificateAuthority;
+                _isCA = basic.CertificateAuthority;
                 PathLengthMax = basic.HasPathLengthConstraint ? basic.PathLengthConstraint : null;
                 return true;
             case X509KeyUsageExtension usage:

@@ -13,12 +13,12 @@ namespace Praetor.Certificates.Chains;
 /// 3. The chain ends at an authority, which need not be self-signed. The peer's own certificate may be one itself.
 /// 4. The whole chain permits the purpose and the names. This comes last, so that only constraints that an authority has signed cost time.
 /// </remarks>
-/// <param name="authorities">The trusted certificates.</param>
+/// <param name="caCertificates">The trusted certificates.</param>
 /// <param name="sent">The further certificates that the peer has sent, in any order. None of them is trusted.</param>
 /// <param name="purpose">The extended key usage that is needed.</param>
 /// <param name="now">The time at which all certificates must be valid.</param>
 internal sealed class ChainSearch(
-    IReadOnlyList<ChainCertificate> authorities,
+    IReadOnlyList<ChainCertificate> caCertificates,
     IReadOnlyList<ChainCertificate> sent,
     Oid purpose,
     DateTimeOffset now
@@ -44,7 +44,7 @@ internal sealed class ChainSearch(
         }
 
         _chain.Add(own);
-        var isTrusted = authorities.Any(own.IsSameAs) ? Holds(FaultOfChain()) : ReachesAuthority();
+        var isTrusted = caCertificates.Any(own.IsSameAs) ? Holds(FaultOfChain()) : ReachesCA();
         return isTrusted ? null : _fault ?? "certificate signed by unknown authority";
     }
 
@@ -52,11 +52,11 @@ internal sealed class ChainSearch(
     public static string TextOf(DateTimeOffset time) =>
         time.UtcDateTime.ToString("yyyy-MM-ddTHH:mm:ssZ", CultureInfo.InvariantCulture);
 
-    private bool ReachesAuthority() =>
-        authorities.Any(issuer => ContinuesWith(issuer, isAuthority: true))
-        || sent.Any(issuer => ContinuesWith(issuer, isAuthority: false));
+    private bool ReachesCA() =>
+        caCertificates.Any(issuer => ContinuesWith(issuer, isCA: true))
+        || sent.Any(issuer => ContinuesWith(issuer, isCA: false));
 
-    private bool ContinuesWith(ChainCertificate issuer, bool isAuthority)
+    private bool ContinuesWith(ChainCertificate issuer, bool isCA)
     {
         var last = _chain[^1];
         if (!last.NamesAsIssuer(issuer) || _chain.Exists(issuer.HasSubjectOf) || !IsSignedBy(last, issuer))
@@ -64,13 +64,13 @@ internal sealed class ChainSearch(
             return false;
         }
 
-        if (!Holds(FaultOfItself(issuer) ?? FaultOfIssuer(issuer, isAuthority)))
+        if (!Holds(FaultOfItself(issuer) ?? FaultOfIssuer(issuer, isCA)))
         {
             return false;
         }
 
         _chain.Add(issuer);
-        var isValid = isAuthority ? Holds(FaultOfChain()) : ReachesAuthority();
+        var isValid = isCA ? Holds(FaultOfChain()) : ReachesCA();
         _chain.RemoveAt(_chain.Count - 1);
         return isValid;
     }
@@ -91,8 +91,8 @@ internal sealed class ChainSearch(
             : null;
     }
 
-    private string? FaultOfIssuer(ChainCertificate issuer, bool isAuthority) =>
-        !issuer.MaySign(isAuthority) ? "certificate is not authorized to sign other certificates"
+    private string? FaultOfIssuer(ChainCertificate issuer, bool isCA) =>
+        !issuer.MaySign(isCA) ? "certificate is not authorized to sign other certificates"
         : _chain.Count - 1 > issuer.PathLengthMax ? "too many intermediates for path length constraint"
         : null;
 

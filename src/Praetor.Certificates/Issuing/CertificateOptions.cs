@@ -4,7 +4,7 @@ using System.Security.Cryptography;
 namespace Praetor.Certificates.Issuing;
 
 /// <summary>The properties of a new certificate authority.</summary>
-public sealed record AuthorityOptions
+public sealed record CAOptions
 {
     /// <summary>How long it is valid.</summary>
     public required int Days { get; init; }

@@ -11,7 +11,7 @@ namespace Praetor.Certificates.Issuing;
 public static class MeshCertificates
 {
     /// <summary>The constraints of an authority. One that signs only leaves has the path length 0.</summary>
-    public static IEnumerable<X509Extension> ForAuthority(bool signsOnlyLeaves) =>
+    public static IEnumerable<X509Extension> ForCA(bool signsOnlyLeaves) =>
         [
             new X509KeyUsageExtension(
                 X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign,

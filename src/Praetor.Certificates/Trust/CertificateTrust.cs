@@ -16,21 +16,21 @@ public sealed class CertificateTrust
     // A peer chooses the names that an error text repeats. A longer text is cut.
     private const int FaultLengthMax = 600;
 
-    private readonly Lazy<List<ChainCertificate>> _authorities;
+    private readonly Lazy<List<ChainCertificate>> _caCertificates;
 
-    private CertificateTrust(Func<List<ChainCertificate>> authorities) => _authorities = new(authorities);
+    private CertificateTrust(Func<List<ChainCertificate>> caCertificates) => _caCertificates = new(caCertificates);
 
     /// <summary>The authorities of this machine. They are read when the first certificate is verified.</summary>
-    public static CertificateTrust Machine { get; } = new(MachineAuthorities);
+    public static CertificateTrust Machine { get; } = new(MachineCACertificates);
 
     /// <summary>Each authority in PEM, without whatever else its file has.</summary>
-    public IReadOnlyList<string> Pems => [.. Authorities.Select(static it => it.Pem)];
+    public IReadOnlyList<string> Pems => [.. CACertificates.Select(static it => it.Pem)];
 
     /// <summary>The authorities; for <see cref="Machine"/> this reads them.</summary>
-    internal IReadOnlyList<ChainCertificate> Authorities => _authorities.Value;
+    internal IReadOnlyList<ChainCertificate> CACertificates => _caCertificates.Value;
 
     // Windows adds authorities when they are first needed, and like macOS it has a list of those that it distrusts. Go asks these systems too.
-    private bool AsksSystem => this == Machine && !OperatingSystem.IsLinux();
+    private bool UsesSystemRoots => this == Machine && !OperatingSystem.IsLinux();
 
     /// <summary>Trusts the certificates in a PEM text, which need not be self-signed.</summary>
     /// <param name="pem">The text. Blocks of other kinds are ignored.</param>
@@ -38,13 +38,13 @@ public sealed class CertificateTrust
     /// <returns>Null if the text has no certificate that can be used.</returns>
     public static CertificateTrust? FromPem(string pem, Action<string>? skipped = null)
     {
-        var authorities = new List<ChainCertificate>();
+        var caCertificates = new List<ChainCertificate>();
         foreach (var (number, encoded) in PemBlocks.Certificates(pem).Index())
         {
             try
             {
                 using var certificate = X509CertificateLoader.LoadCertificate(encoded);
-                authorities.Add(new ChainCertificate(certificate));
+                caCertificates.Add(new ChainCertificate(certificate));
             }
             catch (CryptographicException damaged)
             {
@@ -52,12 +52,12 @@ public sealed class CertificateTrust
             }
         }
 
-        return authorities.Count > 0 ? new CertificateTrust(() => authorities) : null;
+        return caCertificates.Count > 0 ? new CertificateTrust(() => caCertificates) : null;
     }
 
     /// <summary>Trusts the authorities of all these sets.</summary>
     internal static CertificateTrust Union(IReadOnlyList<CertificateTrust> sets) =>
-        new(() => [.. sets.SelectMany(static set => set.Authorities)]);
+        new(() => [.. sets.SelectMany(static set => set.CACertificates)]);
 
     /// <summary>Whether the certificate of a connection's peer is for a host. It says nothing about who has signed it.</summary>
     public static bool HasName(SslStream connection, string host) =>
@@ -104,7 +104,7 @@ public sealed class CertificateTrust
         try
         {
             var search = new ChainSearch(
-                Authorities,
+                CACertificates,
                 [.. sent.Select(static it => new ChainCertificate(it))],
                 purpose,
                 now
@@ -128,7 +128,9 @@ public sealed class CertificateTrust
     internal static X509ChainPolicy PolicyOf(CertificateTrust? trust) =>
         new()
         {
-            TrustMode = trust is { AsksSystem: true } ? X509ChainTrustMode.System : X509ChainTrustMode.CustomRootTrust,
+            TrustMode = trust is { UsesSystemRoots: true }
+                ? X509ChainTrustMode.System
+                : X509ChainTrustMode.CustomRootTrust,
             RevocationMode = X509RevocationMode.NoCheck,
             DisableCertificateDownloads = true,
         };
@@ -137,7 +139,7 @@ public sealed class CertificateTrust
     internal string? FaultOf(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
     {
         var now = TimeProvider.System.GetUtcNow();
-        if (!AsksSystem)
+        if (!UsesSystemRoots)
         {
             return FaultOf(own, chain.ChainPolicy.ExtraStore, purpose, host, now);
         }
@@ -155,9 +157,9 @@ public sealed class CertificateTrust
 
     private static string? ErrorOf(string? fault) => fault is null ? null : $"x509: {Printable(fault)}";
 
-    private static List<ChainCertificate> MachineAuthorities()
+    private static List<ChainCertificate> MachineCACertificates()
     {
         using var store = new X509Store(StoreName.Root, StoreLocation.LocalMachine, OpenFlags.ReadOnly);
-        return [.. FromPem(store.Certificates.ExportCertificatePems())?.Authorities ?? []];
+        return [.. FromPem(store.Certificates.ExportCertificatePems())?.CACertificates ?? []];
     }
 }

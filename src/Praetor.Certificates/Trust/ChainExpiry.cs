@@ -36,8 +36,8 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
     /// <returns>Null if there is neither a certificate nor an authority.</returns>
     public static ChainExpiry? Of(OwnCertificate? own, CertificateTrust? trust)
     {
-        var authorities = trust?.Authorities ?? [];
-        var first = own is null ? Latest(authorities) : ChainOf(own, authorities).MinBy(static it => it.NotAfter);
+        var caCertificates = trust?.CACertificates ?? [];
+        var first = own is null ? Latest(caCertificates) : ChainOf(own, caCertificates).MinBy(static it => it.NotAfter);
         return first is null ? null : new ChainExpiry(first.Subject.Name, first.NotBefore, first.NotAfter);
     }
 
@@ -47,11 +47,11 @@ public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateT
         : NotAfter - now < WarningTimeMax && NotAfter - now < (NotAfter - NotBefore) / 3 ? CertificateAge.NearExpiry
         : CertificateAge.Valid;
 
-    private static List<ChainCertificate> ChainOf(OwnCertificate own, IReadOnlyList<ChainCertificate> authorities)
+    private static List<ChainCertificate> ChainOf(OwnCertificate own, IReadOnlyList<ChainCertificate> caCertificates)
     {
-        List<ChainCertificate> issuers = [.. authorities, .. own.Chain[1..]];
+        List<ChainCertificate> issuers = [.. caCertificates, .. own.Chain[1..]];
         var chain = own.Chain[..1];
-        while (!authorities.Any(chain[^1].IsSameAs) && Latest(issuers.Where(chain[^1].NamesAsIssuer)) is { } issuer)
+        while (!caCertificates.Any(chain[^1].IsSameAs) && Latest(issuers.Where(chain[^1].NamesAsIssuer)) is { } issuer)
         {
             issuers.RemoveAll(chain[^1].NamesAsIssuer);
             chain.Add(issuer);

@@ -1,9 +1,9 @@
 using System.Text;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Acl;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Acl;
+using Praetor.RestClient;
+using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Acl;
 

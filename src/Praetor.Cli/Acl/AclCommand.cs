@@ -5,14 +5,14 @@ namespace Praetor.Cli.Acl;
 
 /// <summary>A sub-command of <c>acl</c>: a few requests, of which each can fail with a text of its own, and one output.</summary>
 internal abstract class AclCommand()
-    : AgentAskingCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
 {
     protected sealed override Task<int> ExecuteAsync(
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error",
             async client =>

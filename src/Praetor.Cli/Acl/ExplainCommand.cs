@@ -51,9 +51,9 @@ internal sealed class ExplainCommand : AclCommand
         var accessor = _accessorId.IsSet
             ? await call.TokenIdAsync(_accessorId.Value, cancellationToken).OrFailAsync("Error determining token ID")
             : "";
-        var asked = (parts[0], parts.ElementAtOrDefault(1) ?? "", _access.Value);
+        var requested = (parts[0], parts.ElementAtOrDefault(1) ?? "", _access.Value);
         var explanation = await call
-            .Api.ExplainAsync(accessor, asked, Reading, cancellationToken)
+            .Api.ExplainAsync(accessor, requested, Reading, cancellationToken)
             .OrFailAsync("Error explaining the permission");
         ExitCode = explanation.Allow ? ExitCodes.Success : Denied;
         return _format.Show(explanation, static (value, _) => TextOf(value));

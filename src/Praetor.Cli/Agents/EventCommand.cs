@@ -1,12 +1,12 @@
 using System.Text;
 using Praetor.Cli.Running;
-using Praetor.Client.Events;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient.Events;
 
 namespace Praetor.Cli.Agents;
 
 /// <summary>Fires an event that goes to all agents: <c>event</c>.</summary>
-internal sealed class EventCommand : AgentAskingCommand
+internal sealed class EventCommand : ApiCommand
 {
     private readonly GoFlag<string> _name;
     private readonly GoFlag<string> _node;
@@ -65,7 +65,7 @@ internal sealed class EventCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, fault));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error firing event",
             async client =>

@@ -4,7 +4,7 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Agents;
 
 /// <summary>Has a failed member count as left: <c>force-leave</c>.</summary>
-internal sealed class ForceLeaveCommand : AgentAskingCommand
+internal sealed class ForceLeaveCommand : ApiCommand
 {
     private readonly GoFlag<bool> _prune;
     private readonly GoFlag<bool> _wan;
@@ -41,7 +41,7 @@ internal sealed class ForceLeaveCommand : AgentAskingCommand
             return Task.FromResult(FailWithHelp(context, "A single node name must be specified to force leave."));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error force leaving",
             async client =>

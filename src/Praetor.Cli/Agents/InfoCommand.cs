@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Agents;
 
 /// <summary>Shows an agent's figures: <c>info</c>.</summary>
-internal sealed class InfoCommand() : AgentAskingCommand(HttpFlagKinds.Client)
+internal sealed class InfoCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor info [options]";
 
@@ -19,7 +19,7 @@ internal sealed class InfoCommand() : AgentAskingCommand(HttpFlagKinds.Client)
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error querying agent",
             async client =>

@@ -1,11 +1,11 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Agents;
 
 /// <summary>Has an agent join others: <c>join</c>.</summary>
-internal sealed class JoinCommand : AgentAskingCommand
+internal sealed class JoinCommand : ApiCommand
 {
     private readonly GoFlag<bool> _wan;
 
@@ -37,7 +37,7 @@ internal sealed class JoinCommand : AgentAskingCommand
             return Task.FromResult(FailWithHelp(context, "At least one address to join must be specified."));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error joining",
             async client =>

@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Agents;
 
 /// <summary>Has an agent leave its cluster and end: <c>leave</c>.</summary>
-internal sealed class LeaveCommand() : AgentAskingCommand(HttpFlagKinds.Client)
+internal sealed class LeaveCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor leave [options]";
 
@@ -26,7 +26,7 @@ internal sealed class LeaveCommand() : AgentAskingCommand(HttpFlagKinds.Client)
             return Task.FromResult(ExitCodes.Failure);
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error leaving",
             async client =>

@@ -1,11 +1,11 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Agents;
 
 /// <summary>Takes a node or a service out of discovery and puts it back, or lists what is out: <c>maint</c>.</summary>
-internal sealed class MaintCommand : AgentAskingCommand
+internal sealed class MaintCommand : ApiCommand
 {
     /// <summary>The check that keeps a node out.</summary>
     private const string NodeCheck = "_node_maintenance";
@@ -55,7 +55,7 @@ internal sealed class MaintCommand : AgentAskingCommand
         }
 
         return !_enable.Value && !_disable.Value
-                ? AskAsync(
+                ? RequestAsync(
                     context,
                     "Error querying Consul agent",
                     client => ListAsync(context, client, cancellationToken)
@@ -93,7 +93,7 @@ internal sealed class MaintCommand : AgentAskingCommand
     }
 
     private Task<int> SetNodeAsync(CommandContext context, CancellationToken cancellationToken) =>
-        AskAsync(
+        RequestAsync(
             context,
             $"Error {(_enable.Value ? "enabling" : "disabling")} node maintenance",
             async client =>
@@ -105,7 +105,7 @@ internal sealed class MaintCommand : AgentAskingCommand
         );
 
     private Task<int> SetServiceAsync(CommandContext context, CancellationToken cancellationToken) =>
-        AskAsync(
+        RequestAsync(
             context,
             $"Error {(_enable.Value ? "enabling" : "disabling")} service maintenance",
             async client =>

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client.Agents;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.RestClient.Agents;
 
 namespace Praetor.Cli.Agents;
 
 /// <summary>Lists the members of a gossip pool: <c>members</c>.</summary>
-internal sealed class MembersCommand : AgentAskingCommand
+internal sealed class MembersCommand : ApiCommand
 {
     private const string AllSegments = "_all";
 
@@ -50,7 +50,7 @@ internal sealed class MembersCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, $"Failed to compile status regexp: {error}"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error retrieving members",
             async client =>

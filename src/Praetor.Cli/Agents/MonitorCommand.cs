@@ -4,7 +4,7 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Agents;
 
 /// <summary>Shows the log of an agent as it is written: <c>monitor</c>.</summary>
-internal sealed class MonitorCommand : AgentAskingCommand
+internal sealed class MonitorCommand : ApiCommand
 {
     private readonly GoFlag<string> _level;
     private readonly GoFlag<bool> _json;
@@ -40,7 +40,7 @@ internal sealed class MonitorCommand : AgentAskingCommand
         using var ended = new EndSignal(context, cancellationToken);
         try
         {
-            return await AskAsync(
+            return await RequestAsync(
                 context,
                 "Error starting monitor",
                 async client =>

@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Agents;
 
 /// <summary>Has an agent read its configuration again: <c>reload</c>.</summary>
-internal sealed class ReloadCommand() : AgentAskingCommand(HttpFlagKinds.Client)
+internal sealed class ReloadCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor reload [options]";
 
@@ -20,7 +20,7 @@ internal sealed class ReloadCommand() : AgentAskingCommand(HttpFlagKinds.Client)
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error reloading",
             async client =>

@@ -1,13 +1,13 @@
 using System.Globalization;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Coordinates;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Agents;
 
 /// <summary>Estimates the round-trip time between two nodes from their network coordinates: <c>rtt</c>.</summary>
-internal sealed class RttCommand : AgentAskingCommand
+internal sealed class RttCommand : ApiCommand
 {
     private readonly GoFlag<bool> _wan;
 
@@ -42,7 +42,7 @@ internal sealed class RttCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, Names));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error getting coordinates",
             async client =>

@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Catalog;
 
 /// <summary>Lists the known datacenters: <c>catalog datacenters</c>.</summary>
-internal sealed class CatalogDatacentersCommand() : AgentAskingCommand(HttpFlagKinds.Server)
+internal sealed class CatalogDatacentersCommand() : ApiCommand(HttpFlagKinds.Server)
 {
     protected override string Usage => "praetor catalog datacenters [options]";
 
@@ -25,7 +25,7 @@ internal sealed class CatalogDatacentersCommand() : AgentAskingCommand(HttpFlagK
             return Task.FromResult(Fail(context, $"Too many arguments (expected 0, got {arguments.Count})"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error listing datacenters",
             async client =>

@@ -1,13 +1,13 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Catalog;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Catalog;
 
 /// <summary>Lists nodes: <c>catalog nodes</c>.</summary>
-internal sealed class CatalogNodesCommand : AgentAskingCommand
+internal sealed class CatalogNodesCommand : ApiCommand
 {
     /// <summary>How many characters of a node's ID the short table shows.</summary>
     private const int ShortIdLength = 8;
@@ -50,7 +50,7 @@ internal sealed class CatalogNodesCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(0, arguments);
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error listing nodes",
             async client =>

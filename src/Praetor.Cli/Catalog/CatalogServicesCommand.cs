@@ -1,13 +1,13 @@
 using System.Text;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Catalog;
 
 /// <summary>Lists services, of all nodes or of one: <c>catalog services</c>.</summary>
-internal sealed class CatalogServicesCommand : AgentAskingCommand
+internal sealed class CatalogServicesCommand : ApiCommand
 {
     /// <summary>Blanks between a name and its tags, at least.</summary>
     private const int Gap = 6;
@@ -45,7 +45,7 @@ internal sealed class CatalogServicesCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(0, arguments);
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error listing services",
             async client =>

@@ -1,12 +1,12 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Model.Catalog;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Catalog;
 
 /// <summary>Lists the checks that fail, or the instances of a service with their worst check: <c>health</c>.</summary>
-internal sealed class HealthCommand : AgentAskingCommand
+internal sealed class HealthCommand : ApiCommand
 {
     // Room for a URL and the reason after it. The JSON has the whole output.
     private const int OutputLengthMax = 200;
@@ -37,7 +37,7 @@ internal sealed class HealthCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(1, arguments);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error reading the checks",
             async client =>

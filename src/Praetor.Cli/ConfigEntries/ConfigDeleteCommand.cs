@@ -4,7 +4,7 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.ConfigEntries;
 
 /// <summary>Deletes a configuration entry: <c>config delete</c>.</summary>
-internal sealed class ConfigDeleteCommand : AgentAskingCommand
+internal sealed class ConfigDeleteCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;
     private readonly GoFlag<string> _name;
@@ -63,7 +63,7 @@ internal sealed class ConfigDeleteCommand : AgentAskingCommand
             (kind, name) = (entry.Kind, entry.Name);
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             $"Error deleting config entry {kind}/{name}",
             async client =>

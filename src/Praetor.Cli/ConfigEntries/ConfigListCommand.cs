@@ -5,7 +5,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Cli.ConfigEntries;
 
 /// <summary>Lists the names of the configuration entries of a kind: <c>config list</c>.</summary>
-internal sealed class ConfigListCommand : AgentAskingCommand
+internal sealed class ConfigListCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;
     private readonly GoFlag<string> _filter;
@@ -33,7 +33,7 @@ internal sealed class ConfigListCommand : AgentAskingCommand
     ) =>
         _kind.Value.Length == 0
             ? Task.FromResult(Fail(context, "Must specify the -kind parameter"))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 $"Error listing config entries for kind {GoQuote.Quote(_kind.Value)}",
                 async client =>

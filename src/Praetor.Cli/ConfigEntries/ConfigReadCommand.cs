@@ -6,7 +6,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.ConfigEntries;
 
 /// <summary>Shows a configuration entry as JSON: <c>config read</c>.</summary>
-internal sealed class ConfigReadCommand : AgentAskingCommand
+internal sealed class ConfigReadCommand : ApiCommand
 {
     private readonly GoFlag<string> _kind;
     private readonly GoFlag<string> _name;
@@ -39,7 +39,7 @@ internal sealed class ConfigReadCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, $"Must specify the -{missing} parameter"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             $"Error reading config entry {_kind.Value}/{_name.Value}",
             async client =>

@@ -4,7 +4,7 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.ConfigEntries;
 
 /// <summary>Writes a configuration entry: <c>config write</c>.</summary>
-internal sealed class ConfigWriteCommand : AgentAskingCommand
+internal sealed class ConfigWriteCommand : ApiCommand
 {
     private readonly GoFlag<bool> _cas;
     private readonly GoFlag<ulong> _modifyIndex;
@@ -48,7 +48,7 @@ internal sealed class ConfigWriteCommand : AgentAskingCommand
             return Fail(context, fault);
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             $"Error writing config entry {entry.Kind}/{entry.Name}",
             async client =>

@@ -5,7 +5,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.Connect;
 
 /// <summary>Shows the configuration of the certificate authority: <c>connect ca get-config</c>.</summary>
-internal sealed class CAGetConfigCommand : AgentAskingCommand
+internal sealed class CAGetConfigCommand : ApiCommand
 {
     public CAGetConfigCommand()
         : base(HttpFlagKinds.Server) { }
@@ -24,7 +24,7 @@ internal sealed class CAGetConfigCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error querying CA configuration",
             async client =>

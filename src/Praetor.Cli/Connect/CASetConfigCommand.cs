@@ -1,14 +1,14 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Json;
 using Praetor.Model.Mesh;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect;
 
 /// <summary>Replaces the configuration of the certificate authority: <c>connect ca set-config</c>.</summary>
-internal sealed class CASetConfigCommand : AgentAskingCommand
+internal sealed class CASetConfigCommand : ApiCommand
 {
     private readonly GoFlag<string> _file;
     private readonly GoFlag<bool> _force;
@@ -67,7 +67,7 @@ internal sealed class CASetConfigCommand : AgentAskingCommand
             return Fail(context, $"Error parsing config file: {bad.Message}");
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error setting CA configuration",
             async client =>

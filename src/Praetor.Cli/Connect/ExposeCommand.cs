@@ -2,11 +2,11 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect;
 
@@ -14,7 +14,7 @@ namespace Praetor.Cli.Connect;
 /// Adds a service to a listener of an ingress gateway, and allows the gateway to call it: <c>connect expose</c>. The entry is changed as JSON, so
 /// that fields which this client does not know stay.
 /// </summary>
-internal sealed class ExposeCommand : AgentAskingCommand
+internal sealed class ExposeCommand : ApiCommand
 {
     private readonly GoFlag<string> _gateway;
     private readonly GoFlag<string> _service;
@@ -52,7 +52,7 @@ internal sealed class ExposeCommand : AgentAskingCommand
         var service = NameOf(_service, "A service must be given via the -service flag.");
         return _port.Value == 0
             ? throw new CommandException("A port must be provided via the -port flag.")
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error setting up the intention",
                 async client =>

@@ -1,5 +1,5 @@
 using System.Globalization;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
 
@@ -18,7 +18,7 @@ internal sealed class DebugCapture(
 )
 {
     /// <summary>Records what does not change: the agent, its machine and the members.</summary>
-    public async Task RecordFactsAsync(CancellationToken cancellationToken)
+    public async Task RecordClusterDetailsAsync(CancellationToken cancellationToken)
     {
         await RecordAsync("host", "host.json", "/v1/agent/host", cancellationToken);
         await RecordAsync("agent", "agent.json", "/v1/agent/self", cancellationToken);

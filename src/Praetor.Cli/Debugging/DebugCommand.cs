@@ -3,14 +3,14 @@ using System.Globalization;
 using System.IO.Compression;
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
 
 /// <summary>Records an agent for a while, and makes an archive of it for people who look into a problem: <c>debug</c>.</summary>
-internal sealed class DebugCommand : AgentAskingCommand
+internal sealed class DebugCommand : ApiCommand
 {
     private static readonly GoDuration DurationMin = GoDuration.FromSeconds(10);
     private static readonly GoDuration IntervalMin = GoDuration.FromSeconds(5);
@@ -93,7 +93,7 @@ internal sealed class DebugCommand : AgentAskingCommand
             : null;
         return fault is not null
             ? Fail(context, fault)
-            : await AskAsync(
+            : await RequestAsync(
                 context,
                 "Capture validation failed: error querying target agent",
                 client => RecordAsync(context, client, folder, targets, cancellationToken)
@@ -120,7 +120,7 @@ internal sealed class DebugCommand : AgentAskingCommand
             Report($"           Capture: '{string.Join(", ", targets)}'");
             Directory.CreateDirectory(folder);
             var capture = new DebugCapture(client, folder, targets, context.Clock, Report);
-            await capture.RecordFactsAsync(ended.Token);
+            await capture.RecordClusterDetailsAsync(ended.Token);
             if (_since.Value.Length > 0)
             {
                 Report("Not captured: logs, metrics and profiles of the past (-since), which the agent does not keep");

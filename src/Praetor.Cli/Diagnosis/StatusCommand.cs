@@ -1,17 +1,17 @@
 using System.Net;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 using static System.FormattableString;
 
 namespace Praetor.Cli.Diagnosis;
 
 /// <summary>Says what is wrong with an agent and its servers, and what to do: <c>status</c>.</summary>
-internal sealed class StatusCommand : AgentAskingCommand
+internal sealed class StatusCommand : ApiCommand
 {
     // The agent waits up to 39 s for servers, after it has resolved the token.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
@@ -43,7 +43,7 @@ internal sealed class StatusCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(0, arguments);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error examining the cluster",
             async client =>

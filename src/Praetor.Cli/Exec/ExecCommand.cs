@@ -1,16 +1,16 @@
 using System.Globalization;
 using Praetor.Cli.Agents;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Events;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.RemoteExecution;
+using Praetor.RestClient;
+using Praetor.RestClient.Events;
 
 namespace Praetor.Cli.Exec;
 
 /// <summary>Has agents run a command, and shows what it wrote on each: <c>exec</c>.</summary>
-internal sealed class ExecCommand : AgentAskingCommand
+internal sealed class ExecCommand : ApiCommand
 {
     private readonly GoFlag<string> _node;
     private readonly GoFlag<string> _service;
@@ -86,7 +86,7 @@ internal sealed class ExecCommand : AgentAskingCommand
         var job = await JobAsync(context, arguments, ended.Token);
         try
         {
-            return await AskAsync(
+            return await RequestAsync(
                 context,
                 "Error running the command",
                 client => RunAsync(context, client, job, ended.Token)

@@ -1,11 +1,11 @@
-using Praetor.Client;
-using Praetor.Client.Events;
-using Praetor.Client.Sessions;
 using Praetor.Foundation.Bytes;
 using Praetor.Model.Json;
 using Praetor.Model.Kv;
 using Praetor.Model.RemoteExecution;
 using Praetor.Model.Sessions;
+using Praetor.RestClient;
+using Praetor.RestClient.Events;
+using Praetor.RestClient.Sessions;
 
 namespace Praetor.Cli.Exec;
 

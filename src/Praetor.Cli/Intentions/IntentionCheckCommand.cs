@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Says whether one service may connect to another: <c>intention check</c>.</summary>
-internal sealed class IntentionCheckCommand : AgentAskingCommand
+internal sealed class IntentionCheckCommand : ApiCommand
 {
     // The exit code 1 means that the connection is denied.
     private const int Undecided = 2;
@@ -35,7 +35,7 @@ internal sealed class IntentionCheckCommand : AgentAskingCommand
         }
 
         var exitCode = Undecided;
-        await AskAsync(
+        await RequestAsync(
             context,
             "Error checking the connection",
             async client =>

@@ -1,16 +1,16 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Json;
 using Praetor.Model.Mesh;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Creates intentions that have IDs: <c>intention create</c>.</summary>
-internal sealed class IntentionCreateCommand : AgentAskingCommand
+internal sealed class IntentionCreateCommand : ApiCommand
 {
     private readonly GoFlag<bool> _allow;
     private readonly GoFlag<bool> _deny;
@@ -70,8 +70,11 @@ internal sealed class IntentionCreateCommand : AgentAskingCommand
         {
             var failure = $"Error creating intention {GoQuote.Quote(IntentionText.Of(intention))}";
             if (
-                await AskAsync(context, failure, client => WriteAsync(context, client, intention, cancellationToken))
-                != ExitCodes.Success
+                await RequestAsync(
+                    context,
+                    failure,
+                    client => WriteAsync(context, client, intention, cancellationToken)
+                ) != ExitCodes.Success
             )
             {
                 return ExitCodes.Failure;

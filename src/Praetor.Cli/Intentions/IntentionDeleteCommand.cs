@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Deletes one intention: <c>intention delete</c>.</summary>
-internal sealed class IntentionDeleteCommand : AgentAskingCommand
+internal sealed class IntentionDeleteCommand : ApiCommand
 {
     public IntentionDeleteCommand()
         : base(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition) { }
@@ -24,7 +24,7 @@ internal sealed class IntentionDeleteCommand : AgentAskingCommand
     ) =>
         arguments.Count is not (1 or 2)
             ? Fail(context, "command requires exactly 1 or 2 arguments")
-            : await AskAsync(
+            : await RequestAsync(
                 context,
                 "Error deleting the intention",
                 async client =>

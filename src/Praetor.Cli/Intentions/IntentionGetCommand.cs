@@ -9,7 +9,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Shows one intention: <c>intention get</c>.</summary>
-internal sealed class IntentionGetCommand : AgentAskingCommand
+internal sealed class IntentionGetCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -33,12 +33,12 @@ internal sealed class IntentionGetCommand : AgentAskingCommand
     ) =>
         arguments.Count is not (1 or 2)
             ? Fail(context, "command requires exactly 1 or 2 arguments")
-            : await AskAsync(
+            : await RequestAsync(
                 context,
                 "Error reading the intention",
                 async client =>
                 {
-                    var (found, asked) = arguments is [var source, var destination]
+                    var (found, requested) = arguments is [var source, var destination]
                         ? (
                             await client.Intentions.GetAsync(source, destination, Reading, cancellationToken),
                             $"source {GoQuote.Quote(source)} and destination {GoQuote.Quote(destination)}"
@@ -49,7 +49,7 @@ internal sealed class IntentionGetCommand : AgentAskingCommand
                         );
                     if (found is null)
                     {
-                        return Fail(context, $"Intention not found with {asked}");
+                        return Fail(context, $"Intention not found with {requested}");
                     }
 
                     context.Output.Write(

@@ -6,7 +6,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Lists all intentions: <c>intention list</c>.</summary>
-internal sealed class IntentionListCommand : AgentAskingCommand
+internal sealed class IntentionListCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -28,7 +28,7 @@ internal sealed class IntentionListCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        await AskAsync(
+        await RequestAsync(
             context,
             "Failed to retrieve the intentions list",
             async client =>

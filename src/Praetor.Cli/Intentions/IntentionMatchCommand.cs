@@ -5,7 +5,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Cli.Intentions;
 
 /// <summary>Lists the intentions that apply to a service: <c>intention match</c>.</summary>
-internal sealed class IntentionMatchCommand : AgentAskingCommand
+internal sealed class IntentionMatchCommand : ApiCommand
 {
     private readonly GoFlag<bool> _source;
     private readonly GoFlag<bool> _destination;
@@ -39,7 +39,7 @@ internal sealed class IntentionMatchCommand : AgentAskingCommand
         arguments is not [var name] ? Fail(context, "Error: command requires exactly one argument: src or dst")
         : _source.Value && _destination.Value
             ? Fail(context, "Error: only one of -source or -destination may be specified")
-        : await AskAsync(
+        : await RequestAsync(
             context,
             "Error matching the connection",
             async client =>

@@ -11,7 +11,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.Journal;
 
 /// <summary>A command that prints one page of the journal.</summary>
-internal abstract class EventListingCommand : AgentAskingCommand
+internal abstract class EventListingCommand : ApiCommand
 {
     private readonly GoFlag<GoDuration> _since;
     private readonly GoFlag<ulong> _limit;
@@ -36,7 +36,7 @@ internal abstract class EventListingCommand : AgentAskingCommand
         JournalRequest selection,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error reading the change history",
             async client =>

@@ -1,8 +1,8 @@
 using System.Globalization;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Model.Journal;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Journal;
 

@@ -9,7 +9,7 @@ using Praetor.Model.Journal;
 namespace Praetor.Cli.Journal;
 
 /// <summary>Shows one change of a key: <c>kv diff</c>.</summary>
-internal sealed class KvDiffCommand : AgentAskingCommand
+internal sealed class KvDiffCommand : ApiCommand
 {
     private readonly GoFlag<ulong> _index;
 
@@ -35,7 +35,7 @@ internal sealed class KvDiffCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error reading the change history",
             async client =>

@@ -61,7 +61,7 @@ internal sealed class KvHistoryCommand : EventListingCommand
             throw new CommandException($"Error! {key} is a prefix. Add -recurse to purge all keys under it");
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             $"Error! Did not purge {key}",
             async client =>

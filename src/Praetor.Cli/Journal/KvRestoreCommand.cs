@@ -1,13 +1,13 @@
 using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Kv;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Journal;
 
 /// <summary>Writes an earlier value of a key again: <c>kv restore</c>. It is an ordinary write, with the rights of one.</summary>
-internal sealed class KvRestoreCommand : AgentAskingCommand
+internal sealed class KvRestoreCommand : ApiCommand
 {
     private readonly GoFlag<ulong> _before;
 
@@ -37,7 +37,7 @@ internal sealed class KvRestoreCommand : AgentAskingCommand
     )
     {
         var key = KeyChange.KeyOf(arguments);
-        return AskAsync(
+        return RequestAsync(
             context,
             $"Error! Did not restore {key}",
             client => RestoreAsync(context, client, key, cancellationToken)

@@ -1,11 +1,11 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Kv;
 
 /// <summary>Removes a key, or all keys below a prefix: <c>kv delete</c>.</summary>
-internal sealed class KvDeleteCommand : AgentAskingCommand
+internal sealed class KvDeleteCommand : ApiCommand
 {
     private readonly GoFlag<bool> _recurse;
     private readonly GoFlag<bool> _cas;
@@ -47,7 +47,7 @@ internal sealed class KvDeleteCommand : AgentAskingCommand
         }
 
         return _recurse.Value
-            ? AskAsync(
+            ? RequestAsync(
                 context,
                 $"Error! Did not delete prefix {key}",
                 async client =>
@@ -56,7 +56,7 @@ internal sealed class KvDeleteCommand : AgentAskingCommand
                     return KvText.Succeed(context, $"Deleted keys with prefix: {key}");
                 }
             )
-            : AskAsync(
+            : RequestAsync(
                 context,
                 $"Error! Did not delete key {key}",
                 client => DeleteAsync(context, client, key, cancellationToken)

@@ -4,7 +4,7 @@ namespace Praetor.Cli.Kv;
 
 /// <summary>Writes all entries below a prefix as JSON: <c>kv export</c>.</summary>
 internal sealed class KvExportCommand()
-    : AgentAskingCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
+    : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
 {
     protected override string Usage => "praetor kv export [options] [PREFIX]";
 
@@ -28,7 +28,7 @@ internal sealed class KvExportCommand()
         }
 
         var prefix = KvText.WithoutSlash(arguments.Count == 0 ? "" : arguments[0]);
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error querying Consul agent",
             async client =>

@@ -1,12 +1,12 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Kv;
 
 /// <summary>Shows one entry, all entries below a prefix, or their keys: <c>kv get</c>.</summary>
-internal sealed class KvGetCommand : AgentAskingCommand
+internal sealed class KvGetCommand : ApiCommand
 {
     private readonly GoFlag<bool> _base64;
     private readonly GoFlag<bool> _detailed;
@@ -63,7 +63,7 @@ internal sealed class KvGetCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, "Error! Missing KEY argument"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error querying Consul agent",
             client =>

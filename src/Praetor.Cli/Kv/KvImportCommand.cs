@@ -2,16 +2,16 @@ using System.Buffers.Text;
 using System.Text;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Bytes;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Kv;
 
 /// <summary>Writes the entries of an export: <c>kv import</c>.</summary>
-internal sealed class KvImportCommand : AgentAskingCommand
+internal sealed class KvImportCommand : ApiCommand
 {
     // What every Consul takes in a transaction: 64 operations, and 512 KiB with the JSON around them.
     private const int BatchLength = 64;
@@ -59,7 +59,7 @@ internal sealed class KvImportCommand : AgentAskingCommand
             return Fail(context, $"Error! {data.Error}");
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error! Failed writing data",
             client => ImportAsync(context, client, json, cancellationToken)

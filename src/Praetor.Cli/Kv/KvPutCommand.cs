@@ -1,13 +1,13 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Kv;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Kv;
 
 /// <summary>Writes an entry, optionally only under a condition, and locks or unlocks it: <c>kv put</c>.</summary>
-internal sealed class KvPutCommand : AgentAskingCommand
+internal sealed class KvPutCommand : ApiCommand
 {
     private readonly GoFlag<bool> _cas;
     private readonly GoFlag<ulong> _modifyIndex;
@@ -88,7 +88,7 @@ internal sealed class KvPutCommand : AgentAskingCommand
             Session = _session.Value,
             Value = _base64.Value ? Decode(context, value) : value,
         };
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error! Failed writing data",
             client =>

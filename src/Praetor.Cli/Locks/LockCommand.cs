@@ -1,14 +1,14 @@
 using System.ComponentModel;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Locks;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
+using Praetor.RestClient.Locks;
 
 namespace Praetor.Cli.Locks;
 
 /// <summary>Runs a command while it holds a lock or a place in a semaphore: <c>lock</c>.</summary>
-internal sealed class LockCommand : AgentAskingCommand
+internal sealed class LockCommand : ApiCommand
 {
     // For an agent that hangs. After the TTL of the session the servers may free the lock themselves.
     private static readonly TimeSpan ReleaseMax = TimeSpan.FromSeconds(15);
@@ -79,7 +79,7 @@ internal sealed class LockCommand : AgentAskingCommand
         }
 
         using var ended = new EndSignal(context, cancellationToken);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Lock acquisition failed",
             async client =>

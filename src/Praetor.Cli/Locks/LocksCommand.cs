@@ -4,7 +4,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Locks;
 
 /// <summary>Lists the keys that sessions hold: <c>locks</c>.</summary>
-internal sealed class LocksCommand : AgentAskingCommand
+internal sealed class LocksCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -29,7 +29,7 @@ internal sealed class LocksCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(1, arguments);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error listing locks",
             async client =>

@@ -2,9 +2,9 @@ using System.ComponentModel;
 using System.Diagnostics;
 using System.Security.Cryptography;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Login;
 using Praetor.Model.Acl;
+using Praetor.RestClient;
+using Praetor.RestClient.Login;
 
 namespace Praetor.Cli.Login;
 

@@ -1,12 +1,12 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Login;
 
 /// <summary>Gets a token from an auth method and writes its secret to a file: <c>login</c>.</summary>
-internal sealed class LoginCommand : AgentAskingCommand
+internal sealed class LoginCommand : ApiCommand
 {
     private const string Failure = "Error logging in";
 
@@ -117,7 +117,7 @@ internal sealed class LoginCommand : AgentAskingCommand
         Func<ApiClient, Task<AclToken>> login,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             Failure,
             async client =>

@@ -3,7 +3,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Login;
 
 /// <summary>Deletes a token that a login created: <c>logout</c>.</summary>
-internal sealed class LogoutCommand() : AgentAskingCommand(HttpFlagKinds.Server)
+internal sealed class LogoutCommand() : ApiCommand(HttpFlagKinds.Server)
 {
     protected override string Usage => "praetor logout [options]";
 
@@ -22,7 +22,7 @@ internal sealed class LogoutCommand() : AgentAskingCommand(HttpFlagKinds.Server)
     ) =>
         arguments.Count > 0
             ? Task.FromResult(Fail(context, "Should have no non-flag arguments."))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error destroying token",
                 async client =>

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Login;
 
@@ -69,7 +69,7 @@ internal sealed class RedirectListener : IDisposable
                 using var connection = await _listener.AcceptTcpClientAsync(ended);
                 using var timeout = new CancellationTokenSource(RequestTimeMax, _clock);
                 using var limit = CancellationTokenSource.CreateLinkedTokenSource(ended, timeout.Token);
-                if (await AnswerAsync(connection.GetStream(), state, limit.Token) is { } query)
+                if (await RespondAsync(connection.GetStream(), state, limit.Token) is { } query)
                 {
                     return query;
                 }
@@ -83,7 +83,11 @@ internal sealed class RedirectListener : IDisposable
         return null;
     }
 
-    private static async Task<string?> AnswerAsync(Stream connection, string state, CancellationToken cancellationToken)
+    private static async Task<string?> RespondAsync(
+        Stream connection,
+        string state,
+        CancellationToken cancellationToken
+    )
     {
         var (request, length) = (new byte[RequestBytesMax], 0);
         while (request.AsSpan(0, length).IndexOf("\r\n\r\n"u8) < 0)
@@ -105,9 +109,9 @@ internal sealed class RedirectListener : IDisposable
         var (status, text) = redirect is null
             ? ("404 Not Found", "This request does not belong to the login that is in progress.")
             : ("200 OK", "You can close this page and return to the terminal.");
-        var answer =
+        var response =
             $"HTTP/1.1 {status}\r\nContent-Type: text/plain\r\nContent-Length: {text.Length}\r\nConnection: close\r\n\r\n{text}";
-        await connection.WriteAsync(Encoding.ASCII.GetBytes(answer), cancellationToken);
+        await connection.WriteAsync(Encoding.ASCII.GetBytes(response), cancellationToken);
         return redirect;
     }
 }

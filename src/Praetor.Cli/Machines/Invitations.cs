@@ -1,21 +1,21 @@
 using Praetor.Certificates.Trust;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Machines;
 
 /// <summary>Makes join tokens through an agent's API.</summary>
 /// <param name="client">Its token needs <c>acl:write</c> and <c>agent:read</c>.</param>
-/// <param name="authorities">The text of the servers' <c>ca_file</c>.</param>
-public sealed class Invitations(ApiClient client, string authorities)
+/// <param name="caCertificates">The text of the servers' <c>ca_file</c>.</param>
+public sealed class Invitations(ApiClient client, string caCertificates)
 {
     /// <summary>Where <c>init</c> and <c>join</c> write by default, and the packages' service reads.</summary>
     public const string ConfigFolder = "/etc/consul.d";
 
     /// <summary>The path of the <c>ca_file</c> in that folder.</summary>
-    public const string AuthorityFile = "tls/servers-ca.pem";
+    public const string CAFile = "tls/servers-ca.pem";
 
     public static readonly GoDuration DefaultLifetime = GoDuration.FromSeconds(3600);
 
@@ -32,7 +32,7 @@ public sealed class Invitations(ApiClient client, string authorities)
     )
     {
         var trust =
-            CertificateTrust.FromPem(authorities)
+            CertificateTrust.FromPem(caCertificates)
             ?? throw new CommandException("The servers' CA file contains no certificate.");
         var token = new JoinToken
         {

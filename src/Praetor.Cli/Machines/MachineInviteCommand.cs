@@ -1,13 +1,13 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Machines;
 
 /// <summary>Prints a new join token: <c>machine invite</c>.</summary>
-internal sealed class MachineInviteCommand : AgentAskingCommand
+internal sealed class MachineInviteCommand : ApiCommand
 {
     private readonly GoFlag<bool> _forServers;
     private readonly GoFlag<long> _count;
@@ -35,7 +35,7 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
         _folder = Flags.AddString(
             "config-dir",
             Invitations.ConfigFolder,
-            $"The directory that contains the CA certificate {Invitations.AuthorityFile}. A joining machine "
+            $"The directory that contains the CA certificate {Invitations.CAFile}. A joining machine "
                 + "trusts only this CA."
         );
     }
@@ -61,12 +61,12 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
         : _lifetime.Value == GoDuration.Zero ? throw new CommandException("A join token must expire: -ttl cannot be 0.")
         : _count.Value is < 0 or > MachineTokens.CountMax
             ? throw new CommandException("-count must be between 1 and 1000.")
-        : AskAsync(
+        : RequestAsync(
             context,
             "Error creating the join token",
             async client =>
             {
-                var token = await new Invitations(client, Authorities()).CreateAsync(
+                var token = await new Invitations(client, CACertificates()).CreateAsync(
                     _forServers.Value,
                     _count.Value == 0 ? null : (int)_count.Value,
                     _lifetime.Value,
@@ -77,9 +77,9 @@ internal sealed class MachineInviteCommand : AgentAskingCommand
             }
         );
 
-    private string Authorities()
+    private string CACertificates()
     {
-        var path = Path.Combine(_folder.Value, Invitations.AuthorityFile);
+        var path = Path.Combine(_folder.Value, Invitations.CAFile);
         try
         {
             return File.ReadAllText(path);

@@ -1,12 +1,12 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Machines;
 
 /// <summary>Deletes a join token, or the token and the records of a machine: <c>machine revoke</c>.</summary>
-internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.Client)
+internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
 {
     protected override string Usage => "praetor machine revoke [options] NAME|TOKEN";
 
@@ -31,7 +31,7 @@ internal sealed class MachineRevokeCommand() : AgentAskingCommand(HttpFlagKinds.
     ) =>
         arguments is not [var subject]
             ? Task.FromResult(FailWithHelp(context, "Pass exactly one machine name or join token."))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error revoking",
                 async client =>

@@ -5,7 +5,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Shows the configuration of autopilot: <c>operator autopilot get-config</c>.</summary>
-internal sealed class AutopilotGetConfigCommand : AgentAskingCommand
+internal sealed class AutopilotGetConfigCommand : ApiCommand
 {
     public AutopilotGetConfigCommand()
         : base(HttpFlagKinds.Server) { }
@@ -24,7 +24,7 @@ internal sealed class AutopilotGetConfigCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error querying Autopilot configuration",
             async client =>

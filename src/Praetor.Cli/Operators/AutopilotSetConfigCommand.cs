@@ -6,7 +6,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Changes the configuration of autopilot: <c>operator autopilot set-config</c>.</summary>
-internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
+internal sealed class AutopilotSetConfigCommand : ApiCommand
 {
     private readonly GoFlag<bool> _cleanupDeadServers;
     private readonly GoFlag<GoDuration> _lastContactThreshold;
@@ -71,7 +71,7 @@ internal sealed class AutopilotSetConfigCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error setting Autopilot configuration",
             async client =>

@@ -9,7 +9,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Shows what autopilot knows of the servers: <c>operator autopilot state</c>.</summary>
-internal sealed class AutopilotStateCommand : AgentAskingCommand
+internal sealed class AutopilotStateCommand : ApiCommand
 {
     private const string Pretty = "pretty";
     private const string Json = "json";
@@ -40,7 +40,7 @@ internal sealed class AutopilotStateCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, $"Invalid format: {_format.Value}. Use one of: {Pretty}, {Json}"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error querying Autopilot state",
             async client =>

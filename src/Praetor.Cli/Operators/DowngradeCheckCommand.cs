@@ -4,7 +4,7 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Lists what bars the way back to Consul 1.16: <c>operator downgrade-check</c>.</summary>
-internal sealed class DowngradeCheckCommand : AgentAskingCommand
+internal sealed class DowngradeCheckCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -29,7 +29,7 @@ internal sealed class DowngradeCheckCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error checking the state",
             async client =>

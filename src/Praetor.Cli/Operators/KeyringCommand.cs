@@ -1,13 +1,13 @@
 using System.Globalization;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Keyrings;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Operators;
 
 /// <summary>Manages the keys of encrypted gossip: <c>keyring</c>.</summary>
-internal sealed class KeyringCommand : AgentAskingCommand
+internal sealed class KeyringCommand : ApiCommand
 {
     private const int RelayFactorMax = 5;
 
@@ -92,7 +92,7 @@ internal sealed class KeyringCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, "Error parsing relay factor: Relay factor must be in range: [0, 5]"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "error",
             async client =>

@@ -6,7 +6,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Lists the servers of the Raft group: <c>operator raft list-peers</c>.</summary>
-internal sealed class RaftListPeersCommand : AgentAskingCommand
+internal sealed class RaftListPeersCommand : ApiCommand
 {
     private const string Unknown = "-";
     private readonly TableFormat _format;
@@ -30,7 +30,7 @@ internal sealed class RaftListPeersCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error getting peers: Failed to retrieve raft configuration",
             async client =>

@@ -5,7 +5,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Removes a server from the Raft group: <c>operator raft remove-peer</c>.</summary>
-internal sealed class RaftRemovePeerCommand : AgentAskingCommand
+internal sealed class RaftRemovePeerCommand : ApiCommand
 {
     private readonly GoFlag<string> _address;
     private readonly GoFlag<string> _id;
@@ -45,7 +45,7 @@ internal sealed class RaftRemovePeerCommand : AgentAskingCommand
             return Task.FromResult(Fail(context, $"{Failure}: cannot give both an address and id"));
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             Failure,
             async client =>

@@ -1,11 +1,11 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Operators;
 
 /// <summary>Transfers the leadership to another server: <c>operator raft transfer-leader</c>.</summary>
-internal sealed class RaftTransferLeaderCommand : AgentAskingCommand
+internal sealed class RaftTransferLeaderCommand : ApiCommand
 {
     private const string Failure = "Error transfering leadership";
 
@@ -30,7 +30,7 @@ internal sealed class RaftTransferLeaderCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             Failure,
             async client =>

@@ -6,7 +6,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Compares the state of all servers: <c>operator state-hash</c>.</summary>
-internal sealed class StateHashCommand : AgentAskingCommand
+internal sealed class StateHashCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -31,7 +31,7 @@ internal sealed class StateHashCommand : AgentAskingCommand
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
     ) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error comparing the servers",
             async client =>
@@ -48,27 +48,27 @@ internal sealed class StateHashCommand : AgentAskingCommand
                         ),
                     ]
                 );
-                return Judge(context, servers);
+                return Evaluate(context, servers);
             }
         );
 
     /// <summary>
     /// A server that is down is no sign of damage, and servers that differ are: scripts can tell them apart by the exit code.
     /// </summary>
-    private static int Judge(CommandContext context, IReadOnlyList<ServerState> servers)
+    private static int Evaluate(CommandContext context, IReadOnlyList<ServerState> servers)
     {
-        var answers = servers.ToLookup(it => it.Hash.Length > 0);
-        if (answers[true].DistinctBy(it => it.Hash).Count() > 1)
+        var responses = servers.ToLookup(it => it.Hash.Length > 0);
+        if (responses[true].DistinctBy(it => it.Hash).Count() > 1)
         {
             return Fail(context, "The servers do not all have the same state");
         }
 
-        if (!answers[false].Any())
+        if (!responses[false].Any())
         {
             return ExitCodes.Success;
         }
 
-        var unknown = string.Join(", ", answers[false].Select(it => $"{it.Node} ({it.Address})"));
+        var unknown = string.Join(", ", responses[false].Select(it => $"{it.Node} ({it.Address})"));
         Fail(
             context,
             $"No hash from {unknown}: the state there is unknown. The servers that responded have the same state"

@@ -9,7 +9,7 @@ using Praetor.Model.Operations;
 namespace Praetor.Cli.Operators;
 
 /// <summary>Counts services, instances and nodes: <c>operator usage instances</c>.</summary>
-internal sealed class UsageInstancesCommand : AgentAskingCommand
+internal sealed class UsageInstancesCommand : ApiCommand
 {
     private readonly GoFlag<bool> _allDatacenters;
     private readonly GoFlag<bool> _billable;
@@ -46,7 +46,7 @@ internal sealed class UsageInstancesCommand : AgentAskingCommand
     ) =>
         _billable.Value && _connect.Value
             ? Task.FromResult(Fail(context, "Cannot specify both -billable and -connect flags"))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error fetching usage information",
                 async client =>

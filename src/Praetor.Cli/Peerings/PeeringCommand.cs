@@ -1,12 +1,12 @@
 using System.Text;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
 /// <summary>What the sub-commands of <c>peering</c> share: required flags, the format of the output, and one conversation with the agent.</summary>
-internal abstract class PeeringCommand() : AgentAskingCommand(HttpFlagKinds.Server | HttpFlagKinds.Partition)
+internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Partition)
 {
     private readonly List<(string Name, GoFlag<string> Flag)> _required = [];
     private GoFlag<string>? _format;
@@ -18,7 +18,7 @@ internal abstract class PeeringCommand() : AgentAskingCommand(HttpFlagKinds.Serv
 
     /// <summary>Asks the agent, and returns the output without its last line end.</summary>
     /// <exception cref="CommandException">There is nothing to show.</exception>
-    protected abstract Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken);
+    protected abstract Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken);
 
     protected sealed override Task<int> ExecuteAsync(
         CommandContext context,
@@ -29,12 +29,12 @@ internal abstract class PeeringCommand() : AgentAskingCommand(HttpFlagKinds.Serv
             ? Task.FromResult(Fail(context, $"Missing the required -{missing} flag"))
         : _format?.Value is not (null or "pretty" or "json")
             ? Task.FromResult(Fail(context, "Invalid format, valid formats are {pretty|json}"))
-        : AskAsync(
+        : RequestAsync(
             context,
             Failure,
             async client =>
             {
-                context.Output.WriteLine(await AnswerAsync(client, cancellationToken));
+                context.Output.WriteLine(await OutputAsync(client, cancellationToken));
                 return ExitCodes.Success;
             }
         );

@@ -1,5 +1,5 @@
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -22,7 +22,7 @@ internal sealed class PeeringDeleteCommand : PeeringCommand
 
     protected override string Failure => $"Error deleting peering for {_name.Value}";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         await client.Peerings.DeleteAsync(_name.Value, cancellationToken);
         return $"Successfully submitted peering connection, {_name.Value}, for deletion";

@@ -1,6 +1,6 @@
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Peerings;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -29,7 +29,7 @@ internal sealed class PeeringEstablishCommand : PeeringCommand
 
     protected override string Failure => $"Error establishing peering for {_name.Value}";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var parameters = new PeeringParameters
         {

@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -28,7 +28,7 @@ internal sealed class PeeringExportsCommand : PeeringCommand
 
     protected override string Failure => "Error reading peering";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var peering =
             await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)

@@ -1,5 +1,5 @@
-using Praetor.Client;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -20,7 +20,7 @@ internal sealed class PeeringListCommand : PeeringCommand
 
     protected override string Failure => "Error listing peerings";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var peerings = await client.Peerings.ListAsync(Reading, cancellationToken);
         return WritesJson ? TextOf(GoJson.EncodeList(peerings, GoJson.Compact))

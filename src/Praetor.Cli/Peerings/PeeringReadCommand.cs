@@ -1,7 +1,7 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -28,7 +28,7 @@ internal sealed class PeeringReadCommand : PeeringCommand
 
     protected override string Failure => "Error reading peering";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var peering =
             await client.Peerings.ReadAsync(_name.Value, Reading, cancellationToken)

@@ -1,7 +1,7 @@
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Json;
 using Praetor.Model.Peerings;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
@@ -36,7 +36,7 @@ internal sealed class PeeringTokenCommand : PeeringCommand
 
     protected override string Failure => $"Error generating peering token for {_name.Value}";
 
-    protected override async Task<string> AnswerAsync(ApiClient client, CancellationToken cancellationToken)
+    protected override async Task<string> OutputAsync(ApiClient client, CancellationToken cancellationToken)
     {
         var parameters = new PeeringParameters
         {

@@ -1,4 +1,4 @@
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
 

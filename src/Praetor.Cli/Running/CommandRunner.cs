@@ -54,8 +54,8 @@ public sealed class CommandRunner(CommandTable table)
             return CompletionSetup.Run(context, setup.TrimStart('-') == InstallFlag);
         }
 
-        var asksForHelp = line.TakeWhile(argument => argument != "--").Any(IsHelp);
-        if (words.Count == 0 && asksForHelp)
+        var wantsHelp = line.TakeWhile(argument => argument != "--").Any(IsHelp);
+        if (words.Count == 0 && wantsHelp)
         {
             context.Output.Write(context.Named(Overview()));
             return ExitCodes.Success;
@@ -67,7 +67,7 @@ public sealed class CommandRunner(CommandTable table)
         }
 
         var command = entry.Make();
-        if (asksForHelp)
+        if (wantsHelp)
         {
             context.Output.Write(context.Named(command.Help));
             return ExitCodes.Success;

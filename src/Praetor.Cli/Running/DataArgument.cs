@@ -1,5 +1,5 @@
 using System.Text;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
 

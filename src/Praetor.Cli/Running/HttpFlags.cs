@@ -1,7 +1,7 @@
 using System.Globalization;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
 
@@ -29,8 +29,8 @@ internal sealed class HttpFlags
     private readonly GoFlag<string> _address;
     private readonly GoFlag<string> _token;
     private readonly GoFlag<string> _tokenFile;
-    private readonly GoFlag<string> _authorityFile;
-    private readonly GoFlag<string> _authorityFolder;
+    private readonly GoFlag<string> _caFile;
+    private readonly GoFlag<string> _caDirectory;
     private readonly GoFlag<string> _certificate;
     private readonly GoFlag<string> _key;
     private readonly GoFlag<string> _serverName;
@@ -55,8 +55,8 @@ internal sealed class HttpFlags
         );
         _token = Text("token", "The ACL token to send with each request. You can also set CONSUL_HTTP_TOKEN.");
         _tokenFile = Text("token-file", "A file that contains the ACL token. You can also set CONSUL_HTTP_TOKEN_FILE.");
-        _authorityFile = Text("ca-file", "A file of CA certificates to trust for TLS. You can also set CONSUL_CACERT.");
-        _authorityFolder = Text(
+        _caFile = Text("ca-file", "A file of CA certificates to trust for TLS. You can also set CONSUL_CACERT.");
+        _caDirectory = Text(
             "ca-path",
             "A directory of CA certificates to trust for TLS. You can also set CONSUL_CAPATH."
         );
@@ -128,8 +128,8 @@ internal sealed class HttpFlags
                 Partition = Over(settings.Partition, _partition),
                 Tls = settings.Tls with
                 {
-                    AuthorityFile = Over(settings.Tls.AuthorityFile, _authorityFile),
-                    AuthorityFolder = Over(settings.Tls.AuthorityFolder, _authorityFolder),
+                    CAFile = Over(settings.Tls.CAFile, _caFile),
+                    CADirectory = Over(settings.Tls.CADirectory, _caDirectory),
                     CertificateFile = Over(settings.Tls.CertificateFile, _certificate),
                     KeyFile = Over(settings.Tls.KeyFile, _key),
                     ServerName = Over(settings.Tls.ServerName, _serverName),

@@ -1,6 +1,6 @@
 using System.ComponentModel;
 using System.Diagnostics;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Running;
 

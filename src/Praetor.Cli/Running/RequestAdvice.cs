@@ -1,8 +1,8 @@
 using System.Net;
 using Praetor.Cli.Output;
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Model.Rpc;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Running;
 
@@ -13,17 +13,17 @@ internal sealed class RequestAdvice
     private const int Alive = 1;
 
     private readonly ApiClient _client;
-    private ApiAnswer? _last;
+    private ApiResponse? _last;
     private bool _isUnreachable;
     private bool _isFiltered;
 
     public RequestAdvice(ApiClient client)
     {
         _client = client;
-        client.Transport.Observer = answer =>
+        client.Transport.Observer = response =>
         {
-            (_last, _isUnreachable) = (answer, answer is null);
-            _isFiltered |= answer is { IsFiltered: true };
+            (_last, _isUnreachable) = (response, response is null);
+            _isFiltered |= response is { IsFiltered: true };
         };
     }
 

@@ -1,5 +1,5 @@
-using Praetor.Client;
 using Praetor.Foundation.Hcl;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 

@@ -1,11 +1,11 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
 /// <summary>Removes services from an agent, by ID or by the files that defined them: <c>services deregister</c>.</summary>
-internal sealed class ServicesDeregisterCommand : AgentAskingCommand
+internal sealed class ServicesDeregisterCommand : ApiCommand
 {
     private readonly GoFlag<string> _id;
 
@@ -56,7 +56,7 @@ internal sealed class ServicesDeregisterCommand : AgentAskingCommand
             }
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error deregistering service",
             client => DeregisterAsync(context, client, definitions, cancellationToken)

@@ -1,14 +1,14 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
 /// <summary>Adds peers to those that may use a service: <c>services export</c>.</summary>
-internal sealed class ServicesExportCommand : AgentAskingCommand
+internal sealed class ServicesExportCommand : ApiCommand
 {
     private readonly GoFlag<string> _name;
     private readonly GoFlag<string> _peers;
@@ -47,7 +47,7 @@ internal sealed class ServicesExportCommand : AgentAskingCommand
             : null;
         return fault is not null
             ? Task.FromResult(Fail(context, fault))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error writing config entry",
                 client => ExportAsync(context, client, cancellationToken)

@@ -7,7 +7,7 @@ using Praetor.Model.Json;
 namespace Praetor.Cli.Services;
 
 /// <summary>Lists the services that peers may use: <c>services exported-services</c>.</summary>
-internal sealed class ServicesExportedCommand : AgentAskingCommand
+internal sealed class ServicesExportedCommand : ApiCommand
 {
     private readonly GoFlag<string> _format;
     private readonly GoFlag<string> _filter;
@@ -35,7 +35,7 @@ internal sealed class ServicesExportedCommand : AgentAskingCommand
     ) =>
         _format.Value is not ("pretty" or "json")
             ? Task.FromResult(Fail(context, $"Invalid format, valid formats are {{pretty|json}}"))
-            : AskAsync(
+            : RequestAsync(
                 context,
                 "Error reading exported services",
                 async client =>

@@ -2,14 +2,14 @@ using System.Buffers;
 using System.Globalization;
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Json;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
 /// <summary>Registers services with an agent, from flags or from files: <c>services register</c>.</summary>
-internal sealed class ServicesRegisterCommand : AgentAskingCommand
+internal sealed class ServicesRegisterCommand : ApiCommand
 {
     private readonly GoFlag<string> _id;
     private readonly GoFlag<string> _name;
@@ -88,7 +88,7 @@ internal sealed class ServicesRegisterCommand : AgentAskingCommand
             }
         }
 
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error registering service",
             client => RegisterAsync(context, client, definitions, cancellationToken)

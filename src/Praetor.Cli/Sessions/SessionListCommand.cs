@@ -5,7 +5,7 @@ using Praetor.Model.Sessions;
 namespace Praetor.Cli.Sessions;
 
 /// <summary>Lists the sessions of a datacenter: <c>session list</c>.</summary>
-internal sealed class SessionListCommand : AgentAskingCommand
+internal sealed class SessionListCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -29,7 +29,7 @@ internal sealed class SessionListCommand : AgentAskingCommand
     )
     {
         RefuseMoreThan(0, arguments);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error listing sessions",
             async client =>

@@ -1,8 +1,8 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
 

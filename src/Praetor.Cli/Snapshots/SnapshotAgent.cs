@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Net;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Locks;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Loops;
 using Praetor.Model.Kv;
+using Praetor.RestClient;
+using Praetor.RestClient.Locks;
 
 namespace Praetor.Cli.Snapshots;
 
@@ -56,13 +56,13 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     public void Warn(string failure) => Log("WARN", failure);
 
     Task IBackupSource.WriteArchiveAsync(Stream output, CancellationToken cancellationToken) =>
-        AskAsync(client.Snapshots.SaveAsync(output, reading, cancellationToken));
+        RequestAsync(client.Snapshots.SaveAsync(output, reading, cancellationToken));
 
     Task IBackupSource.ReportAsync(GoodBackup backup, CancellationToken cancellationToken)
     {
         _failures = 0;
         Log("INFO", $"Saved and verified the backup {backup.Address}");
-        return AskAsync(
+        return RequestAsync(
             client.Kv.PutAsync(new DirEntry { Key = GoodBackup.Key, Value = backup.ToJson() }, cancellationToken)
         );
     }
@@ -124,7 +124,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         }
     }
 
-    private static async Task AskAsync(Task request)
+    private static async Task RequestAsync(Task request)
     {
         try
         {

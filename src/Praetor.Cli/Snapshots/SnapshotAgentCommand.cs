@@ -6,7 +6,7 @@ using Praetor.Foundation.Text;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>Takes backups through an agent's HTTP API: <c>snapshot agent</c>. The flags are those of Consul Enterprise's command.</summary>
-internal sealed class SnapshotAgentCommand : AgentAskingCommand
+internal sealed class SnapshotAgentCommand : ApiCommand
 {
     private readonly S3Flags _s3;
     private readonly GoFlag<GoDuration> _interval;
@@ -109,7 +109,7 @@ internal sealed class SnapshotAgentCommand : AgentAskingCommand
         }
 
         using var ended = new EndSignal(context, cancellationToken);
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error starting the snapshot agent",
             async client =>

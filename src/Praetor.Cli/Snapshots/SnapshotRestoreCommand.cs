@@ -1,12 +1,12 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Backups;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>Replaces the state of a datacenter by that of an archive: <c>snapshot restore</c>.</summary>
-internal sealed class SnapshotRestoreCommand : AgentAskingCommand
+internal sealed class SnapshotRestoreCommand : ApiCommand
 {
     private readonly S3Flags _s3;
 
@@ -80,7 +80,7 @@ internal sealed class SnapshotRestoreCommand : AgentAskingCommand
     }
 
     private Task<int> RestoreAsync(CommandContext context, Stream archive, CancellationToken cancellationToken) =>
-        AskAsync(
+        RequestAsync(
             context,
             "Error restoring snapshot",
             async client =>

@@ -1,15 +1,15 @@
 using System.Globalization;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>Saves the state of a datacenter as an archive: <c>snapshot save</c>.</summary>
-internal sealed class SnapshotSaveCommand : AgentAskingCommand
+internal sealed class SnapshotSaveCommand : ApiCommand
 {
     private readonly GoFlag<string> _appendFilename;
 
@@ -42,7 +42,7 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
             return Fail(context, SnapshotFiles.CountFault(arguments.Count));
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error saving snapshot",
             async client =>
@@ -121,10 +121,10 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
         }
 
         var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
-        var facts = _appendFilename
+        var details = _appendFilename
             .Value.Split(',')
-            .Select(fact =>
-                fact switch
+            .Select(detail =>
+                detail switch
                 {
                     "version" => $"-{agent.Version}",
                     "dc" => $"-{agent.Datacenter}",
@@ -132,7 +132,7 @@ internal sealed class SnapshotSaveCommand : AgentAskingCommand
                 }
             );
         var extension = Path.GetExtension(path);
-        return path[..^extension.Length] + string.Concat(facts) + extension;
+        return path[..^extension.Length] + string.Concat(details) + extension;
     }
 
     // File.Delete ignores a missing file, but throws for a missing folder.

@@ -1,7 +1,7 @@
 using Praetor.Certificates.Issuing;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Tls;
 
@@ -67,17 +67,17 @@ internal sealed class TlsCaCreateCommand : Command
             return Fail(context, fault);
         }
 
-        var options = new AuthorityOptions
+        var options = new CAOptions
         {
             Days = (int)_days.Value,
             CommonName = _commonName.Value,
             PermittedNames = _isConstrained.Value ? [.. _names.Value, "localhost", domain] : [],
             Uri = _cluster.Value.Length > 0 ? $"spiffe://{_cluster.Value}.{domain}" : null,
         };
-        using var authority = AgentAuthority.Create(options, context.Clock.GetUtcNow());
+        using var ca = AgentCA.Create(options, context.Clock.GetUtcNow());
         try
         {
-            files.Write(authority.Certificate);
+            files.Write(ca.Certificate);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -4,8 +4,8 @@ using Praetor.Certificates.Issuing;
 using Praetor.Certificates.Pem;
 using Praetor.Certificates.Trust;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Tls;
 
@@ -23,8 +23,8 @@ internal sealed class TlsCertCreateCommand : Command
     // Bounds the search for a free number in a folder.
     private const int FilesMax = 10_000;
 
-    private readonly GoFlag<string> _authority;
-    private readonly GoFlag<string> _authorityKey;
+    private readonly GoFlag<string> _ca;
+    private readonly GoFlag<string> _caKey;
     private readonly GoFlag<bool> _forServer;
     private readonly GoFlag<bool> _forClient;
     private readonly GoFlag<bool> _forUser;
@@ -45,13 +45,13 @@ internal sealed class TlsCertCreateCommand : Command
             "additional-ipaddress",
             "An additional IP address for the certificate. 127.0.0.1 is always included. May be repeated."
         );
-        _authority = Flags.AddString("ca", $"{DomainMark}-agent-ca.pem", "The file with the CA's certificate.");
+        _ca = Flags.AddString("ca", $"{DomainMark}-agent-ca.pem", "The file with the CA's certificate.");
         _forUser = Flags.AddBool("cli", false, "Creates a certificate for the command line.");
         _forClient = Flags.AddBool("client", false, "Creates a certificate for a client agent.");
         _days = Flags.AddInteger("days", 365, "How many days the certificate is valid.");
         _datacenter = Flags.AddString("dc", "dc1", "The datacenter in the certificate's name.");
         _domain = Flags.AddString("domain", "consul", "The DNS domain of the cluster.");
-        _authorityKey = Flags.AddString("key", $"{DomainMark}-agent-ca-key.pem", "The file with the CA's key.");
+        _caKey = Flags.AddString("key", $"{DomainMark}-agent-ca-key.pem", "The file with the CA's key.");
         _node = Flags.AddString("node", "", "Adds the name of this node to the certificate. Requires -server.");
         _forServer = Flags.AddBool("server", false, "Creates a certificate for a server.");
     }
@@ -76,9 +76,9 @@ internal sealed class TlsCertCreateCommand : Command
 
     private int Create(CommandContext context)
     {
-        if (_authority.Value.Length == 0 || _authorityKey.Value.Length == 0)
+        if (_ca.Value.Length == 0 || _caKey.Value.Length == 0)
         {
-            return Fail(context, $"Please provide the {(_authority.Value.Length == 0 ? "ca" : "key")}");
+            return Fail(context, $"Please provide the {(_ca.Value.Length == 0 ? "ca" : "key")}");
         }
 
         if (new[] { _forServer, _forClient, _forUser }.Count(static flag => flag.Value) != 1)
@@ -112,10 +112,10 @@ internal sealed class TlsCertCreateCommand : Command
             return Fail(context, "Could not find a filename that doesn't already exist");
         }
 
-        var authorityPath = PathOf(_authority);
-        var keyPath = PathOf(_authorityKey);
+        var caPath = PathOf(_ca);
+        var keyPath = PathOf(_caKey);
         if (
-            !TryRead(context, "Error reading CA", authorityPath, out var authorityPem)
+            !TryRead(context, "Error reading CA", caPath, out var caPem)
             || !TryRead(context, "Error reading CA key", keyPath, out var keyPem)
         )
         {
@@ -127,16 +127,16 @@ internal sealed class TlsCertCreateCommand : Command
             context.Output.WriteLine(WarningOfServers);
         }
 
-        context.Output.WriteLine($"==> Using {authorityPath} and {keyPath}");
+        context.Output.WriteLine($"==> Using {caPath} and {keyPath}");
         try
         {
-            using var authority = new AgentAuthority(KeyPair.FromPem(authorityPem, keyPem));
-            using var certificate = authority.Issue(OptionsOf(addresses), context.Clock.GetUtcNow());
+            using var ca = new AgentCA(KeyPair.FromPem(caPem, keyPem));
+            using var certificate = ca.Issue(OptionsOf(addresses), context.Clock.GetUtcNow());
             files.Write(certificate);
         }
         catch (CryptographicException unusable)
         {
-            return Fail(context, $"The CA in {authorityPath} and {keyPath} cannot be used: {unusable.Message}");
+            return Fail(context, $"The CA in {caPath} and {keyPath} cannot be used: {unusable.Message}");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -6,7 +6,7 @@ using Praetor.Model.Mesh;
 namespace Praetor.Cli.Troubleshooting;
 
 /// <summary>Prints the agent's explanation of a call through the mesh: <c>troubleshoot call</c>.</summary>
-internal sealed class CallCommand : AgentAskingCommand
+internal sealed class CallCommand : ApiCommand
 {
     private readonly TableFormat _format;
 
@@ -37,7 +37,7 @@ internal sealed class CallCommand : AgentAskingCommand
             return Fail(context, "Error: command requires exactly two arguments: src and dst");
         }
 
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error examining the call",
             async client =>

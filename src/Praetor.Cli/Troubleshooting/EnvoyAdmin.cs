@@ -1,8 +1,8 @@
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
 
@@ -10,7 +10,7 @@ namespace Praetor.Cli.Troubleshooting;
 internal sealed class EnvoyAdmin(GoFlagSet flags)
 {
     // Envoy answers from memory; a dump of thousands of clusters takes seconds.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     private readonly GoFlag<string> _address = flags.AddString(
         "envoy-admin-endpoint",
@@ -19,14 +19,14 @@ internal sealed class EnvoyAdmin(GoFlagSet flags)
     );
 
     /// <exception cref="ApiException">There is no answer in JSON.</exception>
-    public async Task<JsonElement> AskAsync(
+    public async Task<JsonElement> RequestAsync(
         CommandContext context,
         ApiRequest request,
         CancellationToken cancellationToken
     )
     {
         using var transport = new ApiTransport(new ClientSettings { Address = _address.Value }, context.Network);
-        using var late = new CancellationTokenSource(AnswerTimeMax, context.Clock);
+        using var late = new CancellationTokenSource(ResponseTimeMax, context.Clock);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         try
         {

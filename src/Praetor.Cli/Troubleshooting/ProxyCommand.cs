@@ -1,7 +1,7 @@
 using System.Text.Json;
 using Praetor.Cli.Running;
-using Praetor.Client.Asking;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
 
@@ -44,14 +44,14 @@ internal sealed class ProxyCommand : Command
             return Fail(context, "Exactly one of -upstream-envoy-id and -upstream-ip is required");
         }
 
-        Task<JsonElement> AskAsync(ApiRequest request) =>
-            _admin.AskAsync(context, request, cancellationToken).OrFailAsync("Error running the tests");
+        Task<JsonElement> RequestAsync(ApiRequest request) =>
+            _admin.RequestAsync(context, request, cancellationToken).OrFailAsync("Error running the tests");
 
-        var dump = new ConfigDump(await AskAsync(ApiRequest.Get("/config_dump")));
-        var clusters = await AskAsync(ApiRequest.Get("/clusters").With("format", "json"));
-        var certificates = await AskAsync(ApiRequest.Get("/certs"));
+        var dump = new ConfigDump(await RequestAsync(ApiRequest.Get("/config_dump")));
+        var clusters = await RequestAsync(ApiRequest.Get("/clusters").With("format", "json"));
+        var certificates = await RequestAsync(ApiRequest.Get("/certs"));
         var filter = $"{ProxyFindings.RejectedCounter}|{ProxyFindings.FailedCounter}";
-        var counters = await AskAsync(ApiRequest.Get("/stats").With("format", "json").With("filter", filter));
+        var counters = await RequestAsync(ApiRequest.Get("/stats").With("format", "json").With("filter", filter));
         List<Finding> findings =
         [
             ProxyFindings.OfCertificates(certificates, context.Clock.GetUtcNow()),

@@ -19,10 +19,10 @@ internal static class ProxyFindings
 
     private const string SeeAgent = "Look for the cause in the logs of the agent and of Envoy";
 
-    /// <param name="answer">That of <c>/certs</c>.</param>
-    public static Finding OfCertificates(JsonElement answer, DateTimeOffset now)
+    /// <param name="response">That of <c>/certs</c>.</param>
+    public static Finding OfCertificates(JsonElement response, DateTimeOffset now)
     {
-        var leaves = answer.At("certificates.cert_chain").ToList();
+        var leaves = response.At("certificates.cert_chain").ToList();
         if (leaves.Count == 0)
         {
             return new(
@@ -35,7 +35,7 @@ internal static class ProxyFindings
             DateTimeOffset.TryParse(certificate.TextAt(name), CultureInfo.InvariantCulture, out var time) ? time : null;
 
         return leaves
-            .Concat(answer.At("certificates.ca_cert"))
+            .Concat(response.At("certificates.ca_cert"))
             .Any(it => TimeAt(it, "expiration_time") < now || TimeAt(it, "valid_from") > now)
             ? new(
                 "A certificate has expired or is not valid yet",
@@ -44,11 +44,11 @@ internal static class ProxyFindings
             : new("Certificates are valid");
     }
 
-    /// <param name="answer">That of <c>/stats</c>.</param>
-    public static IEnumerable<Finding> OfCounters(JsonElement answer)
+    /// <param name="response">That of <c>/stats</c>.</param>
+    public static IEnumerable<Finding> OfCounters(JsonElement response)
     {
         long Sum(string counter) =>
-            answer
+            response
                 .At("stats")
                 .Where(it => it.TextAt("name").EndsWith(counter, StringComparison.Ordinal))
                 .Sum(static it =>

@@ -1,6 +1,6 @@
 using System.Net;
 using Praetor.Cli.Running;
-using Praetor.Client.Asking;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
 
@@ -31,7 +31,7 @@ internal sealed class UpstreamsCommand : Command
     )
     {
         var dump = await _admin
-            .AskAsync(context, ApiRequest.Get("/config_dump"), cancellationToken)
+            .RequestAsync(context, ApiRequest.Get("/config_dump"), cancellationToken)
             .OrFailAsync("error calling GetUpstreams");
         var upstreams = new ConfigDump(dump).Upstreams.ToList();
         WriteSection(

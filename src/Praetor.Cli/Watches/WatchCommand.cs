@@ -1,15 +1,15 @@
 using System.Text;
 using Praetor.Cli.Running;
-using Praetor.Client.Watches;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Json;
 using Praetor.Model.Watches;
+using Praetor.RestClient.Watches;
 
 namespace Praetor.Cli.Watches;
 
 /// <summary>Waits for changes and runs a command on each, or shows the present state: <c>watch</c>.</summary>
-internal sealed class WatchCommand : AgentAskingCommand
+internal sealed class WatchCommand : ApiCommand
 {
     private readonly GoFlag<string> _type;
     private readonly GoFlag<string> _key;
@@ -80,7 +80,7 @@ internal sealed class WatchCommand : AgentAskingCommand
         using var ended = new EndSignal(context, cancellationToken);
         try
         {
-            return await AskAsync(
+            return await RequestAsync(
                 context,
                 "Error querying Consul agent",
                 client =>

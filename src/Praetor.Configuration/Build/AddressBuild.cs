@@ -9,7 +9,7 @@ namespace Praetor.Configuration.Build;
 internal sealed class AddressBuild(
     ConfigReader read,
     PortsConfig ports,
-    INetworkFacts network,
+    IHostNetwork network,
     List<ConfigProblem> problems
 )
 {

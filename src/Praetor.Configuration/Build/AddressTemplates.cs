@@ -8,7 +8,7 @@ namespace Praetor.Configuration.Build;
 /// Expands go-sockaddr templates, which are Go templates with functions that choose among the machine's addresses:
 /// https://pkg.go.dev/github.com/hashicorp/go-sockaddr/template. The dot is the list of all addresses.
 /// </summary>
-public sealed class AddressTemplates(INetworkFacts network)
+public sealed class AddressTemplates(IHostNetwork network)
 {
     // The steps allow a hundred actions for each of 10,000 addresses. A loop without end fails the configuration, and does not hang the agent.
     private static readonly TemplateOptions Options = new() { MissingKey = MissingKey.Error, StepsMax = 1_000_000 };

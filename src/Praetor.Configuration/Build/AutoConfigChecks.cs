@@ -23,7 +23,7 @@ internal static class AutoConfigChecks
             (Encrypts, config.AutoEncrypt.Tls ? FaultOfEncrypting(config) : null),
             (Configures, config.AutoConfig.Enabled ? FaultOfConfiguring(config) : null),
             (Authorizes, config.AutoConfig.Authorizes ? FaultOfAuthorizing(config) : null),
-            (Admits, config.Machines.AuthorityKeyFile.Length > 0 ? FaultOfAdmitting(config) : null),
+            (Admits, config.Machines.CAKeyFile.Length > 0 ? FaultOfAdmitting(config) : null),
         ];
         return from it in faults where it.Fault is not null select new ConfigProblem(it.Fault, it.Key);
     }
@@ -40,7 +40,7 @@ internal static class AutoConfigChecks
             { Node.Server: true } => $"{Encrypts} can only be used on a client.",
             { AutoConfig.Enabled: true } => $"both {Encrypts} and {Configures} cannot be set to true.",
             // The agent sends its token in the first call.
-            { Tls.Rpc.HasAuthorities: false } =>
+            { Tls.Rpc.HasCACertificates: false } =>
                 $"{Encrypts} needs the CA certificate that verifies the servers: set tls.defaults.ca_file or ca_path",
             _ => null,
         };
@@ -49,7 +49,7 @@ internal static class AutoConfigChecks
         config switch
         {
             { Node.Server: true } => $"{Configures} cannot be set to true for server agents",
-            { Tls.Rpc.HasAuthorities: false } =>
+            { Tls.Rpc.HasCACertificates: false } =>
                 $"{Configures} cannot be set without configuring TLS for server communications",
             { AutoConfig.ServerAddresses: [] } => $"{Configures} is set without providing a list of addresses",
             _ => null,
@@ -61,7 +61,7 @@ internal static class AutoConfigChecks
             not { Node.Server: true, AutoEncrypt.AllowTls: true, Acl.Settings.Enabled: true } =>
                 $"{Admits} needs server, acl.enabled and auto_encrypt.allow_tls",
             // A follower forwards join tokens to the leader, and gets the key back.
-            { Tls.Rpc: not { VerifiesIncoming: true, VerifiesServerName: true, AuthorityFile.Length: > 0 } } =>
+            { Tls.Rpc: not { VerifiesIncoming: true, VerifiesServerName: true, CAFile.Length: > 0 } } =>
                 $"{Admits} needs ca_file, verify_incoming and verify_server_hostname in tls.internal_rpc",
             { Tls.Rpc: var tls } when !tls.HasCertificate || tls.CertificateFile != tls.KeyFile =>
                 $"{Admits} needs cert_file and key_file in tls.internal_rpc to be the same file, because the server "

@@ -17,7 +17,7 @@ internal static class ConfigBuild
     public static AgentConfig Build(
         RawConfig raw,
         bool devMode,
-        INetworkFacts network,
+        IHostNetwork network,
         List<ConfigProblem> problems,
         List<string> warnings
     )
@@ -63,7 +63,7 @@ internal static class ConfigBuild
     private static AgentConfig ReadParts(
         RawConfig raw,
         ConfigReader read,
-        INetworkFacts network,
+        IHostNetwork network,
         (List<ConfigProblem>, List<ConfigProblem>) found,
         List<string> warnings
     )
@@ -151,7 +151,7 @@ internal static class ConfigBuild
     private static Func<ConfigProblem, bool> IsNew(List<ConfigProblem> problems) =>
         problem => !problems.Exists(known => known.Text.Contains(problem.Text, StringComparison.Ordinal));
 
-    private static NodeConfig Node(ConfigReader read, INetworkFacts network)
+    private static NodeConfig Node(ConfigReader read, IHostNetwork network)
     {
         var node = NodeConfig.Read(read);
         var datacenter = node.Datacenter.ToLowerInvariant();

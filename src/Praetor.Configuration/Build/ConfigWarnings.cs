@@ -64,7 +64,7 @@ internal static class ConfigWarnings
 
         if (
             config.Node.Server
-            && config.Connect is { Enabled: true, Authority.Provider: not ("consul" or "vault") and var provider }
+            && config.Connect is { Enabled: true, CA.Provider: not ("consul" or "vault") and var provider }
         )
         {
             yield return $"connect.ca_provider: Praetor has only the providers \"consul\" and \"vault\", and signs no certificates with {GoQuote.Quote(provider)}";

@@ -54,11 +54,11 @@ internal static class IgnoredKeys
 
     /// <summary>How a warning names what is set; null if nothing is asked for.</summary>
     private static string? SettingOf(ConfigKey key, RawConfig raw) =>
-        raw.Find(key) is not { Value: var value } || AsksForNothing(key, value) ? null
+        raw.Find(key) is not { Value: var value } || IsNoOp(key, value) ? null
         : value is true ? $"{key.Path} = true"
         : key.Path;
 
     /// <summary>Whether the value turns off what is off by default. Generated files are full of such values, and the agent does what they say.</summary>
-    private static bool AsksForNothing(ConfigKey key, object value) =>
+    private static bool IsNoOp(ConfigKey key, object value) =>
         value is false or "" or -1 or IReadOnlyCollection<object> { Count: 0 } && key.Same(value, null, devMode: false);
 }

@@ -57,8 +57,8 @@ internal static class TlsBuild
         var isEnrolled = read.Get(AutoEncryptKeys.Tls) || read.Get(AutoConfigKeys.Enabled);
         return new TlsProtocolSettings
         {
-            AuthorityFile = Value(static stanza => stanza.AuthorityFile),
-            AuthorityFolder = Value(static stanza => stanza.AuthorityFolder),
+            CAFile = Value(static stanza => stanza.CAFile),
+            CADirectory = Value(static stanza => stanza.CADirectory),
             CertificateFile = Value(static stanza => stanza.CertificateFile),
             KeyFile = Value(static stanza => stanza.KeyFile),
             Versions = VersionsFrom(Value(static stanza => stanza.MinVersion)),

@@ -7,7 +7,7 @@ internal static class MachineKeys
 {
     private static readonly KeyGroup Keys = new();
 
-    public static readonly ConfigKey<string> AuthorityKeyFile = Keys.Text(
+    public static readonly ConfigKey<string> CAKeyFile = Keys.Text(
             "machines.ca_key_file",
             "",
             "The private key file of the first CA certificate in ca_file. With this key, a server accepts join "

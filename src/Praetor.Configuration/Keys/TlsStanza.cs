@@ -15,10 +15,10 @@ internal sealed class TlsStanza
     {
         static ConfigKey<T> Key<T>(ConfigKey<T> key) => key.Reloads(ReloadPart.Tls).HasEffect();
 
-        AuthorityFile = Key(
+        CAFile = Key(
             keys.Text($"{path}.ca_file", "", $"The PEM file with the CA certificates to trust for {purpose}.")
         );
-        AuthorityFolder = Key(
+        CADirectory = Key(
             keys.Text($"{path}.ca_path", "", $"The directory with the CA certificates to trust for {purpose}.")
         );
         CertificateFile = Key(
@@ -75,9 +75,9 @@ internal sealed class TlsStanza
         UseAutoCertificate = path == "tls.grpc" ? UseAutoCertificate.HasEffect() : UseAutoCertificate;
     }
 
-    public ConfigKey<string> AuthorityFile { get; }
+    public ConfigKey<string> CAFile { get; }
 
-    public ConfigKey<string> AuthorityFolder { get; }
+    public ConfigKey<string> CADirectory { get; }
 
     public ConfigKey<string> CertificateFile { get; }
 

@@ -157,8 +157,8 @@ public sealed partial class DebugConfig
         var settings = TlsBuild.Protocol(_read, own);
         var version = TlsBuild.Inherited(_read, own, static stanza => stanza.MinVersion);
         return Tree([
-            ("CAFile", settings.AuthorityFile),
-            ("CAPath", settings.AuthorityFolder),
+            ("CAFile", settings.CAFile),
+            ("CAPath", settings.CADirectory),
             ("CertFile", settings.CertificateFile),
             ("KeyFile", DebugJson.Hidden),
             ("TLSMinVersion", version.Length > 0 ? version : "TLSv1_2"),

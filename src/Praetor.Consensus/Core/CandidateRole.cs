@@ -51,7 +51,7 @@ internal sealed class CandidateRole : RoleState
         {
             if (server.Suffrage == Suffrage.Voter && server.Id != _core.Self)
             {
-                Ask(server.Id);
+                RequestVote(server.Id);
             }
         }
     }
@@ -118,7 +118,7 @@ internal sealed class CandidateRole : RoleState
         _giveUpAt = retryAt < _giveUpAt ? retryAt : _giveUpAt;
     }
 
-    private void Ask(ServerId voter)
+    private void RequestVote(ServerId voter)
     {
         var request = Voting.Request(_core, voter, _isPreVote, _isTransfer);
         if (_isPreVote)

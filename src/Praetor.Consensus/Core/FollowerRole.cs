@@ -38,7 +38,7 @@ internal sealed class FollowerRole : RoleState
 
     public override ServerId? Leader => _leader;
 
-    public override TimeSpan TickAt => _search?.AskAt < _campaignAt ? _search.AskAt : _campaignAt;
+    public override TimeSpan TickAt => _search?.NextProbeAt < _campaignAt ? _search.NextProbeAt : _campaignAt;
 
     public bool HasSearched => _search is not null;
 
@@ -83,7 +83,7 @@ internal sealed class FollowerRole : RoleState
     /// <summary>There is no leader, and all know it at about the same time.</summary>
     public void CampaignSoon() => _campaignAt = _core.IsOnlyVoter ? _core.Now : _core.Now + _core.RandomSpread();
 
-    public void SearchAnswered(RaftMessage.VoteReply reply)
+    public void SearchResponded(RaftMessage.VoteReply reply)
     {
         if (_search?.IsCompletedBy(reply) == true)
         {
@@ -121,7 +121,7 @@ internal sealed class FollowerRole : RoleState
         {
             case RaftMessage.Heartbeat heartbeat:
                 Heard(heartbeat.From);
-                _core.Send(Answer(_core, heartbeat, isSuccess: true));
+                _core.Send(Respond(_core, heartbeat, isSuccess: true));
                 break;
             case RaftMessage.AppendEntries append:
                 Heard(append.From);
@@ -145,7 +145,7 @@ internal sealed class FollowerRole : RoleState
     }
 
     /// <summary>The answer to the heartbeat of this server's leader, or of an old one.</summary>
-    public static RaftMessage.HeartbeatReply Answer(RaftCore core, RaftMessage.Heartbeat heartbeat, bool isSuccess) =>
+    public static RaftMessage.HeartbeatReply Respond(RaftCore core, RaftMessage.Heartbeat heartbeat, bool isSuccess) =>
         new(core.Self, heartbeat.From, core.Term)
         {
             IsSuccess = isSuccess,

@@ -11,11 +11,11 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
     private TimeSpan _tickedAt = core.Now;
 
     // After a stall: until when the followers may take to answer, and the round of heartbeats that they must answer.
-    private TimeSpan _answersDueAt;
-    private ulong? _askedRound;
+    private TimeSpan _responsesDueAt;
+    private ulong? _requestedRound;
 
     /// <summary>The lease has run out during a stall of this server, and the followers are being asked.</summary>
-    public bool IsInDoubt => _askedRound is not null;
+    public bool IsInDoubt => _requestedRound is not null;
 
     /// <returns>Whether this server goes on leading.</returns>
     public bool Tick()
@@ -26,37 +26,37 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         _tickedAt = core.Now;
         if (!IsInDoubt && gap > options.LeaderLease / 2 && gap < options.ElectionTimeout * 2)
         {
-            _answersDueAt = core.Now + options.LeaderLease;
+            _responsesDueAt = core.Now + options.LeaderLease;
         }
 
-        if (!IsInDoubt && IsMajorityAnswering())
+        if (!IsInDoubt && IsMajorityResponding())
         {
             return true;
         }
 
-        _askedRound ??= reads.AskForRound();
-        if (core.Now < _answersDueAt)
+        _requestedRound ??= reads.RequestRound();
+        if (core.Now < _responsesDueAt)
         {
             return true;
         }
 
         core.Effects.BlockingFollower = followers
-            .Where(it => IsAnswering(it.Value) && !Counts(it.Value))
+            .Where(it => IsResponding(it.Value) && !Counts(it.Value))
             .Select(static it => (ServerId?)it.Key)
             .FirstOrDefault();
         return false;
     }
 
     /// <summary>A follower has answered a heartbeat.</summary>
-    public void Answered()
+    public void RecordResponse()
     {
-        if (_askedRound is { } asked && reads.ConfirmedRound(followers) >= asked)
+        if (_requestedRound is { } requested && reads.ConfirmedRound(followers) >= requested)
         {
-            (_askedRound, _answersDueAt) = (null, default);
+            (_requestedRound, _responsesDueAt) = (null, default);
         }
     }
 
-    private bool IsMajorityAnswering() =>
+    private bool IsMajorityResponding() =>
         core.Now < core.LeaseHoldsUntil
         || CommitRule.IsMajority(core.Configuration, id => id == core.Self || Counts(followers[id]));
 
@@ -65,7 +65,7 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
     /// makes room for one of them. That one is elected only by a majority without entries of a later term.
     /// </summary>
     private bool Counts(Progress follower) =>
-        IsAnswering(follower) && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));
+        IsResponding(follower) && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));
 
-    private bool IsAnswering(Progress follower) => core.Now - follower.LastAnswer < core.Options.LeaderLease;
+    private bool IsResponding(Progress follower) => core.Now - follower.LastResponse < core.Options.LeaderLease;
 }

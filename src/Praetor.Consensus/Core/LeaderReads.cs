@@ -7,7 +7,7 @@ internal sealed class LeaderReads(RaftCore core)
 {
     private readonly List<(ReadRequest Request, LogIndex Index, ulong Round)> _waiting = [];
 
-    private bool _isAsked;
+    private bool _isRequested;
 
     /// <summary>The round that heartbeats carry.</summary>
     public ulong CurrentRound { get; private set; }
@@ -16,7 +16,7 @@ internal sealed class LeaderReads(RaftCore core)
     public LogIndex NewestIndex { get; private set; }
 
     /// <param name="index">What a state must have applied to answer the read.</param>
-    public void Ask(ReadRequest request, LogIndex index)
+    public void Request(ReadRequest request, LogIndex index)
     {
         NewestIndex = index;
         if (core.IsOnlyVoter)
@@ -25,13 +25,13 @@ internal sealed class LeaderReads(RaftCore core)
             return;
         }
 
-        _waiting.Add((request, index, AskForRound()));
+        _waiting.Add((request, index, RequestRound()));
     }
 
     /// <summary>Has the next flush begin a round, and returns it: a message that is already out was sent before the question.</summary>
-    public ulong AskForRound()
+    public ulong RequestRound()
     {
-        _isAsked = true;
+        _isRequested = true;
         return CurrentRound + 1;
     }
 
@@ -42,18 +42,18 @@ internal sealed class LeaderReads(RaftCore core)
     /// <summary>Begins a round if a read waits for one; then every follower must be sent a heartbeat.</summary>
     public bool BeginRound()
     {
-        if (!_isAsked)
+        if (!_isRequested)
         {
             return false;
         }
 
-        _isAsked = false;
+        _isRequested = false;
         CurrentRound++;
         return true;
     }
 
     /// <summary>A follower has answered.</summary>
-    public void Answered(IReadOnlyDictionary<ServerId, Progress> followers)
+    public void RecordResponse(IReadOnlyDictionary<ServerId, Progress> followers)
     {
         if (_waiting.Count == 0)
         {

@@ -112,10 +112,10 @@ internal sealed class LeaderRole : RoleState
         switch (message)
         {
             case RaftMessage.HeartbeatReply { IsSuccess: true } reply:
-                follower.Answered(_core.Now);
+                follower.RecordResponse(_core.Now);
                 follower.Confirmed(reply.Round);
-                _reads.Answered(_followers);
-                _lease.Answered();
+                _reads.RecordResponse(_followers);
+                _lease.RecordResponse();
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply when reply.Index > _core.Log.Last:
                 MessageCheck.Refuse(
@@ -125,16 +125,16 @@ internal sealed class LeaderRole : RoleState
                 );
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply:
-                follower.Answered(_core.Now);
+                follower.RecordResponse(_core.Now);
                 follower.Matched(reply.Index);
                 AdvanceCommit();
                 break;
             case RaftMessage.AppendReply { ContradictedTerm.Value: > 0 } reply:
-                follower.Answered(_core.Now);
+                follower.RecordResponse(_core.Now);
                 SnapshotTransfer.Contradicted(_core, reply, follower);
                 break;
             case RaftMessage.AppendReply reply:
-                follower.Answered(_core.Now);
+                follower.RecordResponse(_core.Now);
                 follower.Refused(reply.Index, reply.LastLog, _core.Log.Last);
                 break;
             default:
@@ -150,7 +150,7 @@ internal sealed class LeaderRole : RoleState
         switch (request)
         {
             case ReadRequest read:
-                _reads.Ask(read, LogIndex.Max(_core.Commit, _firstReadable));
+                _reads.Request(read, LogIndex.Max(_core.Commit, _firstReadable));
                 break;
             case TransferRequest transfer:
                 _transfer.Begin(transfer, _followers);

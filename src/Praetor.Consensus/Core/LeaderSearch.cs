@@ -10,9 +10,9 @@ internal sealed class LeaderSearch(RaftCore core)
     private readonly SortedSet<ServerId> _leaderless = new(ServerId.Ordinal);
     private readonly TimeSpan _endsAt = core.Now + core.Options.ElectionTimeout;
 
-    public TimeSpan AskAt { get; private set; } = core.Now + core.Options.ProbeInterval;
+    public TimeSpan NextProbeAt { get; private set; } = core.Now + core.Options.ProbeInterval;
 
-    private IEnumerable<ServerId> Unanswered =>
+    private IEnumerable<ServerId> Pending =>
         from server in core.Configuration.Servers
         where server.Suffrage == Suffrage.Voter && server.Id != core.Self && !_leaderless.Contains(server.Id)
         select server.Id;
@@ -23,10 +23,10 @@ internal sealed class LeaderSearch(RaftCore core)
         {
             Stop();
         }
-        else if (core.Now >= AskAt)
+        else if (core.Now >= NextProbeAt)
         {
-            AskAt = core.Now + core.Options.ProbeInterval;
-            foreach (var voter in Unanswered)
+            NextProbeAt = core.Now + core.Options.ProbeInterval;
+            foreach (var voter in Pending)
             {
                 core.Send(Voting.Request(core, voter, isPreVote: true, isTransfer: false));
             }
@@ -35,7 +35,7 @@ internal sealed class LeaderSearch(RaftCore core)
 
     /// <returns>True once: for the last answer that was missing, unless the search has stopped.</returns>
     public bool IsCompletedBy(RaftMessage.VoteReply reply) =>
-        AskAt != TimeSpan.MaxValue && reply.HasNoLeader && _leaderless.Add(reply.From) && !Unanswered.Any();
+        NextProbeAt != TimeSpan.MaxValue && reply.HasNoLeader && _leaderless.Add(reply.From) && !Pending.Any();
 
-    public void Stop() => AskAt = TimeSpan.MaxValue;
+    public void Stop() => NextProbeAt = TimeSpan.MaxValue;
 }

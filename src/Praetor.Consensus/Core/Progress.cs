@@ -34,7 +34,7 @@ internal sealed class Progress
     public Progress(LogIndex next, TimeSpan now)
     {
         Next = next;
-        LastAnswer = now;
+        LastResponse = now;
     }
 
     public ProgressMode Mode { get; private set; } = ProgressMode.Probe;
@@ -46,7 +46,7 @@ internal sealed class Progress
     public LogIndex Next { get; private set; }
 
     /// <summary>When it last answered anything in this term; for the check of the quorum.</summary>
-    public TimeSpan LastAnswer { get; private set; }
+    public TimeSpan LastResponse { get; private set; }
 
     public TimeSpan LastHeartbeat { get; set; } = TimeSpan.MinValue;
 
@@ -83,7 +83,7 @@ internal sealed class Progress
             _ => false,
         };
 
-    public void Answered(TimeSpan now) => LastAnswer = now;
+    public void RecordResponse(TimeSpan now) => LastResponse = now;
 
     public void Confirmed(ulong round) => Round = Math.Max(Round, round);
 

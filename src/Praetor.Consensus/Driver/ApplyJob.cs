@@ -19,7 +19,7 @@ internal abstract record ApplyJob
                 }
 
                 break;
-            case AnswerWhenApplied waiting:
+            case CompleteWhenApplied waiting:
                 waiting.Read.Stop();
                 break;
             case CaptureState take:
@@ -44,7 +44,7 @@ internal abstract record ApplyJob
     internal sealed record Restore(SnapshotMark Mark, bool IsRemote) : ApplyJob;
 
     /// <summary>A read is to be answered when the state is as new as an index, and its last entry is of a term or a later one.</summary>
-    internal sealed record AnswerWhenApplied(LogIndex Index, Term Term, PendingRead Read) : ApplyJob;
+    internal sealed record CompleteWhenApplied(LogIndex Index, Term Term, PendingRead Read) : ApplyJob;
 
     /// <summary>The leadership changed. Everything that was committed before has been applied when this job is performed.</summary>
     internal sealed record PublishLeadership(Leadership Leadership, ChannelWriter<Leadership> Listener) : ApplyJob;

@@ -25,12 +25,12 @@ internal sealed partial class ApplyLoop
     private readonly TimeProvider _time;
     private readonly RaftMetrics _metrics;
     private readonly ILogger _logger;
-    private readonly List<ApplyJob.AnswerWhenApplied> _reads = [];
+    private readonly List<ApplyJob.CompleteWhenApplied> _reads = [];
     private readonly Channel<ApplyJob> _jobs = Channel.CreateBounded<ApplyJob>(
         new BoundedChannelOptions(JobsMax) { SingleReader = true }
     );
 
-    private readonly List<(IPendingEntry Request, LogIndex Index, ApplyResult? Response)> _answers = [];
+    private readonly List<(IPendingEntry Request, LogIndex Index, ApplyResult? Response)> _responses = [];
 
     // What the state has seen, as a snapshot of it would say.
     private SnapshotMark _at;
@@ -87,7 +87,7 @@ internal sealed partial class ApplyLoop
         }
         finally
         {
-            AnswerAllStopped();
+            FailAllAsStopped();
         }
     }
 
@@ -113,9 +113,9 @@ internal sealed partial class ApplyLoop
                 }
 
                 break;
-            case ApplyJob.AnswerWhenApplied waiting:
+            case ApplyJob.CompleteWhenApplied waiting:
                 _reads.Add(waiting);
-                AnswerReads();
+                CompleteReads();
                 break;
             case ApplyJob.PublishLeadership publish:
                 Volatile.Write(ref _ledTerm, publish.Leadership.IsLeader ? publish.Leadership.Term.Value : 0);
@@ -156,13 +156,13 @@ internal sealed partial class ApplyLoop
         _machine.BatchApplied(_at.Index);
         Volatile.Write(ref _applied, _at.Index.Value);
         _metrics.Applied(_time.GetElapsedTime(began), (long)(_at.Index.Value - before.Value));
-        foreach (var (request, index, response) in _answers)
+        foreach (var (request, index, response) in _responses)
         {
             request.Apply(index, response);
         }
 
-        _answers.Clear();
-        AnswerReads();
+        _responses.Clear();
+        CompleteReads();
     }
 
     private void ApplyEntry(LogEntry entry, (LogIndex Index, IPendingEntry Request)[] awaited, ref int at)
@@ -184,7 +184,7 @@ internal sealed partial class ApplyLoop
         _at = new SnapshotMark(entry.Index, entry.Term, configuration, configurationIndex);
         if (at < awaited.Length && awaited[at].Index == entry.Index)
         {
-            _answers.Add((awaited[at++].Request, entry.Index, response));
+            _responses.Add((awaited[at++].Request, entry.Index, response));
         }
     }
 
@@ -205,7 +205,7 @@ internal sealed partial class ApplyLoop
         _machine.BatchApplied(mark.Index);
         _at = mark;
         Volatile.Write(ref _applied, mark.Index.Value);
-        AnswerReads();
+        CompleteReads();
     }
 
     private void PruneSnapshots()
@@ -220,7 +220,7 @@ internal sealed partial class ApplyLoop
         }
     }
 
-    private void AnswerReads()
+    private void CompleteReads()
     {
         foreach (var (index, term, read) in _reads)
         {
@@ -234,7 +234,7 @@ internal sealed partial class ApplyLoop
         _reads.RemoveAll(static waiting => waiting.Read.Completion.Task.IsCompleted);
     }
 
-    private void AnswerAllStopped()
+    private void FailAllAsStopped()
     {
         _jobs.Writer.TryComplete();
         _current?.Abandon();
@@ -243,7 +243,7 @@ internal sealed partial class ApplyLoop
             job.Abandon();
         }
 
-        foreach (var (request, _, _) in _answers)
+        foreach (var (request, _, _) in _responses)
         {
             request.Stop();
         }

@@ -104,7 +104,7 @@ internal sealed partial class CoreLoop
         }
         finally
         {
-            AnswerAllStopped();
+            FailAllAsStopped();
         }
     }
 
@@ -195,7 +195,7 @@ internal sealed partial class CoreLoop
 
         foreach (var (request, end, index) in _effects.Ended)
         {
-            await AnswerAsync(request, end, index, stopping);
+            await RespondAsync(request, end, index, stopping);
         }
 
         _awaited.EndLost(leads: _core.Role is LeaderRole ? _core.Term : null);
@@ -258,12 +258,17 @@ internal sealed partial class CoreLoop
         return taken;
     }
 
-    private async ValueTask AnswerAsync(RaftRequest request, RequestEnd end, LogIndex index, CancellationToken stopping)
+    private async ValueTask RespondAsync(
+        RaftRequest request,
+        RequestEnd end,
+        LogIndex index,
+        CancellationToken stopping
+    )
     {
         if (request is PendingRead read && end == RequestEnd.Confirmed)
         {
             // Answered when the state is as new as the index, behind what is already on its way there.
-            await HandOverAsync(new ApplyJob.AnswerWhenApplied(index, Term: default, read), stopping);
+            await HandOverAsync(new ApplyJob.CompleteWhenApplied(index, Term: default, read), stopping);
         }
         else
         {
@@ -404,7 +409,7 @@ internal sealed partial class CoreLoop
         };
     }
 
-    private void AnswerAllStopped()
+    private void FailAllAsStopped()
     {
         _inbox.Close();
         _awaited.Stop();

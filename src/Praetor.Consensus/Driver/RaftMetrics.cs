@@ -109,7 +109,7 @@ internal sealed class RaftMetrics : IDisposable
 
     public void BarrierProposed() => _barriers.Add(1);
 
-    public void LeadershipQuestioned() => _reads.Add(1);
+    public void LeadershipInDoubt() => _reads.Add(1);
 
     public TimedSection LogWrite() => new(_writeTime, _time);
 

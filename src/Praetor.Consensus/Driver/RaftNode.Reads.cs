@@ -13,10 +13,10 @@ public sealed partial class RaftNode
     /// </summary>
     public async ValueTask<ReadOutcome> ReadIndexAsync(CancellationToken cancellationToken)
     {
-        _metrics.LeadershipQuestioned();
+        _metrics.LeadershipInDoubt();
         using var span = Spans.Begin("raft.verify_leader");
         var read = new PendingRead();
-        return await AskAsync(read, read.Completion, cancellationToken);
+        return await SubmitAsync(read, read.Completion, cancellationToken);
     }
 
     /// <summary>
@@ -35,7 +35,7 @@ public sealed partial class RaftNode
         var read = new PendingRead();
         try
         {
-            await Started(_apply).AddAsync(new ApplyJob.AnswerWhenApplied(index, term, read), cancellationToken);
+            await Started(_apply).AddAsync(new ApplyJob.CompleteWhenApplied(index, term, read), cancellationToken);
         }
         catch (ChannelClosedException)
         {

@@ -25,7 +25,7 @@ public sealed partial class RaftNode
     public async ValueTask<GroupStatus> RestoreAsync(StateUpload upload, LogIndex savedAt)
     {
         var request = new PendingRestore(savedAt);
-        var ended = AskAsync(request, request.Completion, CancellationToken.None);
+        var ended = SubmitAsync(request, request.Completion, CancellationToken.None);
         if (await request.Mark.Task is not { } mark)
         {
             return await ended;

@@ -238,7 +238,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     {
         using var span = Spans.Begin("raft.propose");
         proposal = proposal with { Trace = span is null ? null : new EntryTrace(seams.Time) };
-        var outcome = await AskAsync(proposal, proposal.Completion, cancellationToken);
+        var outcome = await SubmitAsync(proposal, proposal.Completion, cancellationToken);
         proposal.Trace?.Report();
         return outcome;
     }
@@ -263,7 +263,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public ValueTask<GroupStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
     {
         var request = new PendingBootstrap(group);
-        return AskAsync(request, request.Completion, cancellationToken);
+        return SubmitAsync(request, request.Completion, cancellationToken);
     }
 
     /// <summary>
@@ -287,7 +287,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public ValueTask<GroupStatus> TransferLeadershipAsync(ServerId? target, CancellationToken cancellationToken)
     {
         var request = new PendingTransfer(target);
-        return AskAsync(request, request.Completion, cancellationToken);
+        return SubmitAsync(request, request.Completion, cancellationToken);
     }
 
     /// <summary>Takes a snapshot now, beside the writes; completes when it is durable.</summary>
@@ -316,10 +316,10 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     private ValueTask<GroupStatus> ChangeAsync(MembershipChange change, CancellationToken cancellationToken)
     {
         var request = new PendingChange(change);
-        return AskAsync(request, request.Completion, cancellationToken);
+        return SubmitAsync(request, request.Completion, cancellationToken);
     }
 
-    private async ValueTask<T> AskAsync<TRequest, T>(
+    private async ValueTask<T> SubmitAsync<TRequest, T>(
         TRequest request,
         TaskCompletionSource<T> completion,
         CancellationToken cancellationToken

@@ -31,11 +31,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                 var empty = new AppendEntriesRequest { Term = heartbeat.Term.Value, Leader = _address };
                 Write(RaftRpc.AppendEntries, Signed(empty), output);
                 break;
-            case RaftMessage.RequestVote { IsPreVote: true } ask:
-                Write(RaftRpc.RequestPreVote, ToPreVote(ask), output);
+            case RaftMessage.RequestVote { IsPreVote: true } send:
+                Write(RaftRpc.RequestPreVote, ToPreVote(send), output);
                 break;
-            case RaftMessage.RequestVote ask:
-                Write(RaftRpc.RequestVote, ToWire(ask), output);
+            case RaftMessage.RequestVote send:
+                Write(RaftRpc.RequestVote, ToWire(send), output);
                 break;
             case RaftMessage.TimeoutNow:
                 Write(RaftRpc.TimeoutNow, Signed(new TimeoutNowRequest()), output);
@@ -88,11 +88,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                     IsTransfer = vote.LeadershipTransfer,
                 };
             case RaftRpc.RequestPreVote:
-                var ask = WireRecords.Decode<RequestPreVoteRequest>(frame);
-                return new RaftMessage.RequestVote(Sender(ask, null, group), self, new Term(ask.Term))
+                var send = WireRecords.Decode<RequestPreVoteRequest>(frame);
+                return new RaftMessage.RequestVote(Sender(send, null, group), self, new Term(send.Term))
                 {
-                    LastLog = new LogIndex(ask.LastLogIndex),
-                    LastLogTerm = new Term(ask.LastLogTerm),
+                    LastLog = new LogIndex(send.LastLogIndex),
+                    LastLogTerm = new Term(send.LastLogTerm),
                     IsPreVote = true,
                     IsTransfer = false,
                 };
@@ -237,12 +237,17 @@ internal sealed class MessageCodec(ServerId self, string address)
                     Round = heartbeat.Round,
                 };
             case RaftMessage.RequestVote { IsPreVote: true }:
-                var answer = RequestPreVoteResponse.ReadMsgPack(ref reader);
-                answer.CheckSender(request.To, group);
-                return Vote(request, answer.Granted ? request.Term : new Term(answer.Term), answer.Granted, true) with
+                var response = RequestPreVoteResponse.ReadMsgPack(ref reader);
+                response.CheckSender(request.To, group);
+                return Vote(
+                    request,
+                    response.Granted ? request.Term : new Term(response.Term),
+                    response.Granted,
+                    true
+                ) with
                 {
-                    HasNoLeader = answer.HasNoLeader,
-                    HasNoLog = answer.HasNoLog,
+                    HasNoLeader = response.HasNoLeader,
+                    HasNoLog = response.HasNoLog,
                 };
             case RaftMessage.RequestVote:
                 var vote = RequestVoteResponse.ReadMsgPack(ref reader);
@@ -278,25 +283,25 @@ internal sealed class MessageCodec(ServerId self, string address)
             }
         );
 
-    private RequestVoteRequest ToWire(RaftMessage.RequestVote ask) =>
+    private RequestVoteRequest ToWire(RaftMessage.RequestVote send) =>
         Signed(
             new RequestVoteRequest
             {
-                Term = ask.Term.Value,
+                Term = send.Term.Value,
                 Candidate = _address,
-                LastLogIndex = ask.LastLog.Value,
-                LastLogTerm = ask.LastLogTerm.Value,
-                LeadershipTransfer = ask.IsTransfer,
+                LastLogIndex = send.LastLog.Value,
+                LastLogTerm = send.LastLogTerm.Value,
+                LeadershipTransfer = send.IsTransfer,
             }
         );
 
-    private RequestPreVoteRequest ToPreVote(RaftMessage.RequestVote ask) =>
+    private RequestPreVoteRequest ToPreVote(RaftMessage.RequestVote send) =>
         Signed(
             new RequestPreVoteRequest
             {
-                Term = ask.Term.Value,
-                LastLogIndex = ask.LastLog.Value,
-                LastLogTerm = ask.LastLogTerm.Value,
+                Term = send.Term.Value,
+                LastLogIndex = send.LastLog.Value,
+                LastLogTerm = send.LastLogTerm.Value,
             }
         );
 

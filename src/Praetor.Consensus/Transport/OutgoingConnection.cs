@@ -33,10 +33,10 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     // Whether the log has said since the last reply that another server answers at the address.
     private bool _hasWarned;
 
-    private ulong _answeredTerm;
+    private ulong _respondedTerm;
 
     /// <summary>The term of the last request that the other server has answered on the open connection; zero if there is none.</summary>
-    public Term AnsweredTerm => new(Volatile.Read(ref _answeredTerm));
+    public Term RespondedTerm => new(Volatile.Read(ref _respondedTerm));
 
     /// <summary>Sends a request, unless too many wait already. Called by the core's loop.</summary>
     public void Send(RaftMessage request) => _waiting.Writer.TryWrite(request);
@@ -56,7 +56,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
                 await DropWaitingAsync(stopping);
             }
 
-            Volatile.Write(ref _answeredTerm, 0);
+            Volatile.Write(ref _respondedTerm, 0);
             await Task.Delay(Reconnects.After(++_failures), options.Time, stopping);
         }
     }
@@ -191,7 +191,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             (_failures, _hasWarned) = (0, false);
             if (reply is not null)
             {
-                Volatile.Write(ref _answeredTerm, request.Term.Value);
+                Volatile.Write(ref _respondedTerm, request.Term.Value);
                 await options.ReceiveAsync(reply, ending);
             }
             else if (error.Length > 0)

@@ -30,7 +30,7 @@ internal sealed class RaftTransport(TransportOptions options)
     public void Send(RaftMessage request, ServerConfiguration group)
     {
         _group = group;
-        if (request is RaftMessage.RequestVote { IsPreVote: true } ask && !AnswersPreVote(ask, group))
+        if (request is RaftMessage.RequestVote { IsPreVote: true } fetch && !IsPreVoteReply(fetch, group))
         {
             return;
         }
@@ -127,9 +127,9 @@ internal sealed class RaftTransport(TransportOptions options)
     /// Whether a server can be asked for a pre-vote. If it cannot, it counts as granting it while gossip says that it is alive:
     /// the election itself asks it.
     /// </summary>
-    private bool AnswersPreVote(RaftMessage.RequestVote ask, ServerConfiguration group)
+    private bool IsPreVoteReply(RaftMessage.RequestVote fetch, ServerConfiguration group)
     {
-        if (options.Peers?.Find(ask.To, group.Find(ask.To)?.Address) is not { SupportsPreVote: false } peer)
+        if (options.Peers?.Find(fetch.To, group.Find(fetch.To)?.Address) is not { SupportsPreVote: false } peer)
         {
             return true;
         }
@@ -137,7 +137,7 @@ internal sealed class RaftTransport(TransportOptions options)
         if (peer.IsAlive)
         {
             options.Granted(
-                new RaftMessage.VoteReply(ask.To, ask.From, ask.Term) { IsGranted = true, IsPreVote = true }
+                new RaftMessage.VoteReply(fetch.To, fetch.From, fetch.Term) { IsGranted = true, IsPreVote = true }
             );
         }
 
@@ -188,7 +188,7 @@ internal sealed class RaftTransport(TransportOptions options)
         public void Send(RaftMessage request)
         {
             (request is RaftMessage.AppendEntries ? _entries : _urgent).Send(request);
-            if (request is RaftMessage.Heartbeat && _idle.AnsweredTerm != request.Term)
+            if (request is RaftMessage.Heartbeat && _idle.RespondedTerm != request.Term)
             {
                 _idle.Send(request);
             }

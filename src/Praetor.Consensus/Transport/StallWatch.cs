@@ -14,7 +14,7 @@ internal sealed class StallWatch : IDisposable
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    private readonly ChannelReader<RaftMessage> _unanswered;
+    private readonly ChannelReader<RaftMessage> _pending;
     private readonly Action _giveUp;
     private readonly TimeProvider _time;
     private readonly ITimer _timer;
@@ -23,12 +23,12 @@ internal sealed class StallWatch : IDisposable
     private long _seenAt;
     private volatile bool _isStalled;
 
-    /// <param name="unanswered">The requests that were sent and not answered.</param>
+    /// <param name="pending">The requests that were sent and not answered.</param>
     /// <param name="giveUp">Ends the connection.</param>
     /// <param name="time">The clock.</param>
-    public StallWatch(ChannelReader<RaftMessage> unanswered, Action giveUp, TimeProvider time)
+    public StallWatch(ChannelReader<RaftMessage> pending, Action giveUp, TimeProvider time)
     {
-        (_unanswered, _giveUp, _time, _seenAt) = (unanswered, giveUp, time, time.GetTimestamp());
+        (_pending, _giveUp, _time, _seenAt) = (pending, giveUp, time, time.GetTimestamp());
         _timer = time.CreateTimer(static state => ((StallWatch)state!).CheckProgress(), this, Interval, Interval); // Not null: this.
     }
 
@@ -42,7 +42,7 @@ internal sealed class StallWatch : IDisposable
     private void CheckProgress()
     {
         var progress = Volatile.Read(ref _progress);
-        if (_unanswered.Count == 0 || progress != _seen)
+        if (_pending.Count == 0 || progress != _seen)
         {
             (_seenAt, _seen) = (_time.GetTimestamp(), progress);
         }

@@ -4,5 +4,5 @@ namespace Praetor.Consensus.Transport;
 /// Another server than the one that was asked has answered. Its reply must not count: addresses come from gossip, where any agent can claim
 /// one, and a server that is reached under several IDs would make a majority that does not exist.
 /// </summary>
-internal sealed class WrongServerException(string answerer)
-    : IOException($"the server at that address has the ID {answerer}");
+internal sealed class WrongServerException(string responder)
+    : IOException($"the server at that address has the ID {responder}");

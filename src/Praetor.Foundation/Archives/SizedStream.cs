@@ -43,10 +43,10 @@ internal sealed class SizedStream(Stream inner, long size) : Stream
 
     public override void Write(byte[] buffer, int offset, int count) => throw new NotSupportedException();
 
-    private int Counted(int count, int asked)
+    private int Counted(int count, int requested)
     {
         _read += count;
-        if (_read > size || (count == 0 && asked > 0 && _read < size))
+        if (_read > size || (count == 0 && requested > 0 && _read < size))
         {
             throw new InvalidDataException(
                 $"the state does not have the {size} bytes that the snapshot metadata specifies"

@@ -33,7 +33,7 @@ internal sealed class HclLexer(string text)
 
     private int Current => _at < text.Length ? text[_at] : -1;
 
-    private int Following => _at + 1 < text.Length ? text[_at + 1] : -1;
+    private int NextChar => _at + 1 < text.Length ? text[_at + 1] : -1;
 
     /// <summary>Reads the next token and moves past it.</summary>
     /// <exception cref="TreeException">There is no token here.</exception>
@@ -120,10 +120,10 @@ internal sealed class HclLexer(string text)
                 case '#':
                     SkipLine();
                     break;
-                case '/' when Following == '/':
+                case '/' when NextChar == '/':
                     SkipLine();
                     break;
-                case '/' when Following == '*':
+                case '/' when NextChar == '*':
                     SkipBlock();
                     break;
                 default:
@@ -143,7 +143,7 @@ internal sealed class HclLexer(string text)
     private void SkipBlock()
     {
         _at += 2;
-        while (Current != '*' || Following != '/')
+        while (Current != '*' || NextChar != '/')
         {
             if (Current == -1)
             {
@@ -188,7 +188,7 @@ internal sealed class HclLexer(string text)
                 case '\\' when braces == 0:
                     Escape(value);
                     break;
-                case '$' when braces == 0 && Following == '{':
+                case '$' when braces == 0 && NextChar == '{':
                     braces = 1;
                     value.Append("${");
                     _at += 2;

@@ -8,7 +8,7 @@ public interface IWebClient
     /// followed only for a GET without headers, so credentials reach no other place than the one named.
     /// </summary>
     /// <exception cref="IOException">There is no answer within the limits.</exception>
-    Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken);
+    Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken);
 }
 
 /// <summary>A request, with the rules for its TLS connection.</summary>
@@ -22,7 +22,7 @@ public sealed record WebCall(Uri Url)
     public string? Body { get; init; }
 
     /// <summary>The only certificate authorities to trust, as PEM; empty for those of the machine.</summary>
-    public string Authorities { get; init; } = "";
+    public string CACertificates { get; init; } = "";
 
     /// <summary>Whether the server's certificate is not verified, where the operator has asked for that.</summary>
     public bool TrustsAnyServer { get; init; }
@@ -35,7 +35,7 @@ public sealed record WebCall(Uri Url)
 }
 
 /// <summary>The status code and the whole body of an answer.</summary>
-public sealed record WebAnswer(int Status, byte[] Body)
+public sealed record WebReply(int Status, byte[] Body)
 {
     public bool IsSuccess => Status is >= 200 and < 300;
 }

@@ -19,10 +19,10 @@ public sealed record TlsSettings
 public sealed record TlsProtocolSettings
 {
     /// <summary>A PEM file of authorities that peers' certificates must be signed by.</summary>
-    public string AuthorityFile { get; init; } = "";
+    public string CAFile { get; init; } = "";
 
     /// <summary>A folder of such files; has no effect beside a file.</summary>
-    public string AuthorityFolder { get; init; } = "";
+    public string CADirectory { get; init; } = "";
 
     /// <summary>The PEM file of the agent's certificate, with the intermediate certificates after it.</summary>
     public string CertificateFile { get; init; } = "";
@@ -58,7 +58,7 @@ public sealed record TlsProtocolSettings
     public AutoCertificateUse AutoCertificate { get; init; }
 
     /// <summary>Whether peers' certificates can be verified.</summary>
-    public bool HasAuthorities => AuthorityFile.Length > 0 || AuthorityFolder.Length > 0;
+    public bool HasCACertificates => CAFile.Length > 0 || CADirectory.Length > 0;
 
     /// <summary>Whether a file has a certificate to show. A server accepts no connection with TLS without one.</summary>
     public bool HasCertificate => CertificateFile.Length > 0;

@@ -22,7 +22,7 @@ public interface ICertificateIssuer
     SigningRequest RequestOf(string request);
 
     /// <summary>What the first certificate of a text says.</summary>
-    CertificateFacts FactsOf(string certificate);
+    CertificateDetails DetailsOf(string certificate);
 
     /// <summary>A new certificate with exactly what the plan says.</summary>
     string Sign(CertificatePlan plan, Signer signer);

@@ -133,7 +133,7 @@ public sealed class GossipPool : IAsyncDisposable
 
             foreach (var address in found)
             {
-                var error = await AskAsync<string?>(
+                var error = await SubmitAsync<string?>(
                     done => new PoolInput.Join(address, JoinAddress.NodeOf(text), ignoresOldEvents, done),
                     cancellationToken
                 );
@@ -153,7 +153,7 @@ public sealed class GossipPool : IAsyncDisposable
 
     /// <summary>Leaves the pool. Completes when the leave message was broadcast, or after a timeout.</summary>
     public async ValueTask LeaveAsync(CancellationToken cancellationToken) =>
-        await AskAsync<string?>(static done => new PoolInput.Leave(done), cancellationToken);
+        await SubmitAsync<string?>(static done => new PoolInput.Leave(done), cancellationToken);
 
     /// <summary>Broadcasts that a failed member has left for good.</summary>
     /// <param name="name">The member's name.</param>
@@ -182,11 +182,14 @@ public sealed class GossipPool : IAsyncDisposable
 
     /// <summary>Sends a query to members, and waits until its timeout.</summary>
     public ValueTask<QueryResult> QueryAsync(PoolQuery query, CancellationToken cancellationToken) =>
-        AskAsync<QueryResult>(done => new PoolInput.Ask(query, EndsWithLastAnswer: false, done), cancellationToken);
+        SubmitAsync<QueryResult>(
+            done => new PoolInput.StartQuery(query, EndsWithLastResponse: false, done),
+            cancellationToken
+        );
 
     /// <summary>Answers a query that arrived in <see cref="Events"/>. Returns Serf's error text, or null.</summary>
-    public ValueTask<string?> AnswerAsync(QueryTicket ticket, byte[]? payload, CancellationToken cancellationToken) =>
-        RequestAsync(new SerfInput.Answer(ticket, payload), cancellationToken);
+    public ValueTask<string?> RespondAsync(QueryTicket ticket, byte[]? payload, CancellationToken cancellationToken) =>
+        RequestAsync(new SerfInput.Response(ticket, payload), cancellationToken);
 
     /// <summary>Changes or lists the gossip keys of all members, and waits until all have answered or the query times out.</summary>
     /// <param name="operation">What to do.</param>
@@ -207,8 +210,8 @@ public sealed class GossipPool : IAsyncDisposable
             RelayFactor = relayFactor,
         };
         return KeyringResult.Of(
-            await AskAsync<QueryResult>(
-                done => new PoolInput.Ask(query, EndsWithLastAnswer: true, done),
+            await SubmitAsync<QueryResult>(
+                done => new PoolInput.StartQuery(query, EndsWithLastResponse: true, done),
                 cancellationToken
             )
         );
@@ -223,9 +226,9 @@ public sealed class GossipPool : IAsyncDisposable
     }
 
     private ValueTask<string?> RequestAsync(SerfInput input, CancellationToken cancellationToken) =>
-        AskAsync<string?>(done => new PoolInput.Request(input, done), cancellationToken);
+        SubmitAsync<string?>(done => new PoolInput.Request(input, done), cancellationToken);
 
-    private async ValueTask<T> AskAsync<T>(
+    private async ValueTask<T> SubmitAsync<T>(
         Func<TaskCompletionSource<T>, PoolInput> makeInput,
         CancellationToken cancellationToken
     )

@@ -53,7 +53,7 @@ public sealed record KeyringResult
         var keys = new SortedDictionary<string, int>(StringComparer.Ordinal);
         var primaries = new SortedDictionary<string, int>(StringComparer.Ordinal);
         var refused = 0;
-        foreach (var (member, payload) in result.Answers)
+        foreach (var (member, payload) in result.Responses)
         {
             if (SerfReader.TryDecode(payload) is not SerfMessage.KeyResponse response)
             {
@@ -101,8 +101,8 @@ public sealed record KeyringResult
             return $"{refused}/{result.Members} nodes reported failure";
         }
 
-        return result.Answers.Count != result.Members
-            ? $"{result.Answers.Count}/{result.Members} nodes reported success"
+        return result.Responses.Count != result.Members
+            ? $"{result.Responses.Count}/{result.Members} nodes reported success"
             : null;
     }
 }

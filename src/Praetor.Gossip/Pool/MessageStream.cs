@@ -34,12 +34,12 @@ internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddr
     /// <exception cref="TransportException">The stream broke, or ended in the middle.</exception>
     public async ValueTask<T> ReadAsync<T>(
         ITransportConnection stream,
-        bool isAnswer,
+        bool isResponse,
         Func<SwimMessage, ValueTask<T>> handle,
         CancellationToken cancellationToken
     )
     {
-        var extent = new StreamExtent(isAnswer);
+        var extent = new StreamExtent(isResponse);
         var size = FirstBytes;
         using var claim = new BudgetClaim(budget, from, FreeBytes);
         var buffer = ArrayPool<byte>.Shared.Rent(size);
@@ -58,7 +58,7 @@ internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddr
                 if (needed <= read)
                 {
                     Length = needed;
-                    return await HandleAsync(buffer.AsMemory(0, needed), isAnswer, handle, cancellationToken);
+                    return await HandleAsync(buffer.AsMemory(0, needed), isResponse, handle, cancellationToken);
                 }
 
                 if (read == size)
@@ -82,20 +82,20 @@ internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddr
 
     private async ValueTask<T> HandleAsync<T>(
         ReadOnlyMemory<byte> bytes,
-        bool isAnswer,
+        bool isResponse,
         Func<SwimMessage, ValueTask<T>> handle,
         CancellationToken cancellationToken
     )
     {
         if (bytes.Length <= SmallBytes)
         {
-            return await handle(codec.Open(bytes.Span, isAnswer));
+            return await handle(codec.Open(bytes.Span, isResponse));
         }
 
         await slots.AcquireAsync(cancellationToken);
         try
         {
-            return await handle(codec.Open(bytes.Span, isAnswer));
+            return await handle(codec.Open(bytes.Span, isResponse));
         }
         finally
         {

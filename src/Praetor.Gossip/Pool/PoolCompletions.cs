@@ -53,10 +53,10 @@ internal sealed class PoolCompletions
             case SerfEvent.Acknowledged ack:
                 _queries.GetValueOrDefault(ack.Request)?.Acks.Add(ack.From);
                 return true;
-            case SerfEvent.Answered answer:
-                if (_queries.GetValueOrDefault(answer.Request)?.Take(answer) == true)
+            case SerfEvent.ResponseReceived response:
+                if (_queries.GetValueOrDefault(response.Request)?.Take(response) == true)
                 {
-                    _queries.Remove(answer.Request);
+                    _queries.Remove(response.Request);
                 }
 
                 return true;
@@ -93,17 +93,17 @@ internal sealed class PoolCompletions
 }
 
 /// <summary>A question of ours under way. What it holds is bounded by the members there are.</summary>
-internal sealed class PendingQuery(int members, bool endsWithLastAnswer, TaskCompletionSource<QueryResult> done)
+internal sealed class PendingQuery(int members, bool endsWithLastResponse, TaskCompletionSource<QueryResult> done)
 {
-    private readonly List<KeyValuePair<string, byte[]?>> _answers = [];
+    private readonly List<KeyValuePair<string, byte[]?>> _responses = [];
 
     public List<string> Acks { get; } = [];
 
     /// <summary>Takes an answer; true if it was the last that counts.</summary>
-    public bool Take(SerfEvent.Answered answer)
+    public bool Take(SerfEvent.ResponseReceived response)
     {
-        _answers.Add(KeyValuePair.Create(answer.From, answer.Payload));
-        if (!endsWithLastAnswer || _answers.Count < members)
+        _responses.Add(KeyValuePair.Create(response.From, response.Payload));
+        if (!endsWithLastResponse || _responses.Count < members)
         {
             return false;
         }
@@ -112,7 +112,7 @@ internal sealed class PendingQuery(int members, bool endsWithLastAnswer, TaskCom
         return true;
     }
 
-    public void End(string? error) => done.TrySetResult(new QueryResult(error, members, Acks, _answers));
+    public void End(string? error) => done.TrySetResult(new QueryResult(error, members, Acks, _responses));
 
     public void Cancel() => done.TrySetCanceled();
 }

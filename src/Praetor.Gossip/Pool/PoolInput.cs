@@ -20,13 +20,13 @@ internal abstract record PoolInput
     internal sealed record Swim(SwimInput Input) : PoolInput;
 
     /// <summary>A message on a stream that another node opened. Completes with the answer to send, or null for none.</summary>
-    internal sealed record StreamMessage(SwimMessage Message, TaskCompletionSource<byte[]?> Answer) : PoolInput
+    internal sealed record StreamMessage(SwimMessage Message, TaskCompletionSource<byte[]?> Response) : PoolInput
     {
-        public override void Cancel() => Answer.TrySetCanceled();
+        public override void Cancel() => Response.TrySetCanceled();
     }
 
     /// <summary>The outcome of a stream that this node opened. Completes when the core has processed it.</summary>
-    internal sealed record Answered(SwimInput Outcome, TaskCompletionSource<bool> Taken) : PoolInput
+    internal sealed record StreamFinished(SwimInput Outcome, TaskCompletionSource<bool> Taken) : PoolInput
     {
         public override void Cancel() => Taken.TrySetCanceled();
     }
@@ -55,8 +55,11 @@ internal abstract record PoolInput
     }
 
     /// <summary>Sends a query. Completes at its timeout, or when all members have answered.</summary>
-    internal sealed record Ask(PoolQuery Query, bool EndsWithLastAnswer, TaskCompletionSource<QueryResult> Done)
-        : PoolInput
+    internal sealed record StartQuery(
+        PoolQuery Query,
+        bool EndsWithLastResponse,
+        TaskCompletionSource<QueryResult> Done
+    ) : PoolInput
     {
         public override void Cancel() => Done.TrySetCanceled();
     }

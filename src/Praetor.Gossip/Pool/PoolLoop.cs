@@ -138,9 +138,9 @@ internal sealed partial class PoolLoop
                     incoming
                 );
                 break;
-            case PoolInput.Answered answered:
-                await StepAsync(new SerfInput.Swim(answered.Outcome), stopping);
-                answered.Taken.TrySetResult(true);
+            case PoolInput.StreamFinished responded:
+                await StepAsync(new SerfInput.Swim(responded.Outcome), stopping);
+                responded.Taken.TrySetResult(true);
                 break;
             case PoolInput.Request request:
                 request.Done.TrySetResult(await StepAsync(request.Input, stopping));
@@ -156,19 +156,19 @@ internal sealed partial class PoolLoop
                 _waiting.Add(leave.Done);
                 await StepAsync(new SerfInput.Leave(), stopping);
                 break;
-            case PoolInput.Ask ask:
-                await AskAsync(ask, stopping);
+            case PoolInput.StartQuery send:
+                await RequestAsync(send, stopping);
                 break;
         }
     }
 
-    private async ValueTask AskAsync(PoolInput.Ask ask, CancellationToken stopping)
+    private async ValueTask RequestAsync(PoolInput.StartQuery send, CancellationToken stopping)
     {
         var number = ++_lastNumber;
         var members = CountPresent();
-        _waiting.Add(number, new PendingQuery(members, ask.EndsWithLastAnswer, ask.Done));
-        var query = ask.Query;
-        var request = new SerfInput.Ask(number, query.Name, query.Payload)
+        _waiting.Add(number, new PendingQuery(members, send.EndsWithLastResponse, send.Done));
+        var query = send.Query;
+        var request = new SerfInput.StartQuery(number, query.Name, query.Payload)
         {
             Filters = QueryFilter.Encode(query.Nodes, query.Tags),
             WantsAcks = query.WantsAcks,
@@ -227,7 +227,7 @@ internal sealed partial class PoolLoop
         }
 
         // 3.
-        incoming?.Answer.TrySetResult(_effects.Swim.Answers is [var answer, ..] ? answer.Message : null);
+        incoming?.Response.TrySetResult(_effects.Swim.Responses is [var response, ..] ? response.Message : null);
         foreach (var join in _effects.Swim.Joins)
         {
             _waiting.Joined(join);

@@ -185,7 +185,7 @@ internal sealed class PoolMetrics : IDisposable
                 _userEvents.Add(1, _network);
                 EventsNamed(name)?.Add(1, _network);
                 break;
-            case SerfEvent.Asked:
+            case SerfEvent.QueryReceived:
                 _queries.Add(1, _network);
                 break;
         }

@@ -27,10 +27,10 @@ public sealed record PoolQuery
 /// <param name="Error">Why the query was not sent; null if it was.</param>
 /// <param name="Members">How many members the pool had when the query was sent.</param>
 /// <param name="Acks">The members that acknowledged the query.</param>
-/// <param name="Answers">The answers, by member name.</param>
+/// <param name="Responses">The answers, by member name.</param>
 public sealed record QueryResult(
     string? Error,
     int Members,
     IReadOnlyList<string> Acks,
-    IReadOnlyList<KeyValuePair<string, byte[]?>> Answers
+    IReadOnlyList<KeyValuePair<string, byte[]?>> Responses
 );

@@ -25,9 +25,9 @@ internal sealed partial class PoolStreams(
     /// <summary>
     /// memberlist's limit of push/pulls at the same time. Above it a push/pull is not answered, and the other node retries.
     /// </summary>
-    private const int AnsweringMax = 128;
+    private const int RespondingMax = 128;
 
-    /// <summary>Of all addresses: streams that wait for a slot or for their end also count. One address may have <see cref="AnsweringMax"/>.</summary>
+    /// <summary>Of all addresses: streams that wait for a slot or for their end also count. One address may have <see cref="RespondingMax"/>.</summary>
     private const int StreamsMax = 1024;
 
     /// <summary>How many messages are decompressed at once: as many as a small machine has processors.</summary>
@@ -52,7 +52,7 @@ internal sealed partial class PoolStreams(
     private readonly RateLimitedLog _unexpected = new(seams.Time, LogInterval);
 
     // By itself.
-    private int _answering;
+    private int _responding;
 
     private TimeSpan Timeout => options.Member.Profile.StreamTimeout;
 
@@ -70,7 +70,7 @@ internal sealed partial class PoolStreams(
                 {
                     metrics.StreamAccepted();
                     open.RemoveAll(static it => it.IsCompleted);
-                    open.Add(AnswerAsync(stream, stopping));
+                    open.Add(RespondAsync(stream, stopping));
                 }
                 else
                 {
@@ -95,7 +95,7 @@ internal sealed partial class PoolStreams(
         }
 
         metrics.StreamAccepted();
-        return AnswerAsync(stream, stopping);
+        return RespondAsync(stream, stopping);
     }
 
     /// <summary>Runs the streams of <see cref="Open"/> until stopping, so that they do not delay the thread of the pool's loop.</summary>
@@ -105,12 +105,12 @@ internal sealed partial class PoolStreams(
     public void Open(StreamOpen request)
     {
         metrics.StreamOpened();
-        _dials.Begin(stopping => AskAsync(request, stopping));
+        _dials.Begin(stopping => RequestAsync(request, stopping));
     }
 
     private bool TryTakePlace(IPAddress from)
     {
-        if (_places.TryEnter(from, AnsweringMax))
+        if (_places.TryEnter(from, RespondingMax))
         {
             return true;
         }
@@ -123,7 +123,7 @@ internal sealed partial class PoolStreams(
         return false;
     }
 
-    private async Task AnswerAsync(ITransportConnection stream, CancellationToken stopping)
+    private async Task RespondAsync(ITransportConnection stream, CancellationToken stopping)
     {
         await Task.Yield();
         var codec = new StreamCodec(options.Layers, seams.Entropy);
@@ -133,7 +133,7 @@ internal sealed partial class PoolStreams(
         {
             await using (stream)
             {
-                await AnswerAsync(stream, codec, ended.Token);
+                await RespondAsync(stream, codec, ended.Token);
             }
         }
         catch (Exception end) when (end is TransportException or OperationCanceledException)
@@ -152,7 +152,7 @@ internal sealed partial class PoolStreams(
         }
     }
 
-    private async ValueTask AnswerAsync(
+    private async ValueTask RespondAsync(
         ITransportConnection stream,
         StreamCodec codec,
         CancellationToken cancellationToken
@@ -164,7 +164,7 @@ internal sealed partial class PoolStreams(
             var message = new MessageStream(codec, _ofAccepted, stream.RemoteAddress.Address, _slots);
             bytes = await message.ReadAsync(
                 stream,
-                isAnswer: false,
+                isResponse: false,
                 incoming => HandleAsync(incoming, cancellationToken),
                 cancellationToken
             );
@@ -175,45 +175,45 @@ internal sealed partial class PoolStreams(
 
             // The other side may have a wrong key: send the reason, as memberlist does.
             var error = SwimMessageCodec.Encode(new SwimMessage.Error(refused.Message));
-            await SendAsync(stream, codec, error, isAnswer: true, cancellationToken);
+            await SendAsync(stream, codec, error, isResponse: true, cancellationToken);
             return;
         }
 
         if (bytes is not null)
         {
-            await AnswerAsync(stream, codec, bytes, cancellationToken);
+            await RespondAsync(stream, codec, bytes, cancellationToken);
         }
     }
 
     private async ValueTask<byte[]?> HandleAsync(SwimMessage message, CancellationToken cancellationToken)
     {
-        var answer = new TaskCompletionSource<byte[]?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await inbox.AddAsync(new PoolInput.StreamMessage(message, answer), cancellationToken);
-        return await CancellableWait.WaitAsync(answer, cancellationToken);
+        var response = new TaskCompletionSource<byte[]?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        await inbox.AddAsync(new PoolInput.StreamMessage(message, response), cancellationToken);
+        return await CancellableWait.WaitAsync(response, cancellationToken);
     }
 
-    private async ValueTask AnswerAsync(
+    private async ValueTask RespondAsync(
         ITransportConnection stream,
         StreamCodec codec,
-        byte[] answer,
+        byte[] response,
         CancellationToken cancellationToken
     )
     {
         // A peer that requests our state and does not read the answer holds memory of this process.
-        if (Interlocked.Increment(ref _answering) <= AnsweringMax)
+        if (Interlocked.Increment(ref _responding) <= RespondingMax)
         {
             try
             {
-                await SendAsync(stream, codec, answer, isAnswer: true, cancellationToken);
+                await SendAsync(stream, codec, response, isResponse: true, cancellationToken);
             }
             finally
             {
-                Interlocked.Decrement(ref _answering);
+                Interlocked.Decrement(ref _responding);
             }
         }
         else
         {
-            Interlocked.Decrement(ref _answering);
+            Interlocked.Decrement(ref _responding);
             metrics.StreamRefused();
         }
     }
@@ -222,11 +222,11 @@ internal sealed partial class PoolStreams(
         ITransportConnection stream,
         StreamCodec codec,
         byte[] message,
-        bool isAnswer,
+        bool isResponse,
         CancellationToken cancellationToken
     )
     {
-        var bytes = codec.Seal(message, isAnswer);
+        var bytes = codec.Seal(message, isResponse);
         await stream.WriteAsync(bytes, cancellationToken);
         metrics.Protocol.SentByStream(bytes.Length);
         if (IsState(message))
@@ -254,7 +254,7 @@ internal sealed partial class PoolStreams(
         }
     }
 
-    private async Task AskAsync(StreamOpen request, CancellationToken stopping)
+    private async Task RequestAsync(StreamOpen request, CancellationToken stopping)
     {
         try
         {
@@ -273,7 +273,7 @@ internal sealed partial class PoolStreams(
     private async ValueTask<bool> HandAsync(SwimInput outcome, CancellationToken stopping)
     {
         var taken = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        await inbox.AddAsync(new PoolInput.Answered(outcome, taken), stopping);
+        await inbox.AddAsync(new PoolInput.StreamFinished(outcome, taken), stopping);
         return await CancellableWait.WaitAsync(taken, stopping);
     }
 
@@ -289,13 +289,13 @@ internal sealed partial class PoolStreams(
         {
             await using var stream = await paths.DialAsync(request.To, request.Node, ended.Token);
             doing = "write";
-            await SendAsync(stream, codec, request.Message, isAnswer: false, ended.Token);
+            await SendAsync(stream, codec, request.Message, isResponse: false, ended.Token);
             doing = "read";
             var message = new MessageStream(codec, _ofDialed, stream.RemoteAddress.Address, _slots);
             await message.ReadAsync(
                 stream,
-                isAnswer: true,
-                answer => HandAsync(new SwimInput.StreamAnswered(request.Stream, answer), stopping),
+                isResponse: true,
+                response => HandAsync(new SwimInput.StreamResponded(request.Stream, response), stopping),
                 ended.Token
             );
             if (IsState(request.Message))

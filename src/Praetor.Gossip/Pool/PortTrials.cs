@@ -43,7 +43,7 @@ public sealed class PortTrials
     }
 
     /// <summary>Whether the member acknowledges a ping by UDP within three seconds.</summary>
-    public async Task<bool> AnswersPingAsync(string name, IPEndPoint address, CancellationToken cancellationToken)
+    public async Task<bool> RespondsToPingAsync(string name, IPEndPoint address, CancellationToken cancellationToken)
     {
         var acknowledged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         uint sequence;

@@ -22,7 +22,7 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
     public const string ListKeys = Prefix + "list-keys";
 
     /// <summary>Answers a query, if it is one of these; false if it is the application's.</summary>
-    public bool TryAnswer(QueryTicket ticket, byte[]? payload)
+    public bool TryRespond(QueryTicket ticket, byte[]? payload)
     {
         if (!ticket.Name.StartsWith(Prefix, StringComparison.Ordinal))
         {
@@ -35,13 +35,13 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
                 // The acknowledgement, which was sent already, is the answer.
                 break;
             case Conflict:
-                AnswerConflict(ticket, Encoding.UTF8.GetString(payload ?? []));
+                RespondToConflict(ticket, Encoding.UTF8.GetString(payload ?? []));
                 break;
             case InstallKey or UseKey or RemoveKey:
                 Change(ticket, payload);
                 break;
             case ListKeys:
-                AnswerList(ticket);
+                RespondWithKeyList(ticket);
                 break;
         }
 
@@ -51,15 +51,15 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
     /// <summary>Answers the query that changed keys.</summary>
     /// <param name="ticket">The question.</param>
     /// <param name="problem">What went wrong; null if it is done.</param>
-    public void AnswerKept(QueryTicket ticket, string? problem) =>
-        core.Queries.Answer(ticket, SerfCodec.Encode(new SerfMessage.KeyResponse(problem is null, problem ?? "")));
+    public void RespondToKeyChange(QueryTicket ticket, string? problem) =>
+        core.Queries.Respond(ticket, SerfCodec.Encode(new SerfMessage.KeyResponse(problem is null, problem ?? "")));
 
-    private void AnswerConflict(QueryTicket ticket, string name)
+    private void RespondToConflict(QueryTicket ticket, string name)
     {
         // A member does not vote about its own name.
         if (name != core.Options.Name && core.Members.Find(name) is { } entry)
         {
-            core.Queries.Answer(ticket, SerfCodec.Encode(new SerfMessage.ConflictResponse(entry.ToMember())));
+            core.Queries.Respond(ticket, SerfCodec.Encode(new SerfMessage.ConflictResponse(entry.ToMember())));
         }
     }
 
@@ -67,7 +67,7 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
     {
         if (ChangeKeyring(ticket.Name, payload) is { } problem)
         {
-            AnswerKept(ticket, problem);
+            RespondToKeyChange(ticket, problem);
         }
         else
         {
@@ -99,12 +99,12 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
         );
     }
 
-    private void AnswerList(QueryTicket ticket)
+    private void RespondWithKeyList(QueryTicket ticket)
     {
         if (keyring is null)
         {
             var none = new SerfMessage.KeyResponse(false, "Keyring is empty (encryption not enabled)");
-            core.Queries.Answer(ticket, SerfCodec.Encode(none));
+            core.Queries.Respond(ticket, SerfCodec.Encode(none));
             return;
         }
 
@@ -114,7 +114,7 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
             var text =
                 shown == keys.Length ? "" : $"truncated key list response, showing first {shown} of {keys.Length} keys";
             var list = new SerfMessage.KeyResponse(true, text) { Keys = keys[..shown], PrimaryKey = keys[0] };
-            if (core.Queries.Answer(ticket, SerfCodec.Encode(list)) is null)
+            if (core.Queries.Respond(ticket, SerfCodec.Encode(list)) is null)
             {
                 return;
             }

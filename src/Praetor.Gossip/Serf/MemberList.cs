@@ -188,7 +188,7 @@ internal sealed class MemberList(SerfCore core)
             {
                 Erase(entry);
             }
-            else if (entry.Status == MemberStatus.Leaving && gone > LeavingMax && Answers(entry))
+            else if (entry.Status == MemberStatus.Leaving && gone > LeavingMax && Responds(entry))
             {
                 // The intent was not its own: it was forced out during a partition, and its refutation was lost or had the same time.
                 Keep(entry with { Status = MemberStatus.Alive, IsPruned = false });
@@ -204,7 +204,7 @@ internal sealed class MemberList(SerfCore core)
         }
     }
 
-    private bool Answers(MemberEntry entry) =>
+    private bool Responds(MemberEntry entry) =>
         entry.Name != core.Options.Name && core.Swim.Table.Find(entry.Name)?.State == NodeState.Alive;
 
     private bool Remember(string node, Intent intent)

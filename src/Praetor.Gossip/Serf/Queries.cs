@@ -41,7 +41,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
     /// <summary>Sends a query. Returns Serf's error text if it is too large, otherwise null.</summary>
     /// <param name="request">The question.</param>
     /// <param name="conflict">Counts the answers of a query about a name conflict; otherwise null.</param>
-    public string? Ask(SerfInput.Ask request, NameVote? conflict = null)
+    public string? StartQuery(SerfInput.StartQuery request, NameVote? conflict = null)
     {
         if (_pending.Count >= UnderWayMax)
         {
@@ -51,7 +51,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         var timeout = request.Timeout ?? DefaultTimeout();
         var query = new SerfMessage.Query(Clock.Time, (uint)core.Random.NextInt64(1L << 32), request.Name)
         {
-            AnswerTo = core.Options.Address,
+            ReplyTo = core.Options.Address,
             SourceNode = core.Options.Name,
             Filters = request.Filters,
             Flags = request.WantsAcks ? QueryFlags.Ack : QueryFlags.None,
@@ -91,7 +91,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 
         // Relayed answers arrive several times. Counting only names of members limits what a hostile peer can add.
         var isAck = response.Flags.HasFlag(QueryFlags.Ack);
-        var heard = isAck ? pending.Acks : pending.Answers;
+        var heard = isAck ? pending.Acks : pending.Responses;
         if (heard.Count > core.Members.Count || !heard.Add(response.From))
         {
             return;
@@ -106,13 +106,13 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
             core.Effects.Events.Add(
                 isAck
                     ? new SerfEvent.Acknowledged(pending.Request, response.From)
-                    : new SerfEvent.Answered(pending.Request, response.From, response.Payload)
+                    : new SerfEvent.ResponseReceived(pending.Request, response.From, response.Payload)
             );
         }
     }
 
     /// <summary>Answers a query. Returns Serf's error text, or null.</summary>
-    public string? Answer(QueryTicket ticket, byte[]? payload)
+    public string? Respond(QueryTicket ticket, byte[]? payload)
     {
         if (core.Now > ticket.EndsAt)
         {
@@ -170,7 +170,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         var timeout = TimeSpan.FromTicks(
             Math.Clamp(query.Timeout / TimeSpan.NanosecondsPerTick, 0, TimeSpan.TicksPerDay)
         );
-        var ticket = new QueryTicket(query.Time, query.Id, query.Name, query.AnswerTo, query.SourceNode)
+        var ticket = new QueryTicket(query.Time, query.Id, query.Name, query.ReplyTo, query.SourceNode)
         {
             RelayFactor = query.RelayFactor,
             EndsAt = core.Now + timeout,
@@ -181,9 +181,9 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
             Send(ticket, SerfCodec.Encode(ack));
         }
 
-        if (!core.Internal.TryAnswer(ticket, query.Payload))
+        if (!core.Internal.TryRespond(ticket, query.Payload))
         {
-            core.Effects.Events.Add(new SerfEvent.Asked(ticket, query.Payload));
+            core.Effects.Events.Add(new SerfEvent.QueryReceived(ticket, query.Payload));
         }
 
         return true;
@@ -191,13 +191,13 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 
     private void Send(QueryTicket ticket, byte[] response)
     {
-        core.Send(ticket.AnswerTo, ticket.SourceNode, response);
+        core.Send(ticket.ReplyTo, ticket.SourceNode, response);
         if (ticket.RelayFactor == 0 || core.Members.Count < ticket.RelayFactor + 1)
         {
             return;
         }
 
-        var relay = SerfCodec.Encode(new SerfMessage.Relay(ticket.AnswerTo, ticket.SourceNode, response));
+        var relay = SerfCodec.Encode(new SerfMessage.Relay(ticket.ReplyTo, ticket.SourceNode, response));
         if (relay.Length > core.Options.QueryResponseBytesMax)
         {
             return;
@@ -227,6 +227,6 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 
         public HashSet<string> Acks { get; } = new(StringComparer.Ordinal);
 
-        public HashSet<string> Answers { get; } = new(StringComparer.Ordinal);
+        public HashSet<string> Responses { get; } = new(StringComparer.Ordinal);
     }
 }

@@ -87,7 +87,7 @@ internal static class SerfCodec
     private static void WriteQuery(ref MsgPackWriter writer, SerfMessage.Query query)
     {
         writer.WriteString("Addr");
-        GossipAddress.WriteAddress(ref writer, query.AnswerTo.Address);
+        GossipAddress.WriteAddress(ref writer, query.ReplyTo.Address);
         writer.WriteString("Filters");
         MsgPackCollections.WriteList(ref writer, query.Filters, static (ref w, filter) => w.WriteRaw(filter));
         WriteNumber(ref writer, "Flags", (uint)query.Flags);
@@ -95,7 +95,7 @@ internal static class SerfCodec
         WriteTime(ref writer, query.Time);
         WriteText(ref writer, "Name", query.Name);
         WriteBytes(ref writer, "Payload", query.Payload);
-        WriteNumber(ref writer, "Port", query.AnswerTo.Port);
+        WriteNumber(ref writer, "Port", query.ReplyTo.Port);
         WriteNumber(ref writer, "RelayFactor", query.RelayFactor);
         WriteText(ref writer, "SourceNode", query.SourceNode);
         writer.WriteString("Timeout");

@@ -219,13 +219,13 @@ internal sealed class SerfCore
                 return null;
             case SerfInput.FireEvent fire:
                 return Events.Fire(fire);
-            case SerfInput.Ask ask:
-                return Queries.Ask(ask);
+            case SerfInput.StartQuery send:
+                return Queries.StartQuery(send);
             case SerfInput.KeysKept kept:
-                Internal.AnswerKept(kept.Ticket, kept.Error);
+                Internal.RespondToKeyChange(kept.Ticket, kept.Error);
                 return null;
-            case SerfInput.Answer answer:
-                return Queries.Answer(answer.Ticket, answer.Payload);
+            case SerfInput.Response response:
+                return Queries.Respond(response.Ticket, response.Payload);
             default:
                 throw new InvariantException($"{input.GetType()} is no input");
         }
@@ -256,8 +256,8 @@ internal sealed class SerfCore
 
         if (_delegate.TakeConflict() && Options.ResolvesNameConflicts)
         {
-            var ask = new SerfInput.Ask(0, InternalQueries.Conflict, Encoding.UTF8.GetBytes(Options.Name));
-            Queries.Ask(ask, new NameVote());
+            var send = new SerfInput.StartQuery(0, InternalQueries.Conflict, Encoding.UTF8.GetBytes(Options.Name));
+            Queries.StartQuery(send, new NameVote());
         }
     }
 

@@ -37,13 +37,13 @@ public abstract record SerfEvent
     public sealed record User(ulong Time, string Name, byte[]? Payload, bool Coalesces) : SerfEvent;
 
     /// <summary>A query arrived. It may be answered once with the ticket, until it times out.</summary>
-    public sealed record Asked(QueryTicket Ticket, byte[]? Payload) : SerfEvent;
+    public sealed record QueryReceived(QueryTicket Ticket, byte[]? Payload) : SerfEvent;
 
     /// <summary>A member has acknowledged a query of ours.</summary>
     internal sealed record Acknowledged(long Request, string From) : SerfEvent;
 
     /// <summary>A member has answered a query of ours.</summary>
-    internal sealed record Answered(long Request, string From, byte[]? Payload) : SerfEvent;
+    internal sealed record ResponseReceived(long Request, string From, byte[]? Payload) : SerfEvent;
 
     /// <summary>A query of this member has timed out.</summary>
     internal sealed record QueryEnded(long Request) : SerfEvent;
@@ -69,7 +69,7 @@ public enum MemberChange
 }
 
 /// <summary>A query that arrived, and where its answer goes.</summary>
-public sealed record QueryTicket(ulong Time, uint Id, string Name, GossipAddress AnswerTo, string SourceNode)
+public sealed record QueryTicket(ulong Time, uint Id, string Name, GossipAddress ReplyTo, string SourceNode)
 {
     public byte RelayFactor { get; init; }
 

@@ -36,7 +36,7 @@ internal abstract record SerfInput
     internal sealed record FireEvent(string Name, byte[]? Payload, bool Coalesces) : SerfInput;
 
     /// <summary>Send a query to all or some members. Answers arrive in <see cref="SerfEffects.Events"/>.</summary>
-    internal sealed record Ask(long Request, string Name, byte[]? Payload) : SerfInput
+    internal sealed record StartQuery(long Request, string Name, byte[]? Payload) : SerfInput
     {
         public IReadOnlyList<byte[]>? Filters { get; init; }
 
@@ -52,5 +52,5 @@ internal abstract record SerfInput
     internal sealed record KeysKept(QueryTicket Ticket, string? Error) : SerfInput;
 
     /// <summary>Answer a query that arrived.</summary>
-    internal sealed record Answer(QueryTicket Ticket, byte[]? Payload) : SerfInput;
+    internal sealed record Response(QueryTicket Ticket, byte[]? Payload) : SerfInput;
 }

@@ -45,7 +45,7 @@ internal abstract record SerfMessage
     /// <summary>A query to all or some members.</summary>
     internal sealed record Query(ulong Time, uint Id, string Name) : SerfMessage
     {
-        public GossipAddress AnswerTo { get; init; }
+        public GossipAddress ReplyTo { get; init; }
 
         public string SourceNode { get; init; } = "";
 

@@ -54,7 +54,7 @@ internal static class SerfReader
             },
             SerfKind.Query => new SerfMessage.Query(it.Time, it.Id, it.Name)
             {
-                AnswerTo = new GossipAddress(Need(it.Address), it.Port).Plain(),
+                ReplyTo = new GossipAddress(Need(it.Address), it.Port).Plain(),
                 SourceNode = it.SourceNode,
                 Filters = it.Filters,
                 Flags = it.Flags,

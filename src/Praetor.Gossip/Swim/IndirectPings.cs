@@ -13,7 +13,7 @@ internal sealed class IndirectPings(SwimCore core)
 
     public TimeSpan NextDeadline => _relayed.Count == 0 ? TimeSpan.MaxValue : _relayed[0].EndsAt;
 
-    public void Begin(GossipAddress asker, SwimMessage.IndirectPing request)
+    public void Begin(GossipAddress requester, SwimMessage.IndirectPing request)
     {
         if (_relayed.Count >= UnderWayMax)
         {
@@ -29,7 +29,7 @@ internal sealed class IndirectPings(SwimCore core)
         _relayed.Add(
             new RelayedPing(
                 ping.Sequence,
-                asker,
+                requester,
                 request.Source.Node ?? "",
                 request.Sequence,
                 request.WantsNack,
@@ -45,9 +45,9 @@ internal sealed class IndirectPings(SwimCore core)
         if (at >= 0)
         {
             core.Send(
-                _relayed[at].Asker,
-                _relayed[at].AskerName,
-                new SwimMessage.Ack(_relayed[at].AskerSequence, Payload: null)
+                _relayed[at].Requester,
+                _relayed[at].RequesterName,
+                new SwimMessage.Ack(_relayed[at].RequesterSequence, Payload: null)
             );
             _relayed.RemoveAt(at);
         }
@@ -61,16 +61,16 @@ internal sealed class IndirectPings(SwimCore core)
             _relayed.RemoveAt(0);
             if (ping.WantsNack)
             {
-                core.Send(ping.Asker, ping.AskerName, new SwimMessage.Nack(ping.AskerSequence));
+                core.Send(ping.Requester, ping.RequesterName, new SwimMessage.Nack(ping.RequesterSequence));
             }
         }
     }
 
     private readonly record struct RelayedPing(
         uint Sequence,
-        GossipAddress Asker,
-        string AskerName,
-        uint AskerSequence,
+        GossipAddress Requester,
+        string RequesterName,
+        uint RequesterSequence,
         bool WantsNack,
         TimeSpan EndsAt
     );

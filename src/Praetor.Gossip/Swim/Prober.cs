@@ -32,7 +32,7 @@ internal sealed class Prober
     {
         if (_probe is { IsIndirect: false } direct && _core.Now >= direct.TimesOutAt)
         {
-            AskOthers(direct);
+            ProbeIndirectly(direct);
         }
 
         if (_probe is not null && _core.Now >= _probe.EndsAt)
@@ -66,7 +66,7 @@ internal sealed class Prober
         if (isOverStream)
         {
             // Counts only at the end of the probe: an answer to a packet is preferred.
-            probe.AnswersStreams = true;
+            probe.AcceptsStreams = true;
             return true;
         }
 
@@ -142,7 +142,7 @@ internal sealed class Prober
         );
     }
 
-    private void AskOthers(Probe probe)
+    private void ProbeIndirectly(Probe probe)
     {
         probe.IsIndirect = true;
         var node = _core.Table.Find(probe.Node.Name) ?? probe.Node;
@@ -174,7 +174,7 @@ internal sealed class Prober
     private void End(Probe probe)
     {
         Finish(probe);
-        if (probe.AnswersStreams)
+        if (probe.AcceptsStreams)
         {
             _core.Awareness.Apply(-1);
             _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.OnlyStreamsPass, probe.Node.Name));
@@ -214,7 +214,7 @@ internal sealed class Prober
 
         public bool IsIndirect { get; set; }
 
-        public bool AnswersStreams { get; set; }
+        public bool AcceptsStreams { get; set; }
 
         public int NacksExpected { get; set; }
 

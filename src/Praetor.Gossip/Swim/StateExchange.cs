@@ -70,14 +70,14 @@ internal sealed class StateExchange
         {
             case SwimMessage.Ping ping when ping.Node.Length == 0 || ping.Node == _core.Options.Name:
                 var ack = new SwimMessage.Ack(ping.Sequence, Payload: null);
-                _core.Effects.Answers.Add(new StreamAnswer(request.Ticket, SwimMessageCodec.Encode(ack)));
+                _core.Effects.Responses.Add(new StreamResponse(request.Ticket, SwimMessageCodec.Encode(ack)));
                 break;
             case SwimMessage.User user:
                 _core.Application.Receive(user.Payload);
                 break;
             case SwimMessage.PushPull theirs:
                 // The answer is built before the merge, so that it has this node's state and not an echo of theirs.
-                _core.Effects.Answers.Add(new StreamAnswer(request.Ticket, LocalState(theirs.IsJoin)));
+                _core.Effects.Responses.Add(new StreamResponse(request.Ticket, LocalState(theirs.IsJoin)));
                 if (Merge(theirs) is { } refusal)
                 {
                     _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.MergeRefused, "", refusal));
@@ -87,14 +87,14 @@ internal sealed class StateExchange
         }
     }
 
-    public void Receive(SwimInput.StreamAnswered answer)
+    public void Receive(SwimInput.StreamResponded response)
     {
-        if (!_exchanges.Remove(answer.Stream, out var exchange))
+        if (!_exchanges.Remove(response.Stream, out var exchange))
         {
             return;
         }
 
-        switch (answer.Message)
+        switch (response.Message)
         {
             case SwimMessage.Ack ack when exchange.IsPing:
                 _core.Acknowledged(ack, isOverStream: true);

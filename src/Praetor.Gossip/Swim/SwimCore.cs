@@ -125,8 +125,8 @@ internal sealed class SwimCore
             case SwimInput.StreamRequested request:
                 _exchange.Receive(request);
                 break;
-            case SwimInput.StreamAnswered answer:
-                _exchange.Receive(answer);
+            case SwimInput.StreamResponded response:
+                _exchange.Receive(response);
                 break;
             case SwimInput.StreamFailed failure:
                 _exchange.Receive(failure);
@@ -186,7 +186,7 @@ internal sealed class SwimCore
                     IsNameTaken = false;
                     var payload = Application.AckPayload();
                     Send(
-                        AnswerTo(from, ping.Source),
+                        ReplyTo(from, ping.Source),
                         ping.Source.Node ?? "",
                         new SwimMessage.Ack(ping.Sequence, payload)
                     );
@@ -194,7 +194,7 @@ internal sealed class SwimCore
 
                 break;
             case SwimMessage.IndirectPing ping:
-                _indirectPings.Begin(AnswerTo(from, ping.Source), ping);
+                _indirectPings.Begin(ReplyTo(from, ping.Source), ping);
                 break;
             case SwimMessage.Ack ack:
                 Acknowledged(ack, isOverStream: false);
@@ -217,7 +217,7 @@ internal sealed class SwimCore
         }
     }
 
-    private static GossipAddress AnswerTo(GossipAddress from, PingSource source) =>
+    private static GossipAddress ReplyTo(GossipAddress from, PingSource source) =>
         source is { Address: { } address, Port: > 0 } ? new GossipAddress(address, source.Port).Plain() : from;
 
     private static TimeSpan Min(TimeSpan a, TimeSpan b) => a < b ? a : b;

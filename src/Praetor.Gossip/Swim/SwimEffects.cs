@@ -12,7 +12,7 @@ internal sealed class SwimEffects
     public List<StreamOpen> Streams { get; } = [];
 
     /// <summary>Answers on streams that others opened.</summary>
-    public List<StreamAnswer> Answers { get; } = [];
+    public List<StreamResponse> Responses { get; } = [];
 
     /// <summary>Joins that have ended.</summary>
     public List<JoinEnd> Joins { get; } = [];
@@ -28,7 +28,7 @@ internal sealed class SwimEffects
         Measurements.Clear();
         Packets.Clear();
         Streams.Clear();
-        Answers.Clear();
+        Responses.Clear();
         Joins.Clear();
         Notices.Clear();
     }
@@ -56,7 +56,7 @@ internal sealed record StreamOpen(long Stream, GossipAddress To, byte[] Message,
 }
 
 /// <summary>The answer on a stream that another node opened.</summary>
-internal sealed record StreamAnswer(long Ticket, byte[] Message);
+internal sealed record StreamResponse(long Ticket, byte[] Message);
 
 /// <summary>How a join ended; no error if it went well.</summary>
 internal sealed record JoinEnd(long Request, string? Error);

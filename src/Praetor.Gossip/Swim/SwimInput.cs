@@ -15,12 +15,12 @@ internal abstract record SwimInput
 
     /// <summary>
     /// A message on a stream that another node opened. If it needs an answer, that is in
-    /// <see cref="SwimEffects.Answers"/> of the same step under the ticket; else the stream is closed.
+    /// <see cref="SwimEffects.Responses"/> of the same step under the ticket; else the stream is closed.
     /// </summary>
     internal sealed record StreamRequested(long Ticket, SwimMessage Message) : SwimInput;
 
     /// <summary>The answer on a stream of <see cref="SwimEffects.Streams"/>.</summary>
-    internal sealed record StreamAnswered(long Stream, SwimMessage Message) : SwimInput;
+    internal sealed record StreamResponded(long Stream, SwimMessage Message) : SwimInput;
 
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
     internal sealed record StreamFailed(long Stream, string Reason) : SwimInput

@@ -19,21 +19,21 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
     /// <param name="message">
     /// An encoded message: <see cref="SwimMessageCodec.Encode"/> or <see cref="SwimMessageCodec.EncodeForStream"/>.
     /// </param>
-    /// <param name="isAnswer">Whether it answers on a stream that the other opened: those carry no label.</param>
-    public byte[] Seal(ReadOnlySpan<byte> message, bool isAnswer)
+    /// <param name="isResponse">Whether it answers on a stream that the other opened: those carry no label.</param>
+    public byte[] Seal(ReadOnlySpan<byte> message, bool isResponse)
     {
         var body = options.IsCompressing ? _compression.Compress(message) : message;
-        var labelBytes = isAnswer ? 0 : Label.OverheadOf(options.Label);
+        var labelBytes = isResponse ? 0 : Label.OverheadOf(options.Label);
         if (options.Keyring is not { } ring || !options.VerifiesOutgoing)
         {
             var plain = new byte[labelBytes + body.Length];
-            body.CopyTo(isAnswer ? plain : Label.Write(options.Label, plain));
+            body.CopyTo(isResponse ? plain : Label.Write(options.Label, plain));
             return plain;
         }
 
         var sealedBytes = GossipCipher.SealedLength(options.EncryptionVersion, body.Length);
         var stream = new byte[labelBytes + FrameBytes + sealedBytes];
-        var rest = isAnswer ? stream : Label.Write(options.Label, stream);
+        var rest = isResponse ? stream : Label.Write(options.Label, stream);
         rest[0] = (byte)MessageKind.Encrypt;
         BinaryPrimitives.WriteUInt32BigEndian(rest[1..], (uint)sealedBytes);
         Span<byte> nonce = stackalloc byte[GossipCipher.NonceBytes];
@@ -51,9 +51,9 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
 
     /// <summary>Reads a message that is complete according to <see cref="StreamExtent"/>.</summary>
     /// <exception cref="GossipFormatException">The message is malformed or too large.</exception>
-    public SwimMessage Open(ReadOnlySpan<byte> stream, bool isAnswer)
+    public SwimMessage Open(ReadOnlySpan<byte> stream, bool isResponse)
     {
-        var rest = isAnswer ? stream : Label.Strip(stream, options.Label);
+        var rest = isResponse ? stream : Label.Strip(stream, options.Label);
         if (rest.IsEmpty)
         {
             throw new GossipFormatException(GossipFault.Malformed, "an empty stream");

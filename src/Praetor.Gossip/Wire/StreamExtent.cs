@@ -7,8 +7,8 @@ namespace Praetor.Gossip.Wire;
 /// Measures a stream's message by its start. A stream has no frame of its own, so the reader calls this after
 /// each read. It continues where it stopped: each byte is examined once, however many pieces the message arrives in.
 /// </summary>
-/// <param name="isAnswer">Whether it answers on a stream that we opened: those carry no label.</param>
-internal sealed class StreamExtent(bool isAnswer)
+/// <param name="isResponse">Whether it answers on a stream that we opened: those carry no label.</param>
+internal sealed class StreamExtent(bool isResponse)
 {
     private const int FrameBytes = 5;
 
@@ -27,7 +27,7 @@ internal sealed class StreamExtent(bool isAnswer)
     public int Measure(ReadOnlySpan<byte> buffered)
     {
         var labelBytes = 0;
-        if (!isAnswer && buffered.Length > 0 && buffered[0] == (byte)MessageKind.Label)
+        if (!isResponse && buffered.Length > 0 && buffered[0] == (byte)MessageKind.Label)
         {
             if (buffered.Length < 2 || buffered.Length < 2 + buffered[1])
             {

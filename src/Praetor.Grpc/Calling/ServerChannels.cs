@@ -74,7 +74,7 @@ internal sealed class ServerChannels : IDisposable
     /// <summary>With a client instead of a handler, the library neither opens sockets of its own nor balances.</summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
-            $"http://{AuthorityOf(server)}",
+            $"http://{CAOf(server)}",
             new GrpcChannelOptions
             {
                 HttpClient = new HttpClient(new ServerHandler(server, _metrics, _connections))
@@ -87,7 +87,7 @@ internal sealed class ServerChannels : IDisposable
         );
 
     /// <summary>The HTTP client has one connection for each authority, and datacenters behind gateways may use the same addresses.</summary>
-    private string AuthorityOf(ServerAddress server) =>
+    private string CAOf(ServerAddress server) =>
         _dialer.Gateways?.LeadsTo(server.Datacenter) == true
             ? $"behind-gateway-{Interlocked.Increment(ref _lastBehindGateway)}"
             : server.Address;

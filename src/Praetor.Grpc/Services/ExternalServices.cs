@@ -12,7 +12,7 @@ public static class ExternalServices
     public static IEnumerable<IGrpcService> OfServer(IServerLink link, IDataplaneCalls dataplanes) =>
         [
             new AclService(link),
-            new AuthorityService(link, dataplanes),
+            new CAService(link, dataplanes),
             new BootstrapService(dataplanes),
             new ServerListService(dataplanes),
         ];

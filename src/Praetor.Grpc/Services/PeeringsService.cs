@@ -30,27 +30,27 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
         ServerCallContext context
     )
     {
-        var asked = new PeeringTokenRequest
+        var requested = new PeeringTokenRequest
         {
             Token = context.Token(),
             PeerName = request.PeerName,
             Meta = request.Meta.ToMap(),
             ServerExternalAddresses = request.ServerExternalAddresses.ToTexts(),
         };
-        var reply = await CallAsync(PeeringMethods.GenerateToken, asked, request.Partition, context);
+        var reply = await CallAsync(PeeringMethods.GenerateToken, requested, request.Partition, context);
         return new() { PeeringToken = reply.PeeringToken };
     }
 
     public override async Task<EstablishResponse> Establish(EstablishRequest request, ServerCallContext context)
     {
-        var asked = new EstablishPeeringRequest
+        var requested = new EstablishPeeringRequest
         {
             Token = context.Token(),
             PeerName = request.PeerName,
             PeeringToken = request.PeeringToken,
             Meta = request.Meta.ToMap(),
         };
-        await CallAsync(PeeringMethods.Establish, asked, request.Partition, context);
+        await CallAsync(PeeringMethods.Establish, requested, request.Partition, context);
         return new();
     }
 

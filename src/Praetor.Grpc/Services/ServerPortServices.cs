@@ -20,7 +20,7 @@ public static class ServerPortServices
     )
     {
         yield return new AclService(link);
-        yield return new AuthorityService(link, dataplanes);
+        yield return new CAService(link, dataplanes);
         yield return new LeaderService(link);
         yield return new PeeringsService(link);
         if (subscriptions is not null)

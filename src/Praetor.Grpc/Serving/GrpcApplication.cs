@@ -59,7 +59,7 @@ internal sealed partial class GrpcApplication(
             await client.RunAsync(
                 kind,
                 context,
-                it => kind == RequestKind.Stream ? StreamAsync(it, method, client) : AnswerAsync(it, method, client),
+                it => kind == RequestKind.Stream ? StreamAsync(it, method, client) : RespondAsync(it, method, client),
                 context.Abort
             );
         }
@@ -103,7 +103,7 @@ internal sealed partial class GrpcApplication(
         metrics.StreamOpened();
         try
         {
-            await AnswerAsync(context, method, client);
+            await RespondAsync(context, method, client);
         }
         finally
         {
@@ -111,7 +111,7 @@ internal sealed partial class GrpcApplication(
         }
     }
 
-    private async ValueTask AnswerAsync(HttpContext context, ServedMethod method, QueueClient client)
+    private async ValueTask RespondAsync(HttpContext context, ServedMethod method, QueueClient client)
     {
         using var request = client.NewClaim(GrpcMethods.SmallLengthMax);
         using var reply = client.NewClaim(bytesFree: 0);

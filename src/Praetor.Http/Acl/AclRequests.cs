@@ -22,7 +22,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return null;
         }
 
@@ -32,7 +32,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"{failure}: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"{failure}: {bad.Message}");
             return null;
         }
     }
@@ -42,7 +42,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
-        Func<TReply, ValueTask> answer
+        Func<TReply, ValueTask> response
     )
         where TRequest : AclQuery
         where TReply : QueryMeta =>
@@ -52,7 +52,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             method,
             datacenter => request with { Datacenter = datacenter },
             MetaHeaders.Set,
-            (_, reply) => answer(reply)
+            (_, reply) => response(reply)
         );
 
     /// <summary>Reads one object of a kind, and answers 404 if the reply has none.</summary>
@@ -72,7 +72,7 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             method,
             datacenter => request with { Datacenter = datacenter },
             headers: static (_, _) => { },
-            (_, reply) => AnswerOneAsync(exchange, reply, kind, objectOf(reply))
+            (_, reply) => RespondWithOneAsync(exchange, reply, kind, objectOf(reply))
         );
 
     /// <summary>Writes, and answers with the object as it is stored.</summary>
@@ -87,8 +87,8 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         var result = await CallAsync(exchange, method, request);
         await (
             result.TryGet(out var stored, out var error)
-                ? exchange.AnswerJsonAsync(stored)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(stored)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -103,10 +103,10 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
     {
         var error = (await CallAsync(exchange, method, request)).Error;
         await (
-            error is null ? exchange.AnswerJsonAsync(true)
+            error is null ? exchange.RespondWithJsonAsync(true)
             : AclErrors.IsMissing(error)
-                ? exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"Cannot find {kind} to delete")
-            : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"Cannot find {kind} to delete")
+            : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -126,16 +126,19 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             exchange.Aborted
         );
 
-    private static ValueTask AnswerOneAsync<T>(ApiExchange exchange, QueryMeta meta, string kind, T? found)
+    private static ValueTask RespondWithOneAsync<T>(ApiExchange exchange, QueryMeta meta, string kind, T? found)
         where T : class, IJsonRecord<T>
     {
         if (found is null)
         {
             MetaHeaders.SetAfterStatus(exchange, meta);
-            return exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"Requested {AclErrors.Missing(kind).Text}");
+            return exchange.RespondWithTextAsync(
+                StatusCodes.Status404NotFound,
+                $"Requested {AclErrors.Missing(kind).Text}"
+            );
         }
 
         MetaHeaders.Set(exchange.Headers, meta);
-        return exchange.AnswerJsonAsync(found);
+        return exchange.RespondWithJsonAsync(found);
     }
 }

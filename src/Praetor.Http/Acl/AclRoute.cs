@@ -16,7 +16,7 @@ internal static class AclRoute
             exchange =>
                 agent.Tokens.IsEnabled
                     ? handler(exchange)
-                    : exchange.AnswerTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled)
+                    : exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled)
         );
 
     /// <summary>A route whose body is an object to store.</summary>

@@ -25,14 +25,14 @@ internal sealed class AuthMethodEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.AuthMethodList,
             new AclListRequest(),
-            reply => exchange.AnswerJsonListAsync(reply.AuthMethods ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.AuthMethods ?? [])
         );
 
     private ValueTask ByNameAsync(ApiExchange exchange) =>
         (exchange.Method, exchange.PathRestText()) switch
         {
             ("PUT", var name) => SetAsync(exchange, name),
-            (_, "") => exchange.AnswerBadRequestAsync("Missing auth method name"),
+            (_, "") => exchange.RespondBadRequestAsync("Missing auth method name"),
             ("DELETE", var name) => _requests.DeleteAsync(
                 exchange,
                 AclMethods.AuthMethodDelete,
@@ -57,7 +57,7 @@ internal sealed class AuthMethodEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (name.Length > 0 && method.Name.Length > 0 && method.Name != name)
         {
-            await exchange.AnswerBadRequestAsync("AuthMethod Name in URL and payload do not match");
+            await exchange.RespondBadRequestAsync("AuthMethod Name in URL and payload do not match");
             return;
         }
 

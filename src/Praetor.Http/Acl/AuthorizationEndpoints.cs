@@ -20,7 +20,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 
     private async ValueTask AuthorizeAsync(ApiExchange exchange)
     {
-        if (await QuestionsAsync(exchange) is not { } questions)
+        if (await QueriesAsync(exchange) is not { } queries)
         {
             return;
         }
@@ -30,30 +30,30 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             Datacenter = DatacenterOf(exchange),
             Token = exchange.Token,
             AllowStale = true,
-            Requests = questions,
+            Requests = queries,
         };
         // The agent's own rights where it has them: they include its recovery token, and need no server while they are cached.
         var result =
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(
-                    rights => rights.Answer(questions),
+                    permissions => permissions.Respond(queries),
                     refusal => refusal
                 )
                 : await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
         await (
-            result.TryGet(out var answers, out var error) ? exchange.AnswerJsonListAsync(answers)
-            : Authorizer.DenyAll.Answer(questions).Error is { } malformed
-                ? exchange.AnswerBadRequestAsync(malformed.Text)
-            : exchange.AnswerErrorAsync(error)
+            result.TryGet(out var responses, out var error) ? exchange.RespondWithJsonListAsync(responses)
+            : Authorizer.DenyAll.Respond(queries).Error is { } malformed
+                ? exchange.RespondBadRequestAsync(malformed.Text)
+            : exchange.RespondWithErrorAsync(error)
         );
     }
 
-    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> QuestionsAsync(ApiExchange exchange)
+    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> QueriesAsync(ApiExchange exchange)
     {
         var body = await exchange.ReadBodyAsync(SizeLimits.Requests.LoginBodyBytes);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, SizeLimits.Requests.LoginBodyBytes);
+            await exchange.RespondTooLargeAsync(body, SizeLimits.Requests.LoginBodyBytes);
             return null;
         }
 
@@ -63,34 +63,36 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Failed to decode request body: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Failed to decode request body: {bad.Message}");
             return null;
         }
     }
 
     private async ValueTask ExplainAsync(ApiExchange exchange)
     {
-        var question = new AclAuthorizationRequest
+        var query = new AclAuthorizationRequest
         {
             Resource = exchange.Query.Get("resource"),
             Access = exchange.Query.Get("access"),
         };
-        if (!AuthorizationQuestions.Parse(question).TryGet(out var asked, out var error))
+        if (!AuthorizationQueries.Parse(query).TryGet(out var requested, out var error))
         {
-            await exchange.AnswerBadRequestAsync($"{error.Text}. {AclNames.Choices}");
+            await exchange.RespondBadRequestAsync($"{error.Text}. {AclNames.Choices}");
             return;
         }
 
         var accessor = exchange.Query.Get("accessor");
         var result = await (
-            accessor.Length > 0 ? RemoteRights.OfAccessorAsync(exchange, agent, accessor)
-            : DatacenterOf(exchange) != agent.Datacenter ? RemoteRights.OfCallerAsync(exchange, agent)
+            accessor.Length > 0 ? RemotePermissions.OfAccessorAsync(exchange, agent, accessor)
+            : DatacenterOf(exchange) != agent.Datacenter ? RemotePermissions.OfCallerAsync(exchange, agent)
             : agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)
         );
         await (
-            result.TryGet(out var rights, out error)
-                ? exchange.AnswerJsonAsync(rights.Explain(asked.Resource, asked.Access, exchange.Query.Get("name")))
-                : exchange.AnswerErrorAsync(error)
+            result.TryGet(out var permissions, out error)
+                ? exchange.RespondWithJsonAsync(
+                    permissions.Explain(requested.Resource, requested.Access, exchange.Query.Get("name"))
+                )
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 

@@ -25,14 +25,14 @@ internal sealed class BindingRuleEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.BindingRuleList,
             new AclBindingRuleListRequest { AuthMethod = exchange.Query.Get("authmethod") },
-            reply => exchange.AnswerJsonListAsync(reply.BindingRules ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.BindingRules ?? [])
         );
 
     private ValueTask ByIdAsync(ApiExchange exchange) =>
         (exchange.Method, exchange.PathRestText()) switch
         {
             ("PUT", var id) => SetAsync(exchange, id),
-            (_, "") => exchange.AnswerBadRequestAsync("Missing binding rule ID"),
+            (_, "") => exchange.RespondBadRequestAsync("Missing binding rule ID"),
             ("DELETE", var id) => _requests.DeleteAsync(
                 exchange,
                 AclMethods.BindingRuleDelete,
@@ -57,7 +57,7 @@ internal sealed class BindingRuleEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (rule.ID.Length > 0 && rule.ID != id)
         {
-            await exchange.AnswerBadRequestAsync("BindingRule ID in URL and payload do not match");
+            await exchange.RespondBadRequestAsync("BindingRule ID in URL and payload do not match");
             return;
         }
 

@@ -70,8 +70,8 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
                     );
                     await (
                         result.TryGet(out var reply, out var error)
-                            ? exchange.AnswerJsonAsync(reply)
-                            : exchange.AnswerErrorAsync(error)
+                            ? exchange.RespondWithJsonAsync(reply)
+                            : exchange.RespondWithErrorAsync(error)
                     );
                 }
             }
@@ -83,12 +83,12 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
         var request = new AclLogoutRequest { Datacenter = DatacenterOf(exchange), Token = exchange.PresentedToken };
         if (request.Token.Length == 0)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status401Unauthorized, "Supplied token does not exist");
+            await exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, "Supplied token does not exist");
             return;
         }
 
         var result = await agent.Server.CallAsync(AclMethods.Logout, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerJsonAsync(true));
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
     }
 
     private ValueTask ListAsync(ApiExchange exchange) =>
@@ -96,7 +96,7 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.OidcAuthMethods,
             new AclListRequest(),
-            reply => exchange.AnswerJsonListAsync(reply.AuthMethods ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.AuthMethods ?? [])
         );
 
     private string DatacenterOf(ApiExchange exchange) => ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);

@@ -24,14 +24,14 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.PolicyList,
             AclListRequest.Empty,
-            reply => exchange.AnswerJsonListAsync(reply.Policies ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.Policies ?? [])
         );
 
     private ValueTask ByIdAsync(ApiExchange exchange) =>
         (exchange.Method, exchange.PathRestText()) switch
         {
             ("PUT", var id) => SetAsync(exchange, id),
-            (_, "") => exchange.AnswerBadRequestAsync("Missing policy ID"),
+            (_, "") => exchange.RespondBadRequestAsync("Missing policy ID"),
             ("DELETE", var id) => _requests.DeleteAsync(
                 exchange,
                 AclMethods.PolicyDelete,
@@ -44,7 +44,7 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask ByNameAsync(ApiExchange exchange) =>
         exchange.PathRestText() is { Length: > 0 } name
             ? ReadAsync(exchange, new AclPolicyReadRequest { PolicyName = name })
-            : exchange.AnswerBadRequestAsync("Missing policy Name");
+            : exchange.RespondBadRequestAsync("Missing policy Name");
 
     private ValueTask ReadAsync(ApiExchange exchange, AclPolicyReadRequest request) =>
         _requests.ReadOneAsync(exchange, AclMethods.PolicyRead, request, "policy", static reply => reply.Policy);
@@ -58,7 +58,7 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (policy.ID.Length > 0 && policy.ID != id)
         {
-            await exchange.AnswerBadRequestAsync(
+            await exchange.RespondBadRequestAsync(
                 id.Length == 0
                     ? "Cannot specify the ID when creating a new policy"
                     : "Policy ID in URL and payload do not match"

@@ -15,7 +15,7 @@ internal sealed class ReplicationEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -23,8 +23,8 @@ internal sealed class ReplicationEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(AclMethods.ReplicationStatus, request, exchange.Aborted);
         await (
             result.TryGet(out var status, out var error)
-                ? exchange.AnswerJsonAsync(status)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(status)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

@@ -24,14 +24,14 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.RoleList,
             new AclRoleListRequest { Policy = exchange.Query.Get("policy") },
-            reply => exchange.AnswerJsonListAsync(reply.Roles ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.Roles ?? [])
         );
 
     private ValueTask ByIdAsync(ApiExchange exchange) =>
         (exchange.Method, exchange.PathRestText()) switch
         {
             ("PUT", var id) => SetAsync(exchange, id),
-            (_, "") => exchange.AnswerBadRequestAsync("Missing role ID"),
+            (_, "") => exchange.RespondBadRequestAsync("Missing role ID"),
             ("DELETE", var id) => _requests.DeleteAsync(
                 exchange,
                 AclMethods.RoleDelete,
@@ -44,7 +44,7 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask ByNameAsync(ApiExchange exchange) =>
         exchange.PathRestText() is { Length: > 0 } name
             ? ReadAsync(exchange, new AclRoleReadRequest { RoleName = name })
-            : exchange.AnswerBadRequestAsync("Missing role Name");
+            : exchange.RespondBadRequestAsync("Missing role Name");
 
     private ValueTask ReadAsync(ApiExchange exchange, AclRoleReadRequest request) =>
         _requests.ReadOneAsync(exchange, AclMethods.RoleRead, request, "role", static reply => reply.Role);
@@ -58,7 +58,7 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (role.ID.Length > 0 && role.ID != id)
         {
-            await exchange.AnswerBadRequestAsync("Role ID in URL and payload do not match");
+            await exchange.RespondBadRequestAsync("Role ID in URL and payload do not match");
             return;
         }
 

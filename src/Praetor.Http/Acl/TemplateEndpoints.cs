@@ -24,13 +24,13 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
     private ApiHandler ForReaders(ApiHandler handler) =>
         async exchange =>
         {
-            var rights = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
-            var refusal = rights.Error ?? rights.Value.Require(AclResource.Acl, AclAccess.Read);
-            await (refusal is null ? handler(exchange) : exchange.AnswerErrorAsync(refusal));
+            var permissions = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
+            var refusal = permissions.Error ?? permissions.Value.Require(AclResource.Acl, AclAccess.Read);
+            await (refusal is null ? handler(exchange) : exchange.RespondWithErrorAsync(refusal));
         };
 
     private static ValueTask ListAsync(ApiExchange exchange) =>
-        exchange.AnswerJsonAsync(
+        exchange.RespondWithJsonAsync(
             PolicyTemplate.All,
             static (json, templates) =>
             {
@@ -49,8 +49,8 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
     {
         var name = exchange.PathRestText();
         return PolicyTemplate.Find(name) is { } template
-            ? exchange.AnswerJsonAsync(Describe(template))
-            : AnswerUnknownAsync(exchange, $"Invalid templated policy Name: {name}");
+            ? exchange.RespondWithJsonAsync(Describe(template))
+            : RespondUnknownAsync(exchange, $"Invalid templated policy Name: {name}");
     }
 
     private async ValueTask PreviewAsync(ApiExchange exchange)
@@ -58,7 +58,7 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
         var name = exchange.PathRestText();
         if (PolicyTemplate.Find(name) is not { } template)
         {
-            await AnswerUnknownAsync(exchange, $"templated policy {GoQuote.Quote(name)} does not exist");
+            await RespondUnknownAsync(exchange, $"templated policy {GoQuote.Quote(name)} does not exist");
         }
         else if (
             await _requests.BodyAsync(exchange, "Failed to decode request body", AclTemplateVariables.Empty) is
@@ -68,16 +68,16 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
             var policy = new AclTemplatedPolicy { TemplateName = name, TemplateVariables = variables };
             await (
                 template.FaultOf(variables.Name) is { } fault
-                    ? exchange.AnswerBadRequestAsync(
+                    ? exchange.RespondBadRequestAsync(
                         $"validation error for templated policy: {GoQuote.Quote(name)}: {fault}"
                     )
-                    : exchange.AnswerJsonAsync(SyntheticPolicies.Of(policy))
+                    : exchange.RespondWithJsonAsync(SyntheticPolicies.Of(policy))
             );
         }
     }
 
-    private static ValueTask AnswerUnknownAsync(ApiExchange exchange, string text) =>
-        exchange.AnswerBadRequestAsync(exchange.PathRestText().Length == 0 ? "Missing templated policy Name" : text);
+    private static ValueTask RespondUnknownAsync(ApiExchange exchange, string text) =>
+        exchange.RespondBadRequestAsync(exchange.PathRestText().Length == 0 ? "Missing templated policy Name" : text);
 
     private static AclTemplateDescription Describe(PolicyTemplate template) =>
         new()

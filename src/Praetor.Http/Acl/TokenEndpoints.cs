@@ -40,10 +40,10 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(AclMethods.BootstrapTokens, request, exchange.Aborted);
         await (
             result.TryGet(out var token, out var error)
-                ? exchange.AnswerJsonAsync(new AclBootstrapToken { ID = token.SecretID, Token = token })
+                ? exchange.RespondWithJsonAsync(new AclBootstrapToken { ID = token.SecretID, Token = token })
             : error.Text.Contains(AclErrors.BootstrapDone, StringComparison.Ordinal)
-                ? exchange.AnswerErrorAsync(RpcError.Of($"{WellKnownErrors.PermissionDenied}: {error.Text}"))
-            : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithErrorAsync(RpcError.Of($"{WellKnownErrors.PermissionDenied}: {error.Text}"))
+            : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -62,7 +62,7 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
             exchange,
             AclMethods.TokenList,
             request,
-            reply => exchange.AnswerJsonListAsync(reply.Tokens ?? [])
+            reply => exchange.RespondWithJsonListAsync(reply.Tokens ?? [])
         );
     }
 
@@ -74,7 +74,7 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
                 rest[..^CloneSuffix.Length]
             ),
             ("PUT", var accessor) => UpdateAsync(exchange, accessor),
-            (_, "") => exchange.AnswerBadRequestAsync("Missing token AccessorID"),
+            (_, "") => exchange.RespondBadRequestAsync("Missing token AccessorID"),
             ("DELETE", var accessor) => _requests.DeleteAsync(
                 exchange,
                 AclMethods.TokenDelete,
@@ -104,9 +104,9 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
             AclMethods.TokenRead,
             request,
             reply =>
-                reply.Token is not { } token ? exchange.AnswerErrorAsync(AclErrors.Missing("token"))
-                : request.Expanded ? exchange.AnswerJsonAsync(Expanded(token, reply))
-                : exchange.AnswerJsonAsync(token)
+                reply.Token is not { } token ? exchange.RespondWithErrorAsync(AclErrors.Missing("token"))
+                : request.Expanded ? exchange.RespondWithJsonAsync(Expanded(token, reply))
+                : exchange.RespondWithJsonAsync(token)
         );
 
     private static AclExpandedToken Expanded(AclToken token, AclTokenReply reply) =>
@@ -139,7 +139,7 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
             var request = new AclTokenSetRequest { AclToken = token with { AccessorID = accessor } };
             await (
                 token.AccessorID.Length > 0 && token.AccessorID != accessor
-                    ? exchange.AnswerBadRequestAsync("Token Accessor ID in URL and payload do not match")
+                    ? exchange.RespondBadRequestAsync("Token Accessor ID in URL and payload do not match")
                     : _requests.WriteAsync(exchange, AclMethods.TokenSet, request)
             );
         }

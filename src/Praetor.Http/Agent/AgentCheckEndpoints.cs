@@ -14,7 +14,7 @@ namespace Praetor.Http.Agent;
 /// <summary>The checks the agent runs: <c>/v1/agent/checks</c> and <c>/v1/agent/check/</c>.</summary>
 internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -33,13 +33,13 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {
-        if (await _rights.ResolveAsync(exchange) is not { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is not { } authorizer)
         {
             return;
         }
 
         HealthCheck[] all = [.. agent.Agent.Local.View.LiveChecks.Select(static entry => entry.Check)];
-        var readable = Array.FindAll(all, check => _rights.Reads(authorizer, check.ServiceName));
+        var readable = Array.FindAll(all, check => _permissions.Reads(authorizer, check.ServiceName));
         MetaHeaders.SetFiltered(exchange.Headers, authorizer, readable.Length < all.Length);
 
         // Consul learns from the checks which fields there are: without any it accepts every selector, and with some its error text
@@ -52,7 +52,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
         );
         if (!isValid && (error.IsSyntax || readable.Length > 0))
         {
-            await exchange.AnswerTextAsync(
+            await exchange.RespondWithTextAsync(
                 StatusCodes.Status500InternalServerError,
                 error.IsSyntax ? error.Message : error.Reason
             );
@@ -73,7 +73,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
             checks.Add(check.CheckID, check with { ServiceTags = check.ServiceTags ?? [] });
         }
 
-        await exchange.AnswerJsonAsync(
+        await exchange.RespondWithJsonAsync(
             checks,
             static (json, all) => JsonWrite.Map(json, all, static (it, check) => check.WriteJson(it))
         );
@@ -83,10 +83,10 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (
             await AgentRequests.DecodeBodyAsync<CheckDefinition>(exchange, settings) is { } definition
-            && await _rights.MayChangeAsync(exchange, rights => rights.Register(definition))
+            && await _permissions.MayChangeAsync(exchange, permissions => permissions.Register(definition))
         )
         {
-            await AgentRequests.AnswerAsync(
+            await AgentRequests.RespondAsync(
                 exchange,
                 await agent.Agent.Registrar.RegisterCheckAsync(definition, exchange.PresentedToken, exchange.Aborted)
             );
@@ -95,12 +95,17 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask DeregisterAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeCheck(exchange.PathRestText())))
+        if (
+            !await _permissions.MayChangeAsync(
+                exchange,
+                permissions => permissions.ChangeCheck(exchange.PathRestText())
+            )
+        )
         {
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.DeregisterCheckAsync(exchange.PathRestText(), exchange.Aborted)
         );
@@ -108,12 +113,17 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask ReportAsync(ApiExchange exchange, string status)
     {
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeCheck(exchange.PathRestText())))
+        if (
+            !await _permissions.MayChangeAsync(
+                exchange,
+                permissions => permissions.ChangeCheck(exchange.PathRestText())
+            )
+        )
         {
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.ReportAsync(
                 exchange.PathRestText(),
@@ -126,7 +136,12 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
     private async ValueTask UpdateAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeCheck(exchange.PathRestText())))
+        if (
+            !await _permissions.MayChangeAsync(
+                exchange,
+                permissions => permissions.ChangeCheck(exchange.PathRestText())
+            )
+        )
         {
             return;
         }
@@ -138,11 +153,11 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!HealthStatus.IsValid(update.Status))
         {
-            await exchange.AnswerBadRequestAsync($"Invalid check status: '{update.Status}'");
+            await exchange.RespondBadRequestAsync($"Invalid check status: '{update.Status}'");
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.ReportAsync(
                 exchange.PathRestText(),

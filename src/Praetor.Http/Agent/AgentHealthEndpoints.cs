@@ -17,7 +17,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
 {
     private const string PlainText = "text/plain";
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -25,11 +25,11 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
             new Route("/v1/agent/health/service/name/", ["GET"], exchange => ReadAsync(exchange, ByNameAsync)),
         ];
 
-    private async ValueTask ReadAsync(ApiExchange exchange, Func<ApiExchange, Authorizer, ValueTask> answer)
+    private async ValueTask ReadAsync(ApiExchange exchange, Func<ApiExchange, Authorizer, ValueTask> response)
     {
-        if (await _rights.ResolveAsync(exchange) is { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is { } authorizer)
         {
-            await answer(exchange, authorizer);
+            await response(exchange, authorizer);
         }
     }
 
@@ -38,13 +38,13 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var id = exchange.PathRestText();
         if (id.Length == 0)
         {
-            return exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, "Missing serviceID");
+            return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, "Missing serviceID");
         }
 
         var view = agent.Agent.Local.View;
         if (view.Service(id) is not { } entry)
         {
-            return AnswerAsync(
+            return RespondAsync(
                 exchange,
                 StatusCodes.Status404NotFound,
                 $"ServiceId {id} not found",
@@ -54,11 +54,11 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
 
         if (authorizer.Require(AclResource.Service, AclAccess.Read, entry.Service.Service) is { } denial)
         {
-            return exchange.AnswerErrorAsync(denial);
+            return exchange.RespondWithErrorAsync(denial);
         }
 
         var health = HealthOf(view, entry);
-        return AnswerAsync(exchange, StatusOf(health.AggregatedStatus), health.AggregatedStatus, health);
+        return RespondAsync(exchange, StatusOf(health.AggregatedStatus), health.AggregatedStatus, health);
     }
 
     private ValueTask ByNameAsync(ApiExchange exchange, Authorizer authorizer)
@@ -66,12 +66,12 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var name = exchange.PathRestText();
         if (name.Length == 0)
         {
-            return exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, "Missing service Name");
+            return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, "Missing service Name");
         }
 
         if (authorizer.Require(AclResource.Service, AclAccess.Read, name) is { } denial)
         {
-            return exchange.AnswerErrorAsync(denial);
+            return exchange.RespondWithErrorAsync(denial);
         }
 
         var view = agent.Agent.Local.View;
@@ -87,8 +87,8 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
                 : (StatusOf(worst), worst);
         exchange.Headers["X-Consul-Reason"] = reason;
         return WantsText(exchange)
-            ? exchange.AnswerTextAsync(status, reason, PlainText)
-            : exchange.AnswerJsonAsync(
+            ? exchange.RespondWithTextAsync(status, reason, PlainText)
+            : exchange.RespondWithJsonAsync(
                 instances,
                 static (json, all) =>
                     Model.Json.JsonWrite.List(json, all, static (it, instance) => instance.WriteJson(it)),
@@ -96,12 +96,12 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
             );
     }
 
-    private static ValueTask AnswerAsync(ApiExchange exchange, int status, string reason, AgentServiceHealth health)
+    private static ValueTask RespondAsync(ApiExchange exchange, int status, string reason, AgentServiceHealth health)
     {
         exchange.Headers["X-Consul-Reason"] = reason;
         return WantsText(exchange)
-            ? exchange.AnswerTextAsync(status, reason, PlainText)
-            : exchange.AnswerJsonAsync(health, status);
+            ? exchange.RespondWithTextAsync(status, reason, PlainText)
+            : exchange.RespondWithJsonAsync(health, status);
     }
 
     private static bool WantsText(ApiExchange exchange) =>

@@ -11,7 +11,7 @@ namespace Praetor.Http.Agent;
 /// <summary>The members of the gossip pools: list, join, leave and force-leave.</summary>
 internal sealed class AgentMembershipEndpoints(ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -22,7 +22,7 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
 
     private async ValueTask MembersAsync(ApiExchange exchange)
     {
-        if (await _rights.ResolveAsync(exchange) is not { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is not { } authorizer)
         {
             return;
         }
@@ -32,7 +32,7 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         // Consul's members command always sends this value, also for the WAN.
         if (isWan && segment is not ("" or "_all"))
         {
-            await exchange.AnswerBadRequestAsync("Cannot provide a segment with wan=true");
+            await exchange.RespondBadRequestAsync("Cannot provide a segment with wan=true");
         }
         else if (segment is not ("" or "_all"))
         {
@@ -40,23 +40,26 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         }
         else if (isWan && !agent.IsServer)
         {
-            await exchange.AnswerJsonAsync("", static (json, _) => json.WriteNullValue());
+            await exchange.RespondWithJsonAsync("", static (json, _) => json.WriteNullValue());
         }
         else if (await AgentRequests.ReadFilterAsync<Member>(exchange) is { } filter)
         {
             var members = isWan ? agent.Agent.WanMembers : agent.Agent.Members;
-            var readable = authorizer.Readable(members, static (rights, member) => rights.CanReadNode(member.Name));
+            var readable = authorizer.Readable(
+                members,
+                static (permissions, member) => permissions.CanReadNode(member.Name)
+            );
             MetaHeaders.SetFiltered(exchange.Headers, authorizer, readable.Count < members.Count);
             if (await AgentRequests.FilterAsync(exchange, filter, readable) is { } matching)
             {
-                await exchange.AnswerJsonListAsync(matching, MemberJson.Write);
+                await exchange.RespondWithJsonListAsync(matching, MemberJson.Write);
             }
         }
     }
 
     private async ValueTask JoinAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
         {
             return;
         }
@@ -69,12 +72,12 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         }
 
         var fault = await agent.Agent.Pools.JoinAsync(exchange.PathRestText(), isWan, exchange.Aborted);
-        await (fault is null ? exchange.AnswerAsync(StatusCodes.Status200OK) : FailAsync(exchange, fault));
+        await (fault is null ? exchange.RespondAsync(StatusCodes.Status200OK) : FailAsync(exchange, fault));
     }
 
     private async ValueTask ForceLeaveAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Operator, AclAccess.Write, ""))
+        if (!await _permissions.MayAsync(exchange, AclResource.Operator, AclAccess.Write, ""))
         {
             return;
         }
@@ -89,7 +92,7 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         );
         await (
             isKnown
-                ? exchange.AnswerAsync(StatusCodes.Status200OK)
+                ? exchange.RespondAsync(StatusCodes.Status200OK)
                 : FailAsync(exchange, $"agent: No node found with name '{name}'")
         );
     }
@@ -97,5 +100,5 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
     private static bool IsWan(ApiExchange exchange) => exchange.Query.Get("wan").Length > 0;
 
     private static ValueTask FailAsync(ApiExchange exchange, string text) =>
-        exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, text);
+        exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, text);
 }

@@ -18,7 +18,7 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 
     private static readonly byte[] LineEnd = "\n"u8.ToArray();
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -28,24 +28,24 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 
     private async ValueTask MetricsAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
             return;
         }
 
         if (!WantsPrometheus(exchange))
         {
-            await exchange.AnswerJsonAsync(agent.Agent.Telemetry.Latest(), Write);
+            await exchange.RespondWithJsonAsync(agent.Agent.Telemetry.Latest(), Write);
         }
         else if (agent.Agent.Telemetry.PrometheusText() is { } text)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status200OK, text, PrometheusType);
+            await exchange.RespondWithTextAsync(StatusCodes.Status200OK, text, PrometheusType);
         }
         else
         {
             // Not an error, as in Consul: client libraries raise one for any other status.
             exchange.Headers["X-Consul-Reason"] = PrometheusDisabled;
-            await exchange.AnswerAsync(StatusCodes.Status200OK);
+            await exchange.RespondAsync(StatusCodes.Status200OK);
         }
     }
 
@@ -75,28 +75,28 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
     /// <summary>Sends the report of each interval when it has ended, until the client disconnects or the agent stops.</summary>
     private async ValueTask StreamAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
             return;
         }
 
-        var answer = exchange.OpenAnswer(StatusCodes.Status200OK, contentType: null);
+        var response = exchange.OpenResponse(StatusCodes.Status200OK, contentType: null);
         // The client gets the headers before the first interval has ended.
-        await answer.FlushAsync(exchange.Aborted);
-        await _rights.StreamAsync(exchange, ended => SendReportsAsync(exchange, answer, ended));
+        await response.FlushAsync(exchange.Aborted);
+        await _permissions.StreamAsync(exchange, ended => SendReportsAsync(exchange, response, ended));
     }
 
-    private async ValueTask SendReportsAsync(ApiExchange exchange, Stream answer, CancellationToken ended)
+    private async ValueTask SendReportsAsync(ApiExchange exchange, Stream response, CancellationToken ended)
     {
         while (await agent.Agent.Telemetry.NextAsync(ended) is { } report)
         {
-            await using (var json = new Utf8JsonWriter(answer, GoJson.Pretty))
+            await using (var json = new Utf8JsonWriter(response, GoJson.Pretty))
             {
                 Write(json, report);
             }
 
-            await answer.WriteAsync(LineEnd, exchange.Aborted);
-            await answer.FlushAsync(exchange.Aborted);
+            await response.WriteAsync(LineEnd, exchange.Aborted);
+            await response.FlushAsync(exchange.Aborted);
         }
     }
 

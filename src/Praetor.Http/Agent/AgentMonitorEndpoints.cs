@@ -14,13 +14,13 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
 {
     private const string LossText = "The client reads too slowly, lines are missing here";
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes => [new Route("/v1/agent/monitor", ["GET"], MonitorAsync)];
 
     private async ValueTask MonitorAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
             return;
         }
@@ -28,21 +28,21 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
         var name = exchange.Query.Get("loglevel");
         if ((name.Length == 0 ? LogLevel.Information : LogLevels.Find(name)) is not { } levelMin)
         {
-            await exchange.AnswerBadRequestAsync($"Unknown log level: {name}");
+            await exchange.RespondBadRequestAsync($"Unknown log level: {name}");
             return;
         }
 
         using var log = agent.Process.SubscribeToLog(levelMin, exchange.Query.Has("logjson"));
-        var answer = exchange.OpenAnswer(StatusCodes.Status200OK, contentType: null);
+        var response = exchange.OpenResponse(StatusCodes.Status200OK, contentType: null);
         // The client gets the headers before the first line.
-        await answer.FlushAsync(exchange.Aborted);
-        await _rights.StreamAsync(exchange, ended => SendLinesAsync(exchange, log, answer, ended));
+        await response.FlushAsync(exchange.Aborted);
+        await _permissions.StreamAsync(exchange, ended => SendLinesAsync(exchange, log, response, ended));
     }
 
     private static async ValueTask SendLinesAsync(
         ApiExchange exchange,
         LogSubscription log,
-        Stream answer,
+        Stream response,
         CancellationToken ended
     )
     {
@@ -50,15 +50,15 @@ internal sealed class AgentMonitorEndpoints(ApiAgent agent)
         {
             while (!ended.IsCancellationRequested && log.Lines.TryRead(out var line))
             {
-                await answer.WriteAsync(Encoding.UTF8.GetBytes(line), exchange.Aborted);
+                await response.WriteAsync(Encoding.UTF8.GetBytes(line), exchange.Aborted);
             }
 
             if (log.TakeDropped() is > 0 and var dropped)
             {
-                await answer.WriteAsync(Encoding.UTF8.GetBytes(LossNote(dropped, log.AsJson)), exchange.Aborted);
+                await response.WriteAsync(Encoding.UTF8.GetBytes(LossNote(dropped, log.AsJson)), exchange.Aborted);
             }
 
-            await answer.FlushAsync(exchange.Aborted);
+            await response.FlushAsync(exchange.Aborted);
         }
     }
 

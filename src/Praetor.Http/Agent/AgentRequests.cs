@@ -20,7 +20,7 @@ internal static class AgentRequests
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return null;
         }
 
@@ -30,17 +30,17 @@ internal static class AgentRequests
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return null;
         }
     }
 
     /// <summary>Answers 200, or with the error.</summary>
-    public static ValueTask AnswerAsync(ApiExchange exchange, RegistrationFault? fault) =>
-        fault is null ? exchange.AnswerAsync(StatusCodes.Status200OK)
+    public static ValueTask RespondAsync(ApiExchange exchange, RegistrationFault? fault) =>
+        fault is null ? exchange.RespondAsync(StatusCodes.Status200OK)
         : fault.Kind == RegistrationFaultKind.Denied
-            ? exchange.AnswerErrorAsync(new RpcError(RpcErrorKind.PermissionDenied, fault.Text))
-        : exchange.AnswerTextAsync(StatusOf(fault.Kind), fault.Text);
+            ? exchange.RespondWithErrorAsync(new RpcError(RpcErrorKind.PermissionDenied, fault.Text))
+        : exchange.RespondWithTextAsync(StatusOf(fault.Kind), fault.Text);
 
     /// <summary>The value of <c>?enable=</c>; null with an error text if it is missing or not valid.</summary>
     public static bool? Enable(QueryParameters query, out string refusal)
@@ -71,7 +71,7 @@ internal static class AgentRequests
     {
         if (!RecordFilter.TryRead<T>(exchange.Query.Get("filter"), exchange.Aborted, out var filter, out var error))
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, error.Message);
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Message);
             return null;
         }
 
@@ -88,7 +88,7 @@ internal static class AgentRequests
         var matching = await filter.ApplyAsync(records);
         if (matching is null)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, RecordFilter.TooMuchWork);
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, RecordFilter.TooMuchWork);
         }
 
         return matching;

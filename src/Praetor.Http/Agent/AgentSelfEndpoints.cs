@@ -20,7 +20,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     /// <summary>The releases of Envoy that go with Consul 1.16, newest first. Newer ones are served too.</summary>
     private static readonly string[] EnvoyVersions = ["1.26.6", "1.25.11", "1.24.12", "1.23.12"];
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -34,22 +34,22 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     private async ValueTask SelfAsync(ApiExchange exchange)
     {
-        if (await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
-            await exchange.AnswerJsonAsync(agent, WriteSelf);
+            await exchange.RespondWithJsonAsync(agent, WriteSelf);
         }
     }
 
     private async ValueTask HostAsync(ApiExchange exchange)
     {
-        if (await _rights.MayAsync(exchange, AclResource.Operator, AclAccess.Read, ""))
+        if (await _permissions.MayAsync(exchange, AclResource.Operator, AclAccess.Read, ""))
         {
-            await exchange.AnswerJsonAsync(agent.Process, static (json, process) => process.WriteMachine(json));
+            await exchange.RespondWithJsonAsync(agent.Process, static (json, process) => process.WriteMachine(json));
         }
     }
 
     private static ValueTask VersionAsync(ApiExchange exchange) =>
-        exchange.AnswerJsonAsync(
+        exchange.RespondWithJsonAsync(
             Release.Revision,
             static (json, revision) =>
             {
@@ -66,16 +66,16 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
     {
         if (AgentRequests.Enable(exchange.Query, out var refusal) is not { } isEnabled)
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
-        if (!await _rights.MayAsync(exchange, AclResource.Node, AclAccess.Write))
+        if (!await _permissions.MayAsync(exchange, AclResource.Node, AclAccess.Write))
         {
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.SetNodeMaintenanceAsync(
                 isEnabled,
@@ -88,7 +88,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     private async ValueTask ReloadAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
         {
             return;
         }
@@ -96,14 +96,14 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         var fault = await agent.Control.ReloadAsync(exchange.Aborted);
         await (
             fault is null
-                ? exchange.AnswerAsync(StatusCodes.Status200OK)
-                : exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, fault)
+                ? exchange.RespondAsync(StatusCodes.Status200OK)
+                : exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, fault)
         );
     }
 
     private async ValueTask LeaveAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
+        if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write))
         {
             return;
         }
@@ -111,7 +111,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         // The answer is sent after the pools were left, because clients may switch the machine off when they get it. It
         // is sent before the listener closes, because stopping waits for active requests.
         await agent.Control.LeaveAsync();
-        await exchange.AnswerAsync(StatusCodes.Status200OK);
+        await exchange.RespondAsync(StatusCodes.Status200OK);
     }
 
     private static void WriteSelf(Utf8JsonWriter json, ApiAgent agent)
@@ -133,7 +133,7 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
             static (it, group) => JsonWrite.Map(it, group, static (to, value) => to.WriteStringValue(value))
         );
         json.WritePropertyName("Meta");
-        JsonWrite.Map(json, local.Facts.Meta, static (it, value) => it.WriteStringValue(value));
+        JsonWrite.Map(json, local.LocalNode.Meta, static (it, value) => it.WriteStringValue(value));
         WriteXds(json, local.Config.Ports.Grpc, local.Config.Ports.GrpcTls);
         json.WriteEndObject();
     }

@@ -22,7 +22,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     // The longest wait of a blocking query by hash, and the default.
     private static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     // Each change of the local state wakes all that wait, and a hash takes as long as encoding the service.
     private readonly ConditionalWeakTable<NodeService, Lazy<AgentService>> _hashed = [];
@@ -42,7 +42,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {
-        if (await _rights.ResolveAsync(exchange) is not { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is not { } authorizer)
         {
             return;
         }
@@ -54,7 +54,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         }
 
         NodeService[] all = [.. agent.Agent.Local.View.LiveServices.Select(static entry => entry.Service)];
-        var readable = authorizer.Readable(all, CatalogRights.CanRead);
+        var readable = authorizer.Readable(all, CatalogPermissions.CanRead);
         MetaHeaders.SetFiltered(exchange.Headers, authorizer, readable.Count < all.Length);
         if (await AgentRequests.FilterAsync(exchange, filter, readable) is not { } matching)
         {
@@ -67,7 +67,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             services.Add(service.ID, AgentServices.From(service, agent.Datacenter));
         }
 
-        await exchange.AnswerJsonAsync(
+        await exchange.RespondWithJsonAsync(
             services,
             static (json, all) => JsonWrite.Map(json, all, static (it, service) => service.WriteJson(it))
         );
@@ -77,11 +77,11 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
-        if (await _rights.ResolveAsync(exchange) is not { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is not { } authorizer)
         {
             return;
         }
@@ -93,7 +93,7 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
             && authorizer.CanRead(entry.Service)
         )
         {
-            await _rights.WaitAsync(
+            await _permissions.WaitAsync(
                 exchange,
                 authorizer,
                 ended => WaitForOtherAsync(id, known, options.WaitMax, ended)
@@ -102,18 +102,18 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
         if (agent.Agent.Local.View.Service(id)?.Service is not { } stored)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"unknown service ID: {id}");
+            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"unknown service ID: {id}");
             return;
         }
 
-        if (!await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, stored.Service))
+        if (!await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, stored.Service))
         {
             return;
         }
 
         var service = WithHash(stored);
         exchange.Headers["X-Consul-Contenthash"] = service.ContentHash;
-        await exchange.AnswerJsonAsync(service);
+        await exchange.RespondWithJsonAsync(service);
     }
 
     /// <summary>Waits until the service's hash differs from the client's, or for the client's time.</summary>
@@ -145,15 +145,15 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
     {
         if (
             await AgentRequests.DecodeBodyAsync<ServiceDefinition>(exchange, settings) is not { } definition
-            || !await _rights.MayChangeAsync(exchange, rights => rights.Register(definition))
-            || !await _rights.MayRegisterSidecarAsync(exchange, definition)
+            || !await _permissions.MayChangeAsync(exchange, permissions => permissions.Register(definition))
+            || !await _permissions.MayRegisterSidecarAsync(exchange, definition)
         )
         {
             return;
         }
 
         var replace = exchange.Query.Has(ReplaceChecks) && exchange.Query.Get(ReplaceChecks) is "" or "true";
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.RegisterServiceAsync(
                 definition,
@@ -166,12 +166,17 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
 
     private async ValueTask DeregisterAsync(ApiExchange exchange)
     {
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeService(exchange.PathRestText())))
+        if (
+            !await _permissions.MayChangeAsync(
+                exchange,
+                permissions => permissions.ChangeService(exchange.PathRestText())
+            )
+        )
         {
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.DeregisterServiceAsync(exchange.PathRestText(), exchange.Aborted)
         );
@@ -182,22 +187,22 @@ internal sealed class AgentServiceEndpoints(ApiSettings settings, ApiAgent agent
         var id = exchange.PathRestText();
         if (id.Length == 0)
         {
-            await exchange.AnswerBadRequestAsync("Missing service ID");
+            await exchange.RespondBadRequestAsync("Missing service ID");
             return;
         }
 
         if (AgentRequests.Enable(exchange.Query, out var refusal) is not { } isEnabled)
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
-        if (!await _rights.MayChangeAsync(exchange, rights => rights.ChangeService(id)))
+        if (!await _permissions.MayChangeAsync(exchange, permissions => permissions.ChangeService(id)))
         {
             return;
         }
 
-        await AgentRequests.AnswerAsync(
+        await AgentRequests.RespondAsync(
             exchange,
             await agent.Agent.Registrar.SetServiceMaintenanceAsync(
                 id,

@@ -14,7 +14,7 @@ namespace Praetor.Http.Agent;
 /// <summary>Sets the tokens that the agent itself uses: <c>/v1/agent/token/</c>.</summary>
 internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     // A secret is a UUID. The limit keeps the file of all tokens small enough to be read at the next start.
     private readonly ApiSettings _limits = settings with { BodySizeMax = 16 * 1024 };
@@ -25,12 +25,12 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (!agent.Agent.Config.Acl.Enabled)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled);
+            await exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled);
             return;
         }
 
         if (
-            !await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Write)
+            !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Write)
             || await AgentRequests.DecodeBodyAsync<AgentToken>(exchange, _limits) is not { } body
         )
         {
@@ -40,14 +40,17 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
         var name = exchange.PathRestText();
         if (KindOf(name) is not { } kind)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"Token {GoQuote.Quote(name)} is unknown");
+            await exchange.RespondWithTextAsync(
+                StatusCodes.Status404NotFound,
+                $"Token {GoQuote.Quote(name)} is unknown"
+            );
             return;
         }
 
         await (
             await agent.Agent.TokenStore.SetAsync(kind, body.Token, exchange.Aborted) is { } fault
-                ? exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, fault)
-                : exchange.AnswerAsync(StatusCodes.Status200OK)
+                ? exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, fault)
+                : exchange.RespondAsync(StatusCodes.Status200OK)
         );
     }
 

@@ -9,15 +9,15 @@ namespace Praetor.Http.Agent;
 /// <summary>Whom this agent suspects in the LAN pool: <c>/v1/praetor/gossip</c>. The list of members shows suspects as alive.</summary>
 internal sealed class GossipEndpoints(ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/gossip", ["GET"], SuspectsAsync)];
 
     private async ValueTask SuspectsAsync(ApiExchange exchange)
     {
         if (
-            !await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
-            || await _rights.ResolveAsync(exchange) is not { } rights
+            !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
+            || await _permissions.ResolveAsync(exchange) is not { } permissions
         )
         {
             return;
@@ -30,7 +30,7 @@ internal sealed class GossipEndpoints(ApiAgent agent)
         json.WriteStartArray("Suspects");
         foreach (var name in pool.Suspects)
         {
-            if (rights.CanReadNode(name) && pool.Find(name) is { } member)
+            if (permissions.CanReadNode(name) && pool.Find(name) is { } member)
             {
                 json.WriteStartObject();
                 json.WriteString("Name", name);

@@ -8,22 +8,22 @@ namespace Praetor.Http.Agent;
 /// <summary>The proxies of this agent, and how each stands with its configuration: <c>/v1/praetor/proxies</c>, which Consul does not have.</summary>
 internal sealed class ProxyEndpoints(ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/proxies", ["GET"], ListAsync)];
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {
         if (
-            !await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
-            || await _rights.ResolveAsync(exchange) is not { } rights
+            !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
+            || await _permissions.ResolveAsync(exchange) is not { } permissions
         )
         {
             return;
         }
 
-        await exchange.AnswerJsonListAsync(
-            agent.Proxies().Where(it => rights.CanReadProxy(it, agent.NodeName)).ToList()
+        await exchange.RespondWithJsonListAsync(
+            agent.Proxies().Where(it => permissions.CanReadProxy(it, agent.NodeName)).ToList()
         );
     }
 }

@@ -25,7 +25,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -44,8 +44,8 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
 
         await (
             result.TryGet(out var names, out var error)
-                ? exchange.AnswerJsonListAsync(names, static (json, name) => json.WriteStringValue(name))
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonListAsync(names, static (json, name) => json.WriteStringValue(name))
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -61,7 +61,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 Source = Reads.Near(exchange.Query, agent),
             },
             (it, reply) =>
-                it.AnswerJsonListAsync(
+                it.RespondWithJsonListAsync(
                     agent.TranslatesFor(it) ? reply.Nodes?.Select(WanAddresses.Of).ToList() : reply.Nodes
                 )
         );
@@ -76,12 +76,12 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 Datacenter = datacenter,
                 NodeMetaFilters = Reads.NodeMeta(exchange.Query),
             },
-            static (it, reply) => it.AnswerJsonAsync(reply.Services, WriteServices)
+            static (it, reply) => it.RespondWithJsonAsync(reply.Services, WriteServices)
         );
 
     private ValueTask GatewayServicesAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing gateway name")
+            ? exchange.RespondBadRequestAsync("Missing gateway name")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -91,14 +91,14 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                     Datacenter = datacenter,
                     ServiceName = exchange.PathRestText(),
                 },
-                static (it, reply) => it.AnswerJsonListAsync(reply.Services ?? [])
+                static (it, reply) => it.RespondWithJsonListAsync(reply.Services ?? [])
             );
 
     private ValueTask ServiceNodesAsync(ApiExchange exchange, bool connect)
     {
         if (exchange.PathRest.IsEmpty)
         {
-            return exchange.AnswerBadRequestAsync("Missing service name");
+            return exchange.RespondBadRequestAsync("Missing service name");
         }
 
         var tags = exchange.Query.All("tag").ToArray();
@@ -118,7 +118,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                 MergeCentralConfig = exchange.Query.Has("merge-central-config"),
             },
             (it, reply) =>
-                it.AnswerJsonListAsync(
+                it.RespondWithJsonListAsync(
                     agent.TranslatesFor(it) ? reply.ServiceNodes?.Select(WanAddresses.Of).ToList() : reply.ServiceNodes,
                     static (json, instance) => Normalized.Of(instance).WriteJson(json)
                 )
@@ -127,14 +127,14 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
 
     private ValueTask NodeAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing node name")
+            ? exchange.RespondBadRequestAsync("Missing node name")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
                 CatalogMethods.NodeServices,
                 datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
                 (it, reply) =>
-                    it.AnswerJsonAsync(
+                    it.RespondWithJsonAsync(
                         Normalized.Of(
                             agent.TranslatesFor(it) ? WanAddresses.Of(reply.NodeServices) : reply.NodeServices
                         ),
@@ -144,7 +144,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
 
     private ValueTask NodeServiceListAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing node name")
+            ? exchange.RespondBadRequestAsync("Missing node name")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -156,7 +156,7 @@ internal sealed class CatalogReadEndpoints(ApiAgent agent)
                     MergeCentralConfig = exchange.Query.Has("merge-central-config"),
                 },
                 (it, reply) =>
-                    it.AnswerJsonAsync(
+                    it.RespondWithJsonAsync(
                         Normalized.Of(
                             agent.TranslatesFor(it) ? WanAddresses.Of(reply.NodeServices) : reply.NodeServices
                         )

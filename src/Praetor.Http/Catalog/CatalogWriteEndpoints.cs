@@ -62,7 +62,7 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
             exchange,
             TopologyMethods.AssignManualVirtualIPs,
             (request, datacenter) => request with { Datacenter = datacenter, Token = exchange.Token },
-            reply => exchange.AnswerJsonAsync(reply)
+            reply => exchange.RespondWithJsonAsync(reply)
         );
 
     /// <summary>Without a function for the answer it is <c>true</c>.</summary>
@@ -70,14 +70,14 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,
         Func<TRequest, string, TRequest> complete,
-        Func<TReply, ValueTask>? answer = null
+        Func<TReply, ValueTask>? response = null
     )
         where TRequest : IJsonRecord<TRequest>
     {
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -89,15 +89,15 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return;
         }
 
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
         await (
             result.TryGet(out var reply, out var error)
-                ? answer?.Invoke(reply) ?? exchange.AnswerJsonAsync(true)
-                : exchange.AnswerErrorAsync(error)
+                ? response?.Invoke(reply) ?? exchange.RespondWithJsonAsync(true)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

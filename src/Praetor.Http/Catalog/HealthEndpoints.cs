@@ -25,10 +25,10 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// <summary>In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000 usual instances.</summary>
     private static readonly long SharedBytesMax = Math.Clamp(HeapLimit.Bytes / 512, 1024 * 1024, 16 * 1024 * 1024);
 
-    private static readonly SharedAnswer NotShared = new([]);
+    private static readonly SharedResponse NotShared = new([]);
     private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);
     private static readonly EncodedOnce<HealthCheck> Checks = new(Normalized.Of);
-    private static readonly KeptEncodings<InstanceList, SharedAnswer> Answers = new();
+    private static readonly KeptEncodings<InstanceList, SharedResponse> Responses = new();
 
     public IEnumerable<Route> Routes =>
         [
@@ -54,18 +54,18 @@ internal sealed class HealthEndpoints(ApiAgent agent)
 
     private ValueTask NodeAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing node name")
+            ? exchange.RespondBadRequestAsync("Missing node name")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
                 HealthMethods.NodeChecks,
                 datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
-                static (it, reply) => it.AnswerJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
             );
 
     private ValueTask ServiceChecksAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing service name")
+            ? exchange.RespondBadRequestAsync("Missing service name")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -77,12 +77,12 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),
                 },
-                static (it, reply) => it.AnswerJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
             );
 
     private ValueTask StateAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing check state")
+            ? exchange.RespondBadRequestAsync("Missing check state")
             : Reads.ReadCatalogAsync(
                 exchange,
                 agent,
@@ -94,20 +94,20 @@ internal sealed class HealthEndpoints(ApiAgent agent)
                     NodeMetaFilters = Reads.NodeMeta(exchange.Query),
                     Source = Reads.Near(exchange.Query, agent),
                 },
-                static (it, reply) => it.AnswerJsonListAsync(reply.HealthChecks, Checks.Write)
+                static (it, reply) => it.RespondWithJsonListAsync(reply.HealthChecks, Checks.Write)
             );
 
     private ValueTask ServiceAsync(ApiExchange exchange, bool connect, bool ingress)
     {
         if (exchange.PathRest.IsEmpty)
         {
-            return exchange.AnswerBadRequestAsync("Missing service name");
+            return exchange.RespondBadRequestAsync("Missing service name");
         }
 
         var (peer, group) = (exchange.Query.Get("peer"), exchange.Query.Get("sameness-group"));
         if (peer.Length > 0 && group.Length > 0)
         {
-            return exchange.AnswerBadRequestAsync("peer-name and sameness-group are mutually exclusive");
+            return exchange.RespondBadRequestAsync("peer-name and sameness-group are mutually exclusive");
         }
 
         var isValid = TryReadPassing(exchange.Query, out var passing);
@@ -135,8 +135,8 @@ internal sealed class HealthEndpoints(ApiAgent agent)
             // Consul looks at ?passing when it has the instances, so the refusal has the headers of an answer.
             (it, reply) =>
                 isValid
-                    ? AnswerInstancesAsync(it, Translated(it, InstanceFilter.ByHealth(reply.Nodes, health)))
-                    : it.AnswerBadRequestAsync("Invalid value for ?passing"),
+                    ? RespondWithInstancesAsync(it, Translated(it, InstanceFilter.ByHealth(reply.Nodes, health)))
+                    : it.RespondBadRequestAsync("Invalid value for ?passing"),
             marksErrors: false
         );
     }
@@ -146,16 +146,19 @@ internal sealed class HealthEndpoints(ApiAgent agent)
         IReadOnlyList<CheckServiceNode>? instances
     ) => agent.TranslatesFor(exchange) ? instances?.Select(WanAddresses.Of).ToList() : instances;
 
-    private static ValueTask AnswerInstancesAsync(ApiExchange exchange, IReadOnlyList<CheckServiceNode>? instances) =>
+    private static ValueTask RespondWithInstancesAsync(
+        ApiExchange exchange,
+        IReadOnlyList<CheckServiceNode>? instances
+    ) =>
         instances is InstanceList { Count: <= SharedInstancesMax } list
         && !exchange.IsIndented
-        && Answers.Of(list, Encode, static it => it.Json.Length) is var shared
+        && Responses.Of(list, Encode, static it => it.Json.Length) is var shared
         && shared != NotShared
-        && exchange.TryHoldAnswer(shared.Json.Length)
-            ? exchange.AnswerSharedAsync(shared)
-            : exchange.AnswerJsonListAsync(instances, Instances.Write);
+        && exchange.TryHoldResponse(shared.Json.Length)
+            ? exchange.RespondWithSharedAsync(shared)
+            : exchange.RespondWithJsonListAsync(instances, Instances.Write);
 
-    private static SharedAnswer Encode(InstanceList instances)
+    private static SharedResponse Encode(InstanceList instances)
     {
         var bytesLeft = Math.Min(SharedBytesMax, instances.Count * SharedInstanceBytesMax);
         return instances.All(it => (bytesLeft -= WireRecords.LengthOf(it)) >= 0)

@@ -16,7 +16,7 @@ namespace Praetor.Http.ConfigEntries;
 internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 {
     // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any caller.
-    private const int RecordsWithoutRightsMax = 100;
+    private const int RecordsWithoutPermissionsMax = 100;
 
     private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
 
@@ -52,8 +52,8 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             MetaHeaders.Set,
             (it, reply) =>
                 reply.Entry is { } entry
-                    ? it.AnswerJsonAsync(entry, Write)
-                    : it.AnswerTextAsync(
+                    ? it.RespondWithJsonAsync(entry, Write)
+                    : it.RespondWithTextAsync(
                         StatusCodes.Status404NotFound,
                         $"Config entry not found for {GoQuote.Quote(kind)} / {GoQuote.Quote(name)}"
                     ),
@@ -67,7 +67,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             ConfigEntryMethods.List,
             datacenter => new ConfigEntryQuery { Datacenter = datacenter, Kind = kind },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Entries, Write),
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Entries, Write),
             marksErrors: false
         );
 
@@ -82,7 +82,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
                 Kinds = ConfigEntryKinds.All,
             },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Entries, Write),
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Entries, Write),
             marksErrors: false
         );
 
@@ -101,11 +101,11 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         var records = RecordsIn(body);
         if (
-            records > RecordsWithoutRightsMax
+            records > RecordsWithoutPermissionsMax
             && await LargeBodies.DenialOfAnyAsync(exchange, agent, AclAccess.Write, Written) is { } denial
         )
         {
-            await exchange.AnswerErrorAsync(denial);
+            await exchange.RespondWithErrorAsync(denial);
             return;
         }
 
@@ -127,7 +127,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!TryReadCondition(exchange.Query, out var index, out var refusal))
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
             return;
         }
 
@@ -146,8 +146,8 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         );
         await (
             result.TryGet(out var held, out var error)
-                ? exchange.AnswerJsonAsync(held)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(held)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -165,7 +165,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         var (kind, name) = KindAndName(exchange);
         if (kind.Length == 0 || name is not { Length: > 0 })
         {
-            await exchange.AnswerTextAsync(
+            await exchange.RespondWithTextAsync(
                 StatusCodes.Status404NotFound,
                 "Must provide both a kind and name to delete"
             );
@@ -174,13 +174,13 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!ConfigEntryKinds.All.Contains(kind))
         {
-            await exchange.AnswerBadRequestAsync(ConfigEntryKinds.InvalidKindText(kind));
+            await exchange.RespondBadRequestAsync(ConfigEntryKinds.InvalidKindText(kind));
             return;
         }
 
         if (!TryReadCondition(exchange.Query, out var index, out var refusal))
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
             return;
         }
 
@@ -192,9 +192,9 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             exchange.Aborted
         );
         await (
-            !result.TryGet(out var reply, out var error) ? exchange.AnswerErrorAsync(error)
-            : index is null ? exchange.AnswerJsonAsync(reply, static (json, _) => WriteNothing(json))
-            : exchange.AnswerJsonAsync(reply.Deleted)
+            !result.TryGet(out var reply, out var error) ? exchange.RespondWithErrorAsync(error)
+            : index is null ? exchange.RespondWithJsonAsync(reply, static (json, _) => WriteNothing(json))
+            : exchange.RespondWithJsonAsync(reply.Deleted)
         );
     }
 

@@ -26,11 +26,11 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
             ),
         ];
 
-    private ApiHandler UnlessDisabled(ApiHandler answer) =>
+    private ApiHandler UnlessDisabled(ApiHandler response) =>
         exchange =>
             agent.Agent.Config.Node.DisableCoordinates
-                ? exchange.AnswerTextAsync(StatusCodes.Status401Unauthorized, "Coordinate support disabled")
-                : answer(exchange);
+                ? exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, "Coordinate support disabled")
+                : response(exchange);
 
     /// <summary>The servers of all datacenters, from the WAN pool: no other datacenter is contacted.</summary>
     private async ValueTask DatacentersAsync(ApiExchange exchange)
@@ -42,8 +42,8 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
         );
         await (
             result.TryGet(out var maps, out var error)
-                ? exchange.AnswerJsonListAsync(maps)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonListAsync(maps)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -54,7 +54,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
             CoordinateMethods.ListNodes,
             static datacenter => new DCSpecificRequest { Datacenter = datacenter },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(InSegment(it.Query, reply.Coordinates))
+            static (it, reply) => it.RespondWithJsonListAsync(InSegment(it.Query, reply.Coordinates))
         );
 
     private ValueTask NodeAsync(ApiExchange exchange) =>
@@ -71,11 +71,11 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
                 if (places is not { Count: > 0 })
                 {
                     MetaHeaders.SetAfterStatus(it, reply);
-                    return it.AnswerAsync(StatusCodes.Status404NotFound);
+                    return it.RespondAsync(StatusCodes.Status404NotFound);
                 }
 
                 MetaHeaders.Set(it.Headers, reply);
-                return it.AnswerJsonListAsync(places);
+                return it.RespondWithJsonListAsync(places);
             }
         );
 
@@ -84,7 +84,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -95,7 +95,7 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return;
         }
 
@@ -110,7 +110,9 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
             exchange.Aborted
         );
         await (
-            result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerAsync(StatusCodes.Status200OK)
+            result.Error is { } error
+                ? exchange.RespondWithErrorAsync(error)
+                : exchange.RespondAsync(StatusCodes.Status200OK)
         );
     }
 

@@ -9,7 +9,7 @@ namespace Praetor.Http.Diagnosis;
 /// <summary>What is wrong with this agent and its servers: <c>/v1/praetor/status</c>, which Consul does not have.</summary>
 internal sealed class ClusterStatusEndpoints(ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/status", ["GET"], ReadAsync)];
 
@@ -17,18 +17,18 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
     private async ValueTask ReadAsync(ApiExchange exchange)
     {
         if (
-            !await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
-            || await _rights.ResolveAsync(exchange) is not { } rights
+            !await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
+            || await _permissions.ResolveAsync(exchange) is not { } permissions
         )
         {
             return;
         }
 
-        var result = await agent.Process.SurveyAsync(exchange.Token, rights, exchange.Aborted);
+        var result = await agent.Process.SurveyAsync(exchange.Token, permissions, exchange.Aborted);
         await (
             result.TryGet(out var status, out var error)
-                ? exchange.AnswerJsonAsync(status)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(status)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

@@ -11,7 +11,7 @@ namespace Praetor.Http.Diagnosis;
 /// <summary>The last hour of this agent or of the leader: <c>/v1/praetor/load</c>.</summary>
 internal sealed class LoadEndpoints(ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -21,9 +21,9 @@ internal sealed class LoadEndpoints(ApiAgent agent)
 
     private async ValueTask OwnAsync(ApiExchange exchange)
     {
-        if (await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
         {
-            await exchange.AnswerJsonAsync(agent.Agent.Telemetry.LoadOf(agent.Agent.Config.Node));
+            await exchange.RespondWithJsonAsync(agent.Agent.Telemetry.LoadOf(agent.Agent.Config.Node));
         }
     }
 
@@ -37,8 +37,8 @@ internal sealed class LoadEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(StatusMethods.Load, request, exchange.Aborted);
         await (
             result.TryGet(out var load, out var error)
-                ? exchange.AnswerJsonAsync(load)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(load)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

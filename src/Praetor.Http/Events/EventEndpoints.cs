@@ -15,7 +15,7 @@ namespace Praetor.Http.Events;
 /// <summary>Events that go to all agents: <c>/v1/event/</c>.</summary>
 internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [new Route("/v1/event/fire/", ["PUT"], FireAsync), new Route("/v1/event/list", ["GET"], ListAsync)];
@@ -25,7 +25,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         var name = exchange.PathRestText();
         if (name.Length == 0)
         {
-            await exchange.AnswerBadRequestAsync("Missing name");
+            await exchange.RespondBadRequestAsync("Missing name");
             return;
         }
 
@@ -38,7 +38,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadOpaqueBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -58,33 +58,35 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
             exchange.Aborted
         );
         await (
-            result.TryGet(out var fired, out var error) ? exchange.AnswerJsonAsync(fired) : RefuseAsync(exchange, error)
+            result.TryGet(out var fired, out var error)
+                ? exchange.RespondWithJsonAsync(fired)
+                : RefuseAsync(exchange, error)
         );
     }
 
     /// <summary>As recorded: a denial does not name the permission here, and an unknown token is status 500.</summary>
     private static ValueTask RefuseAsync(ApiExchange exchange, RpcError error) =>
-        error.Kind != RpcErrorKind.PermissionDenied ? exchange.AnswerErrorAsync(error)
+        error.Kind != RpcErrorKind.PermissionDenied ? exchange.RespondWithErrorAsync(error)
         : error.Text.Contains(WellKnownErrors.PermissionDenied, StringComparison.Ordinal)
-            ? exchange.AnswerErrorAsync(RpcError.PermissionDenied)
-        : exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, error.Text);
+            ? exchange.RespondWithErrorAsync(RpcError.PermissionDenied)
+        : exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Text);
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
-        if (await _rights.ResolveAsync(exchange) is not { } authorizer)
+        if (await _permissions.ResolveAsync(exchange) is not { } authorizer)
         {
             return;
         }
 
         // Only the name filters, as in Consul: the other filters were applied by the agents that received the event.
         var name = exchange.Query.Get("name");
-        await _rights.WaitAsync(
+        await _permissions.WaitAsync(
             exchange,
             authorizer,
             async ended =>
@@ -97,7 +99,7 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         );
 
         // The token may have changed during the wait.
-        if (await _rights.ResolveAsync(exchange) is not { } current)
+        if (await _permissions.ResolveAsync(exchange) is not { } current)
         {
             return;
         }
@@ -106,11 +108,11 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
         var events = current.Readable(named, CanRead);
         MetaHeaders.SetFiltered(exchange.Headers, current, events.Count < named.Count);
         exchange.Headers["X-Consul-Index"] = EventIndex.Of(events).ToString(CultureInfo.InvariantCulture);
-        await exchange.AnswerJsonListAsync(events);
+        await exchange.RespondWithJsonListAsync(events);
 
         bool IsNamed(UserEvent it) => name.Length == 0 || it.Name == name;
     }
 
-    private static bool CanRead(Authorizer rights, UserEvent it) =>
-        rights.Allows(AclResource.Event, AclAccess.Read, it.Name);
+    private static bool CanRead(Authorizer permissions, UserEvent it) =>
+        permissions.Allows(AclResource.Event, AclAccess.Read, it.Name);
 }

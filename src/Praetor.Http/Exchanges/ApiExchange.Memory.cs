@@ -74,27 +74,27 @@ internal sealed partial class ApiExchange
         where TReply : class
     {
         _replyBytes = result.TryGet(out var reply, out _) ? ReplyCopies.ClaimOnce(reply) : 0;
-        HoldAnswer(0, method.IsRead);
+        HoldResponse(0, method.IsRead);
     }
 
     /// <summary>Claims the memory of the response's buffer; false if there is no room.</summary>
-    public bool TryHoldAnswer(int length) =>
+    public bool TryHoldResponse(int length) =>
         _replyBytes + length <= ResponseFreeBytes
         || Client is null
         || (_responseClaim ??= Client.NewClaim(ResponseFreeBytes)).TryResize(_replyBytes + length);
 
-    private void HoldAnswer(int length)
+    private void HoldResponse(int length)
     {
         // A small buffer is never rejected, because error responses need one too.
         if (length > ResponseFreeBytes)
         {
-            HoldAnswer(length, HttpMethods.IsGet(Method));
+            HoldResponse(length, HttpMethods.IsGet(Method));
         }
     }
 
-    private void HoldAnswer(int length, bool isRead)
+    private void HoldResponse(int length, bool isRead)
     {
-        if (TryHoldAnswer(length) || _responseClaim is not { } claim)
+        if (TryHoldResponse(length) || _responseClaim is not { } claim)
         {
             return;
         }

@@ -23,7 +23,7 @@ internal sealed partial class ApiExchange
     /// <summary>How long a client may take for a slice.</summary>
     private static readonly TimeSpan StallMax = TimeSpan.FromSeconds(30);
 
-    private readonly AnswerBuffer _buffer;
+    private readonly ResponseBuffer _buffer;
     private GzipEncoder? _gzip;
 
     /// <summary>Begins a JSON answer that the caller writes itself, for answers whose single values are large.</summary>
@@ -61,7 +61,7 @@ internal sealed partial class ApiExchange
     /// Begins an answer of unknown length that the caller writes as a stream, such as a snapshot or a log. It is not compressed,
     /// and each flush reaches the client at once.
     /// </summary>
-    public Stream OpenAnswer(int status, string? contentType)
+    public Stream OpenResponse(int status, string? contentType)
     {
         _response.StatusCode = status;
         _response.Headers.ContentType = contentType;
@@ -69,22 +69,22 @@ internal sealed partial class ApiExchange
     }
 
     /// <summary>Answers with JSON that other clients get too.</summary>
-    public ValueTask AnswerSharedAsync(SharedAnswer answer)
+    public ValueTask RespondWithSharedAsync(SharedResponse response)
     {
         _response.StatusCode = 200;
         _response.Headers.ContentType = Json;
-        if (answer.Json.Length >= GzipLengthMin && AcceptEncoding.TakesGzip(RequestHeaders.AcceptEncoding))
+        if (response.Json.Length >= GzipLengthMin && AcceptEncoding.TakesGzip(RequestHeaders.AcceptEncoding))
         {
             _response.Headers.ContentEncoding = "gzip";
-            return WriteAsync(answer.Gzip);
+            return WriteAsync(response.Gzip);
         }
 
-        _response.Headers.ContentLength = answer.Json.Length;
-        return WriteAsync(answer.Json);
+        _response.Headers.ContentLength = response.Json.Length;
+        return WriteAsync(response.Json);
     }
 
     /// <summary>Answers a client that takes gzip with bytes that are compressed already.</summary>
-    public ValueTask AnswerGzipAsync(ReadOnlyMemory<byte> compressed, string contentType)
+    public ValueTask RespondWithGzipAsync(ReadOnlyMemory<byte> compressed, string contentType)
     {
         _response.StatusCode = 200;
         _response.Headers.ContentType = contentType;
@@ -202,7 +202,7 @@ internal sealed partial class ApiExchange
         throw new ConnectionResetException("the client does not read its answer");
     }
 
-    private void ReleaseAnswer()
+    private void ReleaseResponse()
     {
         ReleaseClaims();
         _buffer.Release();

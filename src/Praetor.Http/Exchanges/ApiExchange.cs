@@ -41,7 +41,7 @@ internal sealed partial class ApiExchange : IDisposable
 
     public ApiExchange()
     {
-        _buffer = new AnswerBuffer(HoldAnswer);
+        _buffer = new ResponseBuffer(HoldResponse);
         _compact = new Utf8JsonWriter(_buffer, GoJson.Compact);
     }
 
@@ -65,7 +65,7 @@ internal sealed partial class ApiExchange : IDisposable
     public RpcError? Denial { get; set; }
 
     /// <summary>The answer if it is a text, as errors are; otherwise null.</summary>
-    public string? AnswerText { get; private set; }
+    public string? ResponseText { get; private set; }
 
     /// <summary>Why the answer was aborted after its status was sent, for the log; null if it was not.</summary>
     public string? AbortReason { get; set; }
@@ -143,9 +143,9 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Ends the request, whether it was answered or not, and frees what the answer took.</summary>
     public void End()
     {
-        AnswerText = null;
+        ResponseText = null;
         AbortReason = null;
-        ReleaseAnswer();
+        ReleaseResponse();
     }
 
     /// <summary>The token of a request whose body can have one too, which counts after the presented one and before the default.</summary>
@@ -190,7 +190,7 @@ internal sealed partial class ApiExchange : IDisposable
     public Stream OpenBody() => _request.Body;
 
     /// <summary>Answers with a status and nothing else.</summary>
-    public ValueTask AnswerAsync(int status)
+    public ValueTask RespondAsync(int status)
     {
         _response.StatusCode = status;
         _response.Headers.ContentLength = 0;
@@ -203,27 +203,27 @@ internal sealed partial class ApiExchange : IDisposable
         var location = Target.Query.Length > 0 ? $"{escapedPath}?{Target.Query}" : escapedPath;
         Headers.Location = location;
         return HttpMethods.IsGet(Method) || HttpMethods.IsHead(Method)
-            ? AnswerTextAsync(
+            ? RespondWithTextAsync(
                 StatusCodes.Status301MovedPermanently,
                 $"<a href=\"{WebUtility.HtmlEncode(location)}\">Moved Permanently</a>.\n\n",
                 "text/html; charset=utf-8"
             )
-            : AnswerAsync(StatusCodes.Status301MovedPermanently);
+            : RespondAsync(StatusCodes.Status301MovedPermanently);
     }
 
-    public ValueTask AnswerTextAsync(int status, string text, string contentType = PlainText)
+    public ValueTask RespondWithTextAsync(int status, string text, string contentType = PlainText)
     {
-        AnswerText = text;
+        ResponseText = text;
         _buffer.Advance(Encoding.UTF8.GetBytes(text, _buffer.GetSpan(Encoding.UTF8.GetMaxByteCount(text.Length))));
         return SendBufferAsync(status, contentType);
     }
 
     /// <summary>Answers with bytes, which must not change until they are sent.</summary>
-    public ValueTask AnswerBytesAsync(int status, ReadOnlyMemory<byte> bytes, string contentType) =>
+    public ValueTask RespondWithBytesAsync(int status, ReadOnlyMemory<byte> bytes, string contentType) =>
         SendAsync(status, contentType, bytes);
 
     /// <summary>Answers with one JSON value.</summary>
-    public ValueTask AnswerJsonAsync<T>(
+    public ValueTask RespondWithJsonAsync<T>(
         T value,
         Action<Utf8JsonWriter, T> write,
         int status = 200,
@@ -236,17 +236,17 @@ internal sealed partial class ApiExchange : IDisposable
     }
 
     /// <summary>Answers with one record.</summary>
-    public ValueTask AnswerJsonAsync<T>(T record, int status = 200)
-        where T : IJsonRecord<T> => AnswerJsonAsync(record, static (json, it) => it.WriteJson(json), status);
+    public ValueTask RespondWithJsonAsync<T>(T record, int status = 200)
+        where T : IJsonRecord<T> => RespondWithJsonAsync(record, static (json, it) => it.WriteJson(json), status);
 
     /// <summary>Answers <c>true</c> or <c>false</c>.</summary>
-    public ValueTask AnswerJsonAsync(bool value) =>
+    public ValueTask RespondWithJsonAsync(bool value) =>
         SendAsync(StatusCodes.Status200OK, Json, (value ? True : False)[..^(IsIndented ? 0 : 1)]);
 
     /// <summary>Answers with a JSON array, and sends it in parts when it is large.</summary>
     /// <param name="items">The items; null is written as an empty array, since clients of Consul see one.</param>
     /// <param name="write">Writes one item.</param>
-    public async ValueTask AnswerJsonListAsync<T>(IReadOnlyList<T>? items, Action<Utf8JsonWriter, T> write)
+    public async ValueTask RespondWithJsonListAsync<T>(IReadOnlyList<T>? items, Action<Utf8JsonWriter, T> write)
     {
         var json = BeginJson();
         json.WriteStartArray();
@@ -264,8 +264,8 @@ internal sealed partial class ApiExchange : IDisposable
     }
 
     /// <summary>Answers with a JSON array of records.</summary>
-    public ValueTask AnswerJsonListAsync<T>(IReadOnlyList<T>? records)
-        where T : IJsonRecord<T> => AnswerJsonListAsync(records, static (json, it) => it.WriteJson(json));
+    public ValueTask RespondWithJsonListAsync<T>(IReadOnlyList<T>? records)
+        where T : IJsonRecord<T> => RespondWithJsonListAsync(records, static (json, it) => it.WriteJson(json));
 
     /// <summary>Closes the connection without an answer, or in the middle of one.</summary>
     public void Abort() => _lifetime.Abort();
@@ -274,7 +274,7 @@ internal sealed partial class ApiExchange : IDisposable
     {
         _compact.Dispose();
         _pretty?.Dispose();
-        ReleaseAnswer();
+        ReleaseResponse();
     }
 
     private PipeReader BodyReader() => _requestBody?.Reader ?? PipeReader.Create(_request.Body);

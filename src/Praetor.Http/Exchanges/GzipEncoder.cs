@@ -14,7 +14,7 @@ internal sealed class GzipEncoder : IDisposable
 
     private static int Concurrent;
 
-    private readonly AnswerBuffer _output = new();
+    private readonly ResponseBuffer _output = new();
     private readonly GZipStream _gzip;
 
     private GzipEncoder() => _gzip = new GZipStream(new Output(_output), CompressionLevel.Fastest);
@@ -68,7 +68,7 @@ internal sealed class GzipEncoder : IDisposable
         Interlocked.Decrement(ref Concurrent);
     }
 
-    private sealed class Output(AnswerBuffer buffer) : Stream
+    private sealed class Output(ResponseBuffer buffer) : Stream
     {
         public override bool CanRead => false;
 

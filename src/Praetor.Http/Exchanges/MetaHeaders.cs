@@ -19,8 +19,8 @@ internal static class MetaHeaders
     }
 
     /// <summary>Says that the agent left out what the token may not read. An anonymous client is not told that there is more.</summary>
-    public static void SetFiltered(IHeaderDictionary headers, Authorizer rights, bool isFiltered) =>
-        SetFiltered(headers, isFiltered && !rights.IsAnonymous);
+    public static void SetFiltered(IHeaderDictionary headers, Authorizer permissions, bool isFiltered) =>
+        SetFiltered(headers, isFiltered && !permissions.IsAnonymous);
 
     /// <summary>Says that a server left out what the token may not read.</summary>
     public static void SetFiltered(IHeaderDictionary headers, bool isFiltered)

@@ -18,7 +18,7 @@ namespace Praetor.Http.Intentions;
 /// </summary>
 internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 {
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -38,24 +38,24 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 
         if (request.Target.Length == 0)
         {
-            await exchange.AnswerBadRequestAsync("Target service must be specified");
+            await exchange.RespondBadRequestAsync("Target service must be specified");
         }
         else if (!SpiffeUri.TryParse(request.ClientCertUri, out var id, out _))
         {
-            await exchange.AnswerBadRequestAsync("ClientCertURI not a valid Connect identifier");
+            await exchange.RespondBadRequestAsync("ClientCertURI not a valid Connect identifier");
         }
         else if (id is not ServiceSpiffeId caller)
         {
-            await exchange.AnswerBadRequestAsync("ClientCertURI not a valid Service identifier");
+            await exchange.RespondBadRequestAsync("ClientCertURI not a valid Service identifier");
         }
         // Before the cache, so that a client without the right neither reads nor fills it.
-        else if (await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Write, request.Target))
+        else if (await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Write, request.Target))
         {
             var result = await DecideAsync(exchange, caller, request.Target);
             await (
                 result.TryGet(out var decision, out var error)
-                    ? exchange.AnswerJsonAsync(decision)
-                    : exchange.AnswerErrorAsync(error)
+                    ? exchange.RespondWithJsonAsync(decision)
+                    : exchange.RespondWithErrorAsync(error)
             );
         }
     }
@@ -83,7 +83,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
             Match = IntentionQueryMatch.OfDestination(target),
         };
         if (
-            !(await Reads.AskAsync(exchange, agent, IntentionMethods.Match, request)).TryGet(
+            !(await Reads.RequestAsync(exchange, agent, IntentionMethods.Match, request)).TryGet(
                 out var reply,
                 out var error
             )

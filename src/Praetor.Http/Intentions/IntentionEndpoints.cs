@@ -33,8 +33,8 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             new Route("/v1/connect/intentions/", ["GET", "PUT", "DELETE"], Guarded(ByIdAsync)),
         ];
 
-    private ApiHandler Guarded(ApiHandler answer) =>
-        LargeBodies.Guard(agent, answer, AclAccess.Write, AclResource.Intention);
+    private ApiHandler Guarded(ApiHandler response) =>
+        LargeBodies.Guard(agent, response, AclAccess.Write, AclResource.Intention);
 
     private ValueTask ListAsync(ApiExchange exchange) =>
         Reads.ReadAsync(
@@ -43,7 +43,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             IntentionMethods.List,
             static datacenter => new IntentionListRequest { Datacenter = datacenter },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Intentions)
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Intentions)
         );
 
     private ValueTask MatchAsync(ApiExchange exchange) =>
@@ -53,9 +53,10 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
                 agent,
                 IntentionMethods.Match,
                 datacenter => new IntentionQueryRequest { Datacenter = datacenter, Match = match },
-                static (it, reply) => it.AnswerJsonAsync(it.Query.All("name").Zip(reply.Matches ?? []), WriteMatches)
+                static (it, reply) =>
+                    it.RespondWithJsonAsync(it.Query.All("name").Zip(reply.Matches ?? []), WriteMatches)
             )
-            : exchange.AnswerErrorAsync(refusal);
+            : exchange.RespondWithErrorAsync(refusal);
 
     /// <summary>As in Consul, a name without intentions has the value <c>null</c>.</summary>
     private static void WriteMatches(
@@ -81,13 +82,13 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var fault))
         {
-            await exchange.AnswerBadRequestAsync(fault);
+            await exchange.RespondBadRequestAsync(fault);
             return;
         }
 
         if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: false).TryGet(out var ends, out var refusal))
         {
-            await exchange.AnswerErrorAsync(refusal);
+            await exchange.RespondWithErrorAsync(refusal);
             return;
         }
 
@@ -105,8 +106,8 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(IntentionMethods.Check, request, exchange.Aborted);
         await (
             result.TryGet(out var reply, out var error)
-                ? exchange.AnswerJsonAsync(reply)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(reply)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -115,13 +116,13 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         var isRead = HttpMethods.IsGet(exchange.Method);
         if (!IntentionNames.EndsOf(exchange.Query, allowsPeer: isRead).TryGet(out var ends, out var refusal))
         {
-            await exchange.AnswerErrorAsync(refusal);
+            await exchange.RespondWithErrorAsync(refusal);
             return;
         }
 
         if (ends.SourceName.Length == 0 || ends.DestinationName.Length == 0)
         {
-            await exchange.AnswerErrorAsync(
+            await exchange.RespondWithErrorAsync(
                 RpcError.Invalid("the query parameters 'source' and 'destination' must each name a service")
             );
             return;
@@ -152,7 +153,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             "PUT" => WriteByIdAsync(exchange, IntentionRequest.Update),
             "DELETE" => ApplyAsync(exchange, IntentionRequest.Delete, new Intention { ID = id }),
             _ when id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault =>
-                exchange.AnswerBadRequestAsync(fault),
+                exchange.RespondBadRequestAsync(fault),
             _ => GetAsync(exchange, new IntentionQueryRequest { IntentionID = id }),
         };
     }
@@ -167,8 +168,8 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             static (_, _) => { },
             static (it, reply) =>
                 reply.Intentions is [var found, ..]
-                    ? it.AnswerJsonAsync(found)
-                    : it.AnswerErrorAsync(RpcError.Of(WellKnownErrors.IntentionNotFound)),
+                    ? it.RespondWithJsonAsync(found)
+                    : it.RespondWithErrorAsync(RpcError.Of(WellKnownErrors.IntentionNotFound)),
             marksErrors: false
         );
 
@@ -177,7 +178,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -190,15 +191,15 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         {
             await (
                 op == IntentionRequest.Create
-                    ? exchange.AnswerErrorAsync(RpcError.Invalid($"Failed to decode request body: {bad.Message}"))
-                    : exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}")
+                    ? exchange.RespondWithErrorAsync(RpcError.Invalid($"Failed to decode request body: {bad.Message}"))
+                    : exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}")
             );
             return;
         }
 
         await (
             FaultOfTenancy(intention) is { } fault
-                ? exchange.AnswerBadRequestAsync(fault)
+                ? exchange.RespondBadRequestAsync(fault)
                 : ApplyAsync(
                     exchange,
                     op,
@@ -231,9 +232,9 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
         };
         var result = await agent.Server.CallAsync(IntentionMethods.Apply, request, exchange.Aborted);
         await (
-            !result.TryGet(out var id, out var error) ? exchange.AnswerErrorAsync(error)
-            : op is IntentionRequest.Create or IntentionRequest.Update ? exchange.AnswerIdAsync(id)
-            : exchange.AnswerJsonAsync(true)
+            !result.TryGet(out var id, out var error) ? exchange.RespondWithErrorAsync(error)
+            : op is IntentionRequest.Create or IntentionRequest.Update ? exchange.RespondWithIdAsync(id)
+            : exchange.RespondWithJsonAsync(true)
         );
     }
 }

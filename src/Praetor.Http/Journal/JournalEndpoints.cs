@@ -40,14 +40,14 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             : null;
         var request = SelectionOf(query) with { Since = since, Limit = limit };
         return (fault ?? request.Fault()) is { } refusal
-            ? exchange.AnswerBadRequestAsync(refusal)
+            ? exchange.RespondBadRequestAsync(refusal)
             : Reads.ReadAsync(
                 exchange,
                 agent,
                 JournalMethods.List,
                 datacenter => request with { Datacenter = datacenter },
                 MetaHeaders.Set,
-                static (it, reply) => it.AnswerJsonAsync(reply.Page),
+                static (it, reply) => it.RespondWithJsonAsync(reply.Page),
                 fallsBackToStale: true
             );
     }
@@ -75,7 +75,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             Recurse = exchange.Query.Has("recurse"),
         };
         return request is { Key.IsEmpty: true, Recurse: false }
-            ? exchange.AnswerBadRequestAsync("Missing key name")
+            ? exchange.RespondBadRequestAsync("Missing key name")
             : WriteAsync(exchange, JournalMethods.Purge, request);
     }
 
@@ -88,7 +88,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
                 JournalMethods.GetPrefixes,
                 static datacenter => new DCSpecificRequest { Datacenter = datacenter },
                 MetaHeaders.Set,
-                static (it, reply) => it.AnswerJsonAsync(reply.Prefixes)
+                static (it, reply) => it.RespondWithJsonAsync(reply.Prefixes)
             );
 
     private async ValueTask SetPrefixesAsync(ApiExchange exchange)
@@ -96,7 +96,7 @@ internal sealed class JournalEndpoints(ApiAgent agent)
         var body = await exchange.ReadBodyAsync(BodyBytesMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, BodyBytesMax);
+            await exchange.RespondTooLargeAsync(body, BodyBytesMax);
             return;
         }
 
@@ -110,13 +110,13 @@ internal sealed class JournalEndpoints(ApiAgent agent)
             };
             await (
                 request.Prefixes.Fault() is { } fault
-                    ? exchange.AnswerBadRequestAsync(fault)
+                    ? exchange.RespondBadRequestAsync(fault)
                     : WriteAsync(exchange, JournalMethods.SetPrefixes, request)
             );
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
         }
     }
 
@@ -127,6 +127,6 @@ internal sealed class JournalEndpoints(ApiAgent agent)
     )
     {
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerJsonAsync(true));
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
     }
 }

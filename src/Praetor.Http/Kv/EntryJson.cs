@@ -13,7 +13,7 @@ internal static class EntryJson
     // Divisible by three: each piece is whole groups of base64.
     private const int PieceLength = 48 * 1024;
 
-    public static async ValueTask AnswerAsync(ApiExchange exchange, IReadOnlyList<DirEntry>? entries)
+    public static async ValueTask RespondAsync(ApiExchange exchange, IReadOnlyList<DirEntry>? entries)
     {
         var json = exchange.BeginJson();
         json.WriteStartArray();

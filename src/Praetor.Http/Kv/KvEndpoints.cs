@@ -18,7 +18,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     /// <summary>As in Consul, a write with contradictory options for reads is refused too.</summary>
     private ValueTask HandleAsync(ApiExchange exchange) =>
         !ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal)
-            ? exchange.AnswerBadRequestAsync(refusal)
+            ? exchange.RespondBadRequestAsync(refusal)
             : exchange.Method switch
             {
                 "GET" => ReadAsync(exchange, options),
@@ -39,7 +39,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         return exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing key name")
+            ? exchange.RespondBadRequestAsync("Missing key name")
             : GetAsync(exchange, options);
     }
 
@@ -49,22 +49,22 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(KvMethods.Get, request, exchange.Aborted);
         if (!result.TryGet(out var reply, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
         if (reply.Entries is not [var entry, ..])
         {
-            await exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            await exchange.RespondAsync(StatusCodes.Status404NotFound);
         }
         else if (exchange.Query.Has("raw"))
         {
-            await AnswerRawAsync(exchange, entry);
+            await RespondWithRawAsync(exchange, entry);
         }
         else
         {
-            await EntryJson.AnswerAsync(exchange, reply.Entries);
+            await EntryJson.RespondAsync(exchange, reply.Entries);
         }
     }
 
@@ -75,18 +75,18 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         exchange.Keep(KvMethods.List, result);
         if (!result.TryGet(out var reply, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
         if (reply.Entries is not { Count: > 0 })
         {
-            await exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            await exchange.RespondAsync(StatusCodes.Status404NotFound);
             return;
         }
 
-        await EntryJson.AnswerAsync(exchange, reply.Entries);
+        await EntryJson.RespondAsync(exchange, reply.Entries);
     }
 
     private async ValueTask ListKeysAsync(ApiExchange exchange, ReadOptions options)
@@ -105,50 +105,50 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         exchange.Keep(KvMethods.ListKeys, result);
         if (!result.TryGet(out var reply, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
         if (reply.Keys is not { Count: > 0 } && !exchange.PathRest.IsEmpty)
         {
-            await exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            await exchange.RespondAsync(StatusCodes.Status404NotFound);
             return;
         }
 
-        await exchange.AnswerJsonListAsync(reply.Keys, static (json, key) => json.WriteStringValue(key.Span));
+        await exchange.RespondWithJsonListAsync(reply.Keys, static (json, key) => json.WriteStringValue(key.Span));
     }
 
     private async ValueTask PutAsync(ApiExchange exchange)
     {
         if (exchange.PathRest.IsEmpty)
         {
-            await exchange.AnswerBadRequestAsync("Missing key name");
+            await exchange.RespondBadRequestAsync("Missing key name");
             return;
         }
 
         if (FaultOfParameters(exchange.Query, "acquire", "cas", "release") is { } conflict)
         {
-            await exchange.AnswerBadRequestAsync(conflict);
+            await exchange.RespondBadRequestAsync(conflict);
             return;
         }
 
         if (!TryReadWrite(exchange.Query, out var op, out var entry, out var refusal))
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
             return;
         }
 
         if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Key, exchange.PathRest) is { } denial)
         {
-            await exchange.AnswerErrorAsync(denial);
+            await exchange.RespondWithErrorAsync(denial);
             return;
         }
 
         var body = await exchange.ReadOpaqueBodyAsync(settings.KvValueSizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTextAsync(
+            await exchange.RespondWithTextAsync(
                 StatusCodes.Status413PayloadTooLarge,
                 BodyLimit.Refusal(body, settings.KvValueSizeMax, "kv_max_value_size")
             );
@@ -156,7 +156,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         }
 
         var value = body.Bytes.Length > 0 ? body.Bytes : null;
-        await AnswerAsync(
+        await RespondAsync(
             exchange,
             op,
             await CallAsync(exchange, op, entry with { Key = exchange.PathRest, Value = value })
@@ -168,7 +168,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         var query = exchange.Query;
         if (FaultOfParameters(query, "cas", "recurse") is { } conflict)
         {
-            return exchange.AnswerBadRequestAsync(conflict);
+            return exchange.RespondBadRequestAsync(conflict);
         }
 
         var entry = new DirEntry { Key = exchange.PathRest };
@@ -179,7 +179,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (entry.Key.IsEmpty)
         {
-            return exchange.AnswerBadRequestAsync("Missing key name");
+            return exchange.RespondBadRequestAsync("Missing key name");
         }
 
         if (!query.Has("cas"))
@@ -189,11 +189,11 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
         return TryReadNumber(query.Get("cas"), out var index, out var refusal)
             ? DeleteAsync(exchange, KvOp.DeleteCas, entry with { ModifyIndex = index })
-            : exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            : exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
     }
 
     private async ValueTask DeleteAsync(ApiExchange exchange, string op, DirEntry entry) =>
-        await AnswerAsync(exchange, op, await CallAsync(exchange, op, entry));
+        await RespondAsync(exchange, op, await CallAsync(exchange, op, entry));
 
     private ValueTask<RpcResult<bool>> CallAsync(ApiExchange exchange, string op, DirEntry entry)
     {
@@ -208,10 +208,10 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     // A plain write or deletion can't fail for a condition.
-    private static ValueTask AnswerAsync(ApiExchange exchange, string op, RpcResult<bool> result) =>
+    private static ValueTask RespondAsync(ApiExchange exchange, string op, RpcResult<bool> result) =>
         result.TryGet(out var held, out var error)
-            ? exchange.AnswerJsonAsync(held || op is KvOp.Set or KvOp.Delete or KvOp.DeleteTree)
-            : exchange.AnswerErrorAsync(error);
+            ? exchange.RespondWithJsonAsync(held || op is KvOp.Set or KvOp.Delete or KvOp.DeleteTree)
+            : exchange.RespondWithErrorAsync(error);
 
     private static bool TryReadWrite(QueryParameters query, out string op, out DirEntry entry, out string refusal)
     {
@@ -276,11 +276,11 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
         return fault == GoNumberFault.None;
     }
 
-    private static ValueTask AnswerRawAsync(ApiExchange exchange, DirEntry entry)
+    private static ValueTask RespondWithRawAsync(ApiExchange exchange, DirEntry entry)
     {
         // A browser must not run a stored page with the rights of this origin.
         exchange.Headers.XContentTypeOptions = "nosniff";
         exchange.Headers.ContentSecurityPolicy = "sandbox";
-        return exchange.AnswerBytesAsync(StatusCodes.Status200OK, entry.Value, "text/plain");
+        return exchange.RespondWithBytesAsync(StatusCodes.Status200OK, entry.Value, "text/plain");
     }
 }

@@ -18,18 +18,18 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
             new Route(
                 "/v1/connect/ca/configuration",
                 ["GET", "PUT"],
-                LargeBodies.Guard(agent, AnswerAsync, AclAccess.Write, AclResource.Operator)
+                LargeBodies.Guard(agent, RespondAsync, AclAccess.Write, AclResource.Operator)
             ),
         ];
 
-    private ValueTask AnswerAsync(ApiExchange exchange) =>
+    private ValueTask RespondAsync(ApiExchange exchange) =>
         HttpMethods.IsPut(exchange.Method) ? SetAsync(exchange) : GetAsync(exchange);
 
     private async ValueTask GetAsync(ApiExchange exchange)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -37,8 +37,8 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         var result = await agent.Server.CallAsync(CAMethods.ConfigurationGet, request, exchange.Aborted);
         await (
             result.TryGet(out var configuration, out var error)
-                ? exchange.AnswerJsonAsync(configuration)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(configuration)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -57,10 +57,10 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         };
         var error = (await agent.Server.CallAsync(CAMethods.ConfigurationSet, request, exchange.Aborted)).Error;
         await (
-            error is null ? exchange.AnswerAsync(StatusCodes.Status200OK)
+            error is null ? exchange.RespondAsync(StatusCodes.Status200OK)
             : error.Text.EndsWith(WellKnownErrors.CAStateReadOnly, StringComparison.Ordinal)
-                ? exchange.AnswerBadRequestAsync(WellKnownErrors.CAStateReadOnly)
-            : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondBadRequestAsync(WellKnownErrors.CAStateReadOnly)
+            : exchange.RespondWithErrorAsync(error)
         );
     }
 }

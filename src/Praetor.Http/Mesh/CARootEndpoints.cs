@@ -26,12 +26,12 @@ internal sealed class CARootEndpoints(ApiAgent agent)
             && GoNumber.ParseBool(text, out asPem) != GoNumberFault.None
         )
         {
-            return exchange.AnswerBadRequestAsync("The 'pem' query parameter must be a boolean value");
+            return exchange.RespondBadRequestAsync("The 'pem' query parameter must be a boolean value");
         }
 
         return asPem
-            ? Reads.ReadAsync(exchange, agent, CAMethods.Roots, RequestFor, static (_, _) => { }, AnswerPemAsync)
-            : Reads.ReadAsync(exchange, agent, CAMethods.Roots, RequestFor, MetaHeaders.Set, AnswerJsonAsync);
+            ? Reads.ReadAsync(exchange, agent, CAMethods.Roots, RequestFor, static (_, _) => { }, RespondWithPemAsync)
+            : Reads.ReadAsync(exchange, agent, CAMethods.Roots, RequestFor, MetaHeaders.Set, RespondWithJsonAsync);
     }
 
     private ValueTask FromCacheAsync(ApiExchange exchange) =>
@@ -41,23 +41,23 @@ internal sealed class CARootEndpoints(ApiAgent agent)
             CAMethods.Roots,
             RequestFor,
             MetaHeaders.Set,
-            AnswerJsonAsync,
+            RespondWithJsonAsync,
             isAlwaysCached: true
         );
 
     private static DCSpecificRequest RequestFor(string datacenter) => new() { Datacenter = datacenter };
 
-    private static ValueTask AnswerPemAsync(ApiExchange exchange, IndexedCARoots reply)
+    private static ValueTask RespondWithPemAsync(ApiExchange exchange, IndexedCARoots reply)
     {
         var certificates = (reply.Roots ?? []).SelectMany(static root =>
             (root.IntermediateCerts ?? []).Prepend(root.RootCert)
         );
         var chain = string.Concat(certificates.Select(static pem => pem.TrimEnd('\n') + "\n"));
-        return exchange.AnswerTextAsync(StatusCodes.Status200OK, chain, "application/pem-certificate-chain");
+        return exchange.RespondWithTextAsync(StatusCodes.Status200OK, chain, "application/pem-certificate-chain");
     }
 
-    private static ValueTask AnswerJsonAsync(ApiExchange exchange, IndexedCARoots reply) =>
-        exchange.AnswerJsonAsync(reply, Write);
+    private static ValueTask RespondWithJsonAsync(ApiExchange exchange, IndexedCARoots reply) =>
+        exchange.RespondWithJsonAsync(reply, Write);
 
     private static void Write(Utf8JsonWriter json, IndexedCARoots reply)
     {

@@ -23,7 +23,7 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
         ];
 
     private ValueTask ChainAsync(ApiExchange exchange) =>
-        exchange.PathRest.IsEmpty ? exchange.AnswerBadRequestAsync("Missing chain name")
+        exchange.PathRest.IsEmpty ? exchange.RespondBadRequestAsync("Missing chain name")
         : exchange.Method == "POST" ? ReadWithOverridesAsync(exchange)
         : ReadAsync(exchange, ChainOverrides.Empty);
 
@@ -44,7 +44,7 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
         await (
             errors.WrongValuesText is { Length: > 0 } wrong ? TreeBody.RefuseAsync(exchange, wrong)
             : overrides.OverrideMeshGateway.Mode is "" or "none" or "local" or "remote" ? ReadAsync(exchange, overrides)
-            : exchange.AnswerBadRequestAsync("Invalid OverrideMeshGateway.Mode parameter")
+            : exchange.RespondBadRequestAsync("Invalid OverrideMeshGateway.Mode parameter")
         );
     }
 
@@ -64,7 +64,7 @@ internal sealed class DiscoveryChainEndpoints(ApiSettings settings, ApiAgent age
                 OverrideMeshGateway = overrides.OverrideMeshGateway,
                 OverrideProtocol = overrides.OverrideProtocol,
             },
-            static (it, reply) => it.AnswerJsonAsync(reply.Chain, WriteChain)
+            static (it, reply) => it.RespondWithJsonAsync(reply.Chain, WriteChain)
         );
 
     private static void WriteChain(Utf8JsonWriter json, DiscoveryChain? chain)

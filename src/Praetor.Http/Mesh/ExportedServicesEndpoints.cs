@@ -28,11 +28,11 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
                 Name = ExportedServices.Default,
             },
             MetaHeaders.Set,
-            (it, reply) => AnswerAsync(it, reply.Entry?.As<ExportedServices>() ?? ExportedServices.Empty),
+            (it, reply) => RespondAsync(it, reply.Entry?.As<ExportedServices>() ?? ExportedServices.Empty),
             marksErrors: false
         );
 
-    private async ValueTask AnswerAsync(ApiExchange exchange, ExportedServices stored)
+    private async ValueTask RespondAsync(ApiExchange exchange, ExportedServices stored)
     {
         if (
             !RecordFilter.TryRead<ResolvedExportedService>(
@@ -43,13 +43,13 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             )
         )
         {
-            await exchange.AnswerErrorAsync(RpcError.Invalid(fault.Message));
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(fault.Message));
             return;
         }
 
         if (!(await WithPeersAsync(exchange, stored)).TryGet(out var entry, out var failure))
         {
-            await exchange.AnswerErrorAsync(failure);
+            await exchange.RespondWithErrorAsync(failure);
             return;
         }
 
@@ -66,7 +66,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             var services = await agent.Server.CallAsync(CatalogMethods.ListServices, request, exchange.Aborted);
             if (!services.TryGet(out var reply, out var error))
             {
-                await exchange.AnswerErrorAsync(error);
+                await exchange.RespondWithErrorAsync(error);
                 return;
             }
 
@@ -78,7 +78,7 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
             { } matching
         )
         {
-            await exchange.AnswerJsonListAsync(matching);
+            await exchange.RespondWithJsonListAsync(matching);
         }
     }
 

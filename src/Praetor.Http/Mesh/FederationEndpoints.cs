@@ -25,7 +25,7 @@ internal sealed class FederationEndpoints(ApiAgent agent)
             FederationMethods.List,
             RequestFor,
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.States ?? [])
+            static (it, reply) => it.RespondWithJsonListAsync(reply.States ?? [])
         );
 
     private ValueTask GatewaysAsync(ApiExchange exchange) =>
@@ -35,13 +35,13 @@ internal sealed class FederationEndpoints(ApiAgent agent)
             FederationMethods.ListMeshGateways,
             RequestFor,
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonAsync(reply, Write)
+            static (it, reply) => it.RespondWithJsonAsync(reply, Write)
         );
 
     /// <summary>As in Consul, the answer that there is no state has no index.</summary>
     private ValueTask ReadAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing datacenter name")
+            ? exchange.RespondBadRequestAsync("Missing datacenter name")
             : Reads.ReadAsync(
                 exchange,
                 agent,
@@ -52,20 +52,20 @@ internal sealed class FederationEndpoints(ApiAgent agent)
                     TargetDatacenter = datacenter,
                 },
                 static (_, _) => { },
-                AnswerAsync
+                RespondAsync
             );
 
     private static DCSpecificRequest RequestFor(string datacenter) => new() { Datacenter = datacenter };
 
-    private static ValueTask AnswerAsync(ApiExchange exchange, FederationStateReply reply)
+    private static ValueTask RespondAsync(ApiExchange exchange, FederationStateReply reply)
     {
         if (reply.State is null)
         {
-            return exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            return exchange.RespondAsync(StatusCodes.Status404NotFound);
         }
 
         MetaHeaders.Set(exchange.Headers, reply);
-        return exchange.AnswerJsonAsync(reply, Write);
+        return exchange.RespondWithJsonAsync(reply, Write);
     }
 
     private static void Write(Utf8JsonWriter json, FederationStateReply reply)

@@ -15,7 +15,7 @@ internal sealed class LeafEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -29,12 +29,12 @@ internal sealed class LeafEndpoints(ApiAgent agent)
         var reply = await agent.Agent.Leaves.ReadAsync(query, exchange.Aborted);
         if (!reply.Result.TryGet(out var leaf, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         MetaHeaders.SetCache(exchange.Headers, reply);
         exchange.Headers["X-Consul-Index"] = leaf.ModifyIndex.ToString(CultureInfo.InvariantCulture);
-        await exchange.AnswerJsonAsync(leaf);
+        await exchange.RespondWithJsonAsync(leaf);
     }
 }

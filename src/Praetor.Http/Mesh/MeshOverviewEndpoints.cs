@@ -21,7 +21,7 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
     // Without a leader the call would wait for seven seconds.
     private static readonly TimeSpan TrafficWaitMax = TimeSpan.FromSeconds(2);
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
         [
@@ -35,19 +35,19 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
         var (source, destination) = (exchange.Query.Get("source"), exchange.Query.Get("destination"));
         if (source.Length is 0 or > NameLengthMax || destination.Length is 0 or > NameLengthMax)
         {
-            await exchange.AnswerBadRequestAsync("The parameters source and destination must each name a service");
+            await exchange.RespondBadRequestAsync("The parameters source and destination must each name a service");
         }
         else if (
-            await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, source)
-            && await _rights.MayAsync(exchange, AclResource.Service, AclAccess.Read, destination)
+            await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, source)
+            && await _permissions.MayAsync(exchange, AclResource.Service, AclAccess.Read, destination)
         )
         {
             var survey = new CallSurvey(agent.Agent, RequestFor(exchange, source), exchange.Aborted);
             var result = await survey.ExplainAsync(destination);
             await (
                 result.TryGet(out var steps, out var error)
-                    ? exchange.AnswerJsonAsync(steps)
-                    : exchange.AnswerErrorAsync(error)
+                    ? exchange.RespondWithJsonAsync(steps)
+                    : exchange.RespondWithErrorAsync(error)
             );
         }
     }
@@ -69,25 +69,25 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
         );
         await (
             result.TryGet(out var reply, out var error)
-                ? exchange.AnswerJsonListAsync(reply.Proxies ?? [])
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonListAsync(reply.Proxies ?? [])
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
     private async ValueTask TopologyAsync(ApiExchange exchange)
     {
-        if (await _rights.ResolveAsync(exchange) is { } rights)
+        if (await _permissions.ResolveAsync(exchange) is { } permissions)
         {
-            var result = await ReadTopologyAsync(exchange, rights);
+            var result = await ReadTopologyAsync(exchange, permissions);
             await (
                 result.TryGet(out var topology, out var error)
-                    ? exchange.AnswerJsonAsync(topology)
-                    : exchange.AnswerErrorAsync(error)
+                    ? exchange.RespondWithJsonAsync(topology)
+                    : exchange.RespondWithErrorAsync(error)
             );
         }
     }
 
-    private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer rights)
+    private async ValueTask<RpcResult<MeshTopology>> ReadTopologyAsync(ApiExchange exchange, Authorizer permissions)
     {
         var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
         var list = new IntentionListRequest
@@ -120,14 +120,14 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
                 ? []
                 : await ReadTrafficAsync(exchange, datacenter);
-        return GraphOf(intentions.Intentions ?? [], rights).Of(sidecars, datacenter, traffic);
+        return GraphOf(intentions.Intentions ?? [], permissions).Of(sidecars, datacenter, traffic);
     }
 
-    private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer rights) =>
+    private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer permissions) =>
         new(
             intentions,
             agent.Agent.Config.Acl.Settings.ProxiesAllowWithoutIntention,
-            service => rights.Allows(AclResource.Intention, AclAccess.Read, service)
+            service => permissions.Allows(AclResource.Intention, AclAccess.Read, service)
         );
 
     /// <summary>Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.</summary>

@@ -43,7 +43,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -51,8 +51,8 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.AutopilotGetConfiguration, request, exchange.Aborted);
         await (
             result.TryGet(out var config, out var error)
-                ? exchange.AnswerJsonAsync(config)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(config)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -61,7 +61,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -72,7 +72,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Error parsing autopilot config: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Error parsing autopilot config: {bad.Message}");
             return;
         }
 
@@ -81,7 +81,7 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         var index = 0ul;
         if (isConditional && GoNumber.ParseUnsigned(condition, out index) is var fault and not GoNumberFault.None)
         {
-            await exchange.AnswerBadRequestAsync(
+            await exchange.RespondBadRequestAsync(
                 $"Error parsing cas value: {GoNumber.Describe("ParseUint", condition, fault)}"
             );
             return;
@@ -102,8 +102,8 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.AutopilotSetConfiguration, request, exchange.Aborted);
         await (
             result.TryGet(out var isDone, out var error)
-                ? exchange.AnswerJsonAsync(isDone || !request.CompareAndSet)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(isDone || !request.CompareAndSet)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -112,8 +112,8 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.ServerHealth, RequestOf(exchange), exchange.Aborted);
         await (
             result.TryGet(out var health, out var error)
-                ? AnswerHealthAsync(exchange, health)
-                : exchange.AnswerErrorAsync(error)
+                ? RespondWithHealthAsync(exchange, health)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -126,8 +126,8 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
         );
         await (
             result.TryGet(out var state, out var error)
-                ? exchange.AnswerJsonAsync(AutopilotReport.Of(state))
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(AutopilotReport.Of(state))
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -135,11 +135,11 @@ internal sealed class AutopilotEndpoints(ApiSettings settings, ApiAgent agent)
     private DCSpecificRequest RequestOf(ApiExchange exchange) =>
         new() { Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter), Token = exchange.Token };
 
-    private static ValueTask AnswerHealthAsync(ApiExchange exchange, ServerHealthReply health) =>
+    private static ValueTask RespondWithHealthAsync(ApiExchange exchange, ServerHealthReply health) =>
         health.Healthy
-            ? exchange.AnswerJsonAsync(health, WriteHealth)
+            ? exchange.RespondWithJsonAsync(health, WriteHealth)
             // Consul answers with this status as with an error, whose text is the JSON.
-            : exchange.AnswerJsonAsync(
+            : exchange.RespondWithJsonAsync(
                 health,
                 WriteHealth,
                 StatusCodes.Status429TooManyRequests,

@@ -18,6 +18,6 @@ internal sealed class DowngradeEndpoints(ApiAgent agent)
             VerificationMethods.DowngradeReport,
             static datacenter => new DCSpecificRequest { Datacenter = datacenter },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Obstacles ?? [])
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Obstacles ?? [])
         );
 }

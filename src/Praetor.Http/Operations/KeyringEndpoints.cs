@@ -31,7 +31,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!TryReadOptions(exchange.Query, isList, out var request, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -40,7 +40,7 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         {
             if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Keyring, name: default) is { } denial)
             {
-                await exchange.AnswerErrorAsync(denial);
+                await exchange.RespondWithErrorAsync(denial);
                 return;
             }
 
@@ -52,15 +52,15 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
             request = request with { Key = body.Key };
         }
 
-        await AnswerAsync(exchange, isList, request);
+        await RespondAsync(exchange, isList, request);
     }
 
-    private async ValueTask AnswerAsync(ApiExchange exchange, bool isList, KeyringRequest request)
+    private async ValueTask RespondAsync(ApiExchange exchange, bool isList, KeyringRequest request)
     {
         var result = await agent.Server.CallAsync(KeyringMethods.Operation, request, exchange.Aborted);
         if (!result.TryGet(out var reply, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
@@ -68,9 +68,9 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
         List<string> faults = [.. responses.SelectMany(FaultsOf)];
         await (
             faults.Count > 0
-                ? exchange.AnswerTextAsync(StatusCodes.Status500InternalServerError, MultiError.Format(faults))
-            : isList ? exchange.AnswerJsonListAsync(responses)
-            : exchange.AnswerAsync(StatusCodes.Status200OK)
+                ? exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, MultiError.Format(faults))
+            : isList ? exchange.RespondWithJsonListAsync(responses)
+            : exchange.RespondAsync(StatusCodes.Status200OK)
         );
     }
 

@@ -21,7 +21,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -29,8 +29,8 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.RaftGetConfiguration, request, exchange.Aborted);
         await (
             result.TryGet(out var configuration, out var error)
-                ? exchange.AnswerJsonAsync(configuration)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(configuration)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -41,8 +41,13 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         await (
             result.Error is { } error
                 // Consul's servers have this as a method of gRPC, which does not mark errors that another server answered.
-                ? exchange.AnswerErrorAsync(error with { Text = error.Text.Replace(WellKnownErrors.CallPrefix, "") })
-                : exchange.AnswerJsonAsync(
+                ? exchange.RespondWithErrorAsync(
+                    error with
+                    {
+                        Text = error.Text.Replace(WellKnownErrors.CallPrefix, ""),
+                    }
+                )
+                : exchange.RespondWithJsonAsync(
                     true,
                     static (json, isDone) =>
                     {
@@ -59,7 +64,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         var (hasId, hasAddress) = (exchange.Query.Has("id"), exchange.Query.Has("address"));
         if (hasId == hasAddress)
         {
-            await exchange.AnswerBadRequestAsync(
+            await exchange.RespondBadRequestAsync(
                 hasId
                     ? "Must specify only one of ?id or ?address"
                     : "Must specify either ?id with the server's ID or ?address with IP:port of peer to remove"
@@ -75,7 +80,9 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         var method = hasId ? OperatorMethods.RaftRemovePeerByID : OperatorMethods.RaftRemovePeerByAddress;
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
         await (
-            result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerAsync(StatusCodes.Status200OK)
+            result.Error is { } error
+                ? exchange.RespondWithErrorAsync(error)
+                : exchange.RespondAsync(StatusCodes.Status200OK)
         );
     }
 

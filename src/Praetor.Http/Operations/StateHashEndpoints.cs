@@ -22,8 +22,8 @@ internal sealed class StateHashEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(VerificationMethods.CompareStates, request, exchange.Aborted);
         await (
             result.TryGet(out var comparison, out var error)
-                ? exchange.AnswerJsonAsync(comparison)
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(comparison)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

@@ -16,7 +16,7 @@ internal sealed class StatusEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -24,8 +24,8 @@ internal sealed class StatusEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(StatusMethods.Leader, request, exchange.Aborted);
         await (
             result.TryGet(out var leader, out var error)
-                ? exchange.AnswerJsonAsync(leader, static (json, address) => json.WriteStringValue(address))
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonAsync(leader, static (json, address) => json.WriteStringValue(address))
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -33,7 +33,7 @@ internal sealed class StatusEndpoints(ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
@@ -41,8 +41,8 @@ internal sealed class StatusEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(StatusMethods.Peers, request, exchange.Aborted);
         await (
             result.TryGet(out var addresses, out var error)
-                ? exchange.AnswerJsonListAsync(addresses, static (json, address) => json.WriteStringValue(address))
-                : exchange.AnswerErrorAsync(error)
+                ? exchange.RespondWithJsonListAsync(addresses, static (json, address) => json.WriteStringValue(address))
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 }

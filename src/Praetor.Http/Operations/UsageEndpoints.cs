@@ -17,6 +17,6 @@ internal sealed class UsageEndpoints(ApiAgent agent)
             OperatorMethods.Usage,
             datacenter => new UsageRequest { Datacenter = datacenter, IsGlobal = exchange.Query.Has("global") },
             MetaHeaders.SetWithConsistency,
-            static (it, reply) => it.AnswerJsonAsync(reply)
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
 }

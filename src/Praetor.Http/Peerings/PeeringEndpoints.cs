@@ -26,7 +26,7 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
     {
         if (body.PeerName.Length == 0)
         {
-            await exchange.AnswerBadRequestAsync(
+            await exchange.RespondBadRequestAsync(
                 "PeerName is required in the payload when generating a new peering token."
             );
             return;
@@ -40,7 +40,7 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
             ServerExternalAddresses = body.ServerExternalAddresses,
         };
         var result = await agent.Server.CallAsync(PeeringMethods.GenerateToken, request, exchange.Aborted);
-        await result.Match(reply => exchange.AnswerJsonAsync(reply), exchange.AnswerErrorAsync);
+        await result.Match(reply => exchange.RespondWithJsonAsync(reply), exchange.RespondWithErrorAsync);
     }
 
     private async ValueTask EstablishAsync(ApiExchange exchange, PeeringParameters body)
@@ -48,7 +48,7 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
         if (body.PeerName.Length == 0 || body.PeeringToken.Length == 0)
         {
             var missing = body.PeerName.Length == 0 ? "PeerName" : "PeeringToken";
-            await exchange.AnswerBadRequestAsync($"{missing} is required in the payload when establishing a peering.");
+            await exchange.RespondBadRequestAsync($"{missing} is required in the payload when establishing a peering.");
             return;
         }
 
@@ -62,11 +62,11 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(PeeringMethods.Establish, request, exchange.Aborted);
 
         // An object without members.
-        await result.Match(_ => exchange.AnswerJsonAsync(PeeringParameters.Empty), exchange.AnswerErrorAsync);
+        await result.Match(_ => exchange.RespondWithJsonAsync(PeeringParameters.Empty), exchange.RespondWithErrorAsync);
     }
 
     private ValueTask OneAsync(ApiExchange exchange) =>
-        exchange.PathRest.IsEmpty ? exchange.AnswerBadRequestAsync("Must specify a name to fetch.")
+        exchange.PathRest.IsEmpty ? exchange.RespondBadRequestAsync("Must specify a name to fetch.")
         : exchange.Method == "GET" ? ReadAsync(exchange, exchange.PathRestText())
         : DeleteAsync(exchange, exchange.PathRestText());
 
@@ -85,8 +85,11 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
             },
             (it, reply) =>
                 reply.Peering is { } peering
-                    ? it.AnswerJsonAsync(peering)
-                    : it.AnswerTextAsync(StatusCodes.Status404NotFound, $"Peering not found for {GoQuote.Quote(name)}"),
+                    ? it.RespondWithJsonAsync(peering)
+                    : it.RespondWithTextAsync(
+                        StatusCodes.Status404NotFound,
+                        $"Peering not found for {GoQuote.Quote(name)}"
+                    ),
             marksErrors: false
         );
 
@@ -98,7 +101,7 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
             Peering = new() { Name = name },
         };
         var result = await agent.Server.CallAsync(PeeringMethods.Delete, request, exchange.Aborted);
-        await result.Match(_ => exchange.AnswerAsync(StatusCodes.Status200OK), exchange.AnswerErrorAsync);
+        await result.Match(_ => exchange.RespondAsync(StatusCodes.Status200OK), exchange.RespondWithErrorAsync);
     }
 
     private ValueTask ListAsync(ApiExchange exchange) =>
@@ -108,22 +111,22 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
             PeeringMethods.List,
             static _ => PeeringQuery.Empty,
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Peerings ?? []),
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Peerings ?? []),
             marksErrors: false
         );
 
-    private ApiHandler WithBody(Func<ApiExchange, PeeringParameters, ValueTask> answer) =>
-        LargeBodies.Guard(agent, exchange => DecodeAsync(exchange, answer), AclAccess.Write, AclResource.Peering);
+    private ApiHandler WithBody(Func<ApiExchange, PeeringParameters, ValueTask> response) =>
+        LargeBodies.Guard(agent, exchange => DecodeAsync(exchange, response), AclAccess.Write, AclResource.Peering);
 
     private static async ValueTask DecodeAsync(
         ApiExchange exchange,
-        Func<ApiExchange, PeeringParameters, ValueTask> answer
+        Func<ApiExchange, PeeringParameters, ValueTask> response
     )
     {
         var body = await exchange.ReadBodyAsync(PeeringMethods.RequestLengthMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, PeeringMethods.RequestLengthMax);
+            await exchange.RespondTooLargeAsync(body, PeeringMethods.RequestLengthMax);
             return;
         }
 
@@ -134,14 +137,14 @@ internal sealed class PeeringEndpoints(ApiAgent agent)
         }
         catch (JsonFormatException malformed)
         {
-            await exchange.AnswerBadRequestAsync($"Body decoding failed: {malformed.Message}");
+            await exchange.RespondBadRequestAsync($"Body decoding failed: {malformed.Message}");
             return;
         }
 
         await (
             parameters.Partition is "" or "default"
-                ? answer(exchange, parameters)
-                : exchange.AnswerErrorAsync(RpcError.Invalid(WellKnownErrors.PartitionsNotSupported))
+                ? response(exchange, parameters)
+                : exchange.RespondWithErrorAsync(RpcError.Invalid(WellKnownErrors.PartitionsNotSupported))
         );
     }
 }

@@ -43,21 +43,21 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         var allow = isExecution || isExplanation ? "GET" : "GET,PUT,DELETE";
         return exchange.Method switch
         {
-            "OPTIONS" => AnswerOptionsAsync(exchange, "OPTIONS," + allow),
+            "OPTIONS" => RespondWithOptionsAsync(exchange, "OPTIONS," + allow),
             "GET" when isExecution => ExecuteAsync(exchange, rest[..^ExecuteSuffix.Length]),
             "GET" when isExplanation => ExplainAsync(exchange, rest[..^ExplainSuffix.Length]),
             "GET" => GetAsync(exchange, rest),
             "PUT" when !isExecution && !isExplanation => UpdateAsync(exchange, rest),
             "DELETE" when !isExecution && !isExplanation => DeleteAsync(exchange, rest),
-            _ => exchange.AnswerNotAllowedAsync(allow),
+            _ => exchange.RespondNotAllowedAsync(allow),
         };
     }
 
-    private static ValueTask AnswerOptionsAsync(ApiExchange exchange, string allow)
+    private static ValueTask RespondWithOptionsAsync(ApiExchange exchange, string allow)
     {
         exchange.Headers.Allow = allow;
         // Unlike other endpoints, these answer with a body.
-        return exchange.AnswerJsonAsync(
+        return exchange.RespondWithJsonAsync(
             allow,
             static (json, _) =>
             {
@@ -74,7 +74,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             PreparedQueryMethods.List,
             static datacenter => new DCSpecificRequest { Datacenter = datacenter },
             MetaHeaders.SetWithConsistency,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Queries)
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Queries)
         );
 
     private ValueTask GetAsync(ApiExchange exchange, string id) =>
@@ -84,7 +84,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             PreparedQueryMethods.Get,
             datacenter => new PreparedQuerySpecificRequest { Datacenter = datacenter, QueryID = id },
             MetaHeaders.SetWithConsistency,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Queries)
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Queries)
         );
 
     private async ValueTask CreateAsync(ApiExchange exchange)
@@ -96,7 +96,9 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
 
         var result = await ApplyAsync(exchange, PreparedQueryOp.Create, query);
         await (
-            result.TryGet(out var id, out var error) ? exchange.AnswerIdAsync(id) : exchange.AnswerErrorAsync(error)
+            result.TryGet(out var id, out var error)
+                ? exchange.RespondWithIdAsync(id)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -104,18 +106,20 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
     {
         if (await ReadQueryAsync(exchange) is { } query)
         {
-            await AnswerChangeAsync(exchange, PreparedQueryOp.Update, query with { ID = id });
+            await RespondWithChangeAsync(exchange, PreparedQueryOp.Update, query with { ID = id });
         }
     }
 
     private ValueTask DeleteAsync(ApiExchange exchange, string id) =>
-        AnswerChangeAsync(exchange, PreparedQueryOp.Delete, PreparedQuery.Empty with { ID = id });
+        RespondWithChangeAsync(exchange, PreparedQueryOp.Delete, PreparedQuery.Empty with { ID = id });
 
-    private async ValueTask AnswerChangeAsync(ApiExchange exchange, string op, PreparedQuery query)
+    private async ValueTask RespondWithChangeAsync(ApiExchange exchange, string op, PreparedQuery query)
     {
         var result = await ApplyAsync(exchange, op, query);
         await (
-            result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerAsync(StatusCodes.Status200OK)
+            result.Error is { } error
+                ? exchange.RespondWithErrorAsync(error)
+                : exchange.RespondAsync(StatusCodes.Status200OK)
         );
     }
 
@@ -138,7 +142,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return null;
         }
 
@@ -148,7 +152,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return null;
         }
     }
@@ -159,7 +163,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         var connect = false;
         if (text.Length > 0 && GoNumber.ParseBool(text, out connect) is var fault and not GoNumberFault.None)
         {
-            return exchange.AnswerBadRequestAsync(
+            return exchange.RespondBadRequestAsync(
                 $"Error parsing 'connect' value: {GoNumber.Describe("ParseBool", text, fault)}"
             );
         }
@@ -170,7 +174,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             idOrName,
             connect,
             (it, reply) =>
-                it.AnswerJsonAsync(
+                it.RespondWithJsonAsync(
                     reply with
                     {
                         Nodes = agent.TranslatesFrom(reply.Datacenter)
@@ -187,7 +191,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
             PreparedQueryMethods.Explain,
             idOrName,
             connect: false,
-            static (it, reply) => it.AnswerJsonAsync(reply)
+            static (it, reply) => it.RespondWithJsonAsync(reply)
         );
 
     private ValueTask RunAsync<TReply>(
@@ -195,7 +199,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         RpcMethod<PreparedQueryExecuteRequest, TReply> method,
         string idOrName,
         bool connect,
-        Func<ApiExchange, TReply, ValueTask> answer
+        Func<ApiExchange, TReply, ValueTask> response
     )
         where TReply : QueryMeta
     {
@@ -203,7 +207,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         var limit = 0L;
         if (text.Length > 0 && GoNumber.ParseDecimal(text, out limit) is var fault and not GoNumberFault.None)
         {
-            return exchange.AnswerTextAsync(
+            return exchange.RespondWithTextAsync(
                 StatusCodes.Status500InternalServerError,
                 $"Bad limit: {GoNumber.Describe("Atoi", text, fault)}"
             );
@@ -228,7 +232,7 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
                 Agent = new QuerySource { Datacenter = agent.Datacenter, Node = agent.NodeName },
             },
             MetaHeaders.SetWithConsistency,
-            answer
+            response
         );
     }
 }

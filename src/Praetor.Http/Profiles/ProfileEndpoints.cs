@@ -34,20 +34,20 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
         "threadcreate",
     ];
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
-    public IEnumerable<Route> Routes => [new Route("/debug/pprof/", [], AnswerAsync) { IsForDebuggers = true }];
+    public IEnumerable<Route> Routes => [new Route("/debug/pprof/", [], RespondAsync) { IsForDebuggers = true }];
 
-    private async ValueTask AnswerAsync(ApiExchange exchange)
+    private async ValueTask RespondAsync(ApiExchange exchange)
     {
         var config = agent.Agent.Config;
         if (!config.Node.EnableDebug && !config.Acl.Enabled)
         {
-            await exchange.AnswerAsync(StatusCodes.Status404NotFound);
+            await exchange.RespondAsync(StatusCodes.Status404NotFound);
             return;
         }
 
-        if (!await _rights.MayAsync(exchange, AclResource.Operator, AclAccess.Read, ""))
+        if (!await _permissions.MayAsync(exchange, AclResource.Operator, AclAccess.Read, ""))
         {
             return;
         }
@@ -56,17 +56,17 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
         await (
             exchange.PathRestText() switch
             {
-                "" => exchange.AnswerTextAsync(StatusCodes.Status200OK, Index(), "text/html; charset=utf-8"),
-                "cmdline" => exchange.AnswerTextAsync(StatusCodes.Status200OK, CommandLine()),
-                "symbol" => exchange.AnswerTextAsync(StatusCodes.Status200OK, "num_symbols: 0\n"),
-                "trace" => exchange.AnswerTextAsync(
+                "" => exchange.RespondWithTextAsync(StatusCodes.Status200OK, Index(), "text/html; charset=utf-8"),
+                "cmdline" => exchange.RespondWithTextAsync(StatusCodes.Status200OK, CommandLine()),
+                "symbol" => exchange.RespondWithTextAsync(StatusCodes.Status200OK, "num_symbols: 0\n"),
+                "trace" => exchange.RespondWithTextAsync(
                     StatusCodes.Status501NotImplemented,
                     "Execution traces require the Go runtime, which Praetor does not use. Use /debug/pprof/profile to see which threads are busy\n"
                 ),
-                "profile" => AnswerProcessorAsync(exchange),
-                "goroutine" or "threadcreate" => AnswerThreadsAsync(exchange),
-                "heap" or "allocs" => AnswerAsync(exchange, Heap()),
-                "block" or "mutex" => AnswerAsync(
+                "profile" => RespondWithProcessorAsync(exchange),
+                "goroutine" or "threadcreate" => RespondWithThreadsAsync(exchange),
+                "heap" or "allocs" => RespondAsync(exchange, Heap()),
+                "block" or "mutex" => RespondAsync(
                     exchange,
                     new PprofProfile("contentions", "count", [("all locks", Monitor.LockContentionCount)])
                 ),
@@ -78,7 +78,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
     private static ValueTask RefuseAsync(ApiExchange exchange)
     {
         exchange.Headers["X-Go-Pprof"] = "1";
-        return exchange.AnswerTextAsync(StatusCodes.Status404NotFound, "Unknown profile\n");
+        return exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "Unknown profile\n");
     }
 
     private static string Index()
@@ -107,7 +107,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
     }
 
     /// <summary>Measures for a while how long each thread runs.</summary>
-    private async ValueTask AnswerProcessorAsync(ApiExchange exchange)
+    private async ValueTask RespondWithProcessorAsync(ApiExchange exchange)
     {
         var seconds =
             int.TryParse(exchange.Query.Get("seconds"), CultureInfo.InvariantCulture, out var given) && given > 0
@@ -115,7 +115,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
                 : SecondsDefault;
         if (seconds > SecondsMax)
         {
-            await exchange.AnswerBadRequestAsync("A profile takes at most 24 hours\n");
+            await exchange.RespondBadRequestAsync("A profile takes at most 24 hours\n");
             return;
         }
 
@@ -124,7 +124,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
         var used = agent
             .Process.Threads()
             .Select(thread => (thread.Name, thread.ProcessorTime - before.GetValueOrDefault(thread.Id).ProcessorTime));
-        await AnswerAsync(
+        await RespondAsync(
             exchange,
             new PprofProfile("cpu", "nanoseconds", [.. used.Select(static it => (it.Name, it.Item2.Ticks * 100))])
             {
@@ -133,15 +133,15 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
         );
     }
 
-    private ValueTask AnswerThreadsAsync(ApiExchange exchange)
+    private ValueTask RespondWithThreadsAsync(ApiExchange exchange)
     {
         var threads = agent.Process.Threads();
         return exchange.Query.Get("debug") is "" or "0"
-            ? AnswerAsync(
+            ? RespondAsync(
                 exchange,
                 new PprofProfile("goroutine", "count", [.. threads.Select(static thread => (thread.Name, 1L))])
             )
-            : exchange.AnswerTextAsync(StatusCodes.Status200OK, Describe(threads));
+            : exchange.RespondWithTextAsync(StatusCodes.Status200OK, Describe(threads));
     }
 
     /// <summary>A paragraph for each thread, in the form of a dump of goroutines.</summary>
@@ -174,18 +174,18 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
     }
 
     /// <summary>Answers with a profile: for <c>go tool pprof</c>, or for people with <c>?debug=1</c>.</summary>
-    private static ValueTask AnswerAsync(ApiExchange exchange, PprofProfile profile)
+    private static ValueTask RespondAsync(ApiExchange exchange, PprofProfile profile)
     {
         if (exchange.Query.Get("debug") is not ("" or "0"))
         {
             var lines = profile.Samples.Select(it =>
                 string.Create(CultureInfo.InvariantCulture, $"{it.Name}: {it.Value} {profile.Unit}\n")
             );
-            return exchange.AnswerTextAsync(StatusCodes.Status200OK, string.Concat(lines));
+            return exchange.RespondWithTextAsync(StatusCodes.Status200OK, string.Concat(lines));
         }
 
         exchange.Headers.ContentDisposition = "attachment; filename=\"profile\"";
-        return exchange.AnswerBytesAsync(
+        return exchange.RespondWithBytesAsync(
             StatusCodes.Status200OK,
             profile.Encode(TimeProvider.System.GetUtcNow()),
             "application/octet-stream"

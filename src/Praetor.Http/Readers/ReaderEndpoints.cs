@@ -14,7 +14,7 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
     // Enough for the name and version of a client library.
     private const int ProgramLengthMax = 64;
 
-    private readonly AgentRights _rights = new(agent);
+    private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/readers", ["GET"], ListAsync)];
 
@@ -58,12 +58,12 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
             : (AclResource.Service, exchange.Query.Get("service"));
         if (name.Length == 0)
         {
-            await exchange.AnswerBadRequestAsync("Missing key or service");
+            await exchange.RespondBadRequestAsync("Missing key or service");
         }
         else if (
-            await _rights.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
-            && await _rights.MayAsync(exchange, resource, AclAccess.Read, name)
-            && await _rights.ResolveAsync(exchange) is { } rights
+            await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read)
+            && await _permissions.MayAsync(exchange, resource, AclAccess.Read, name)
+            && await _permissions.ResolveAsync(exchange) is { } permissions
         )
         {
             var request = new ReaderRequest
@@ -73,7 +73,9 @@ internal sealed class ReaderEndpoints(ApiAgent agent)
                 Token = exchange.Token,
                 AllowStale = true,
             };
-            await exchange.AnswerJsonAsync(await agent.Process.ReadersAsync(request, rights, exchange.Aborted));
+            await exchange.RespondWithJsonAsync(
+                await agent.Process.ReadersAsync(request, permissions, exchange.Aborted)
+            );
         }
     }
 }

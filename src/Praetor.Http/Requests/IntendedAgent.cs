@@ -9,13 +9,13 @@ namespace Praetor.Http.Requests;
 /// </summary>
 internal static class IntendedAgent
 {
-    public static ApiHandler Only(ApiAgent agent, ApiHandler answer) =>
+    public static ApiHandler Only(ApiAgent agent, ApiHandler response) =>
         exchange =>
             exchange.Query.Get("praetor-agent") is { Length: > 0 } intended
             && intended != $"{agent.Datacenter}/{agent.NodeName}"
-                ? exchange.AnswerTextAsync(
+                ? exchange.RespondWithTextAsync(
                     StatusCodes.Status409Conflict,
                     $"Nothing was changed: the request for {intended} reached another agent. Use that agent's own address."
                 )
-                : answer(exchange);
+                : response(exchange);
 }

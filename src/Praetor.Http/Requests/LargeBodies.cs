@@ -26,21 +26,26 @@ internal static class LargeBodies
     ) => IsLarge(exchange, agent) ? DecideAsync(exchange, agent, resource, name.ToString()) : default;
 
     /// <summary>For a request whose body says it: a large one needs the access to at least one name of one of the resources.</summary>
-    public static ApiHandler Guard(ApiAgent agent, ApiHandler answer, AclAccess access, params AclResource[] resources)
+    public static ApiHandler Guard(
+        ApiAgent agent,
+        ApiHandler response,
+        AclAccess access,
+        params AclResource[] resources
+    )
     {
-        return exchange => IsLarge(exchange, agent) ? GuardAsync(exchange) : answer(exchange);
+        return exchange => IsLarge(exchange, agent) ? GuardAsync(exchange) : response(exchange);
 
         async ValueTask GuardAsync(ApiExchange exchange)
         {
             // Some clients send every body in chunks, and a small one may name its own token or datacenter.
             if (exchange.BodyLength is null && await exchange.BodyEndsWithinAsync(SmallMax))
             {
-                await answer(exchange);
+                await response(exchange);
                 return;
             }
 
             var denial = await DenialOfAnyAsync(exchange, agent, access, resources);
-            await (denial is null ? answer(exchange) : exchange.AnswerErrorAsync(denial));
+            await (denial is null ? response(exchange) : exchange.RespondWithErrorAsync(denial));
         }
     }
 
@@ -56,13 +61,13 @@ internal static class LargeBodies
             ? DenialOf(await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted))
             : null;
         return denial is not null && DatacenterOf(exchange, agent) != agent.Datacenter
-            ? DenialOf(await RemoteRights.OfCallerAsync(exchange, agent))
+            ? DenialOf(await RemotePermissions.OfCallerAsync(exchange, agent))
             : denial;
 
         RpcError? DenialOf(RpcResult<Authorizer> resolved) =>
-            !resolved.TryGet(out var rights, out var unknown) ? unknown
-            : resources.Any(it => rights.AllowsAny(it, access)) ? null
-            : rights.Denial(resources[0], access);
+            !resolved.TryGet(out var permissions, out var unknown) ? unknown
+            : resources.Any(it => permissions.AllowsAny(it, access)) ? null
+            : permissions.Denial(resources[0], access);
     }
 
     private static async ValueTask<RpcError?> DecideAsync(
@@ -73,8 +78,8 @@ internal static class LargeBodies
     )
     {
         var resolved = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
-        var denial = resolved.TryGet(out var rights, out var unknown)
-            ? rights.Require(resource, AclAccess.Write, name)
+        var denial = resolved.TryGet(out var permissions, out var unknown)
+            ? permissions.Require(resource, AclAccess.Write, name)
             : unknown;
         if (denial is null)
         {
@@ -97,8 +102,8 @@ internal static class LargeBodies
             ],
         };
         var result = await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
-        return !result.TryGet(out var answers, out var error) ? error
-            : answers is [{ Allow: true }] ? null
+        return !result.TryGet(out var responses, out var error) ? error
+            : responses is [{ Allow: true }] ? null
             : denial;
     }
 

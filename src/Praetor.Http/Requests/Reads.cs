@@ -17,7 +17,7 @@ internal static class Reads
     /// <param name="method">The server's method.</param>
     /// <param name="request">The request without its options, given the datacenter it is for.</param>
     /// <param name="headers">Sets the headers for the answer's index and freshness.</param>
-    /// <param name="answer">Writes the answer.</param>
+    /// <param name="response">Writes the answer.</param>
     /// <param name="marksErrors">Whether errors have these headers too; Consul's health queries of services do without.</param>
     /// <param name="fallsBackToStale">Whether any server may answer when there is no leader.</param>
     /// <param name="isAlwaysCached">Whether the agent's cache answers also without <c>?cached</c>.</param>
@@ -27,7 +27,7 @@ internal static class Reads
         RpcMethod<TRequest, TReply> method,
         Func<string, TRequest> request,
         Action<IHeaderDictionary, QueryMeta> headers,
-        Func<ApiExchange, TReply, ValueTask> answer,
+        Func<ApiExchange, TReply, ValueTask> response,
         bool marksErrors = true,
         bool fallsBackToStale = false,
         bool isAlwaysCached = false
@@ -37,24 +37,24 @@ internal static class Reads
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
-        var asked = options.With(agent.Agent.Config.Http, exchange).ApplyTo(request(options.Datacenter));
+        var requested = options.With(agent.Agent.Config.Http, exchange).ApplyTo(request(options.Datacenter));
         if (isAlwaysCached)
         {
-            asked = (TRequest)(asked with { UseCache = true });
+            requested = (TRequest)(requested with { UseCache = true });
         }
 
-        var result = await AskAsync(exchange, agent, method, asked);
+        var result = await RequestAsync(exchange, agent, method, requested);
         if (
             fallsBackToStale
             && result.Error?.Kind == RpcErrorKind.NoLeader
-            && asked is { AllowStale: false, RequireConsistent: false }
+            && requested is { AllowStale: false, RequireConsistent: false }
         )
         {
-            result = await AskAsync(exchange, agent, method, (TRequest)(asked with { AllowStale = true }));
+            result = await RequestAsync(exchange, agent, method, (TRequest)(requested with { AllowStale = true }));
         }
 
         if (!result.TryGet(out var reply, out var error))
@@ -64,16 +64,16 @@ internal static class Reads
                 MetaHeaders.SetUnknown(exchange.Headers);
             }
 
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         headers(exchange.Headers, reply);
-        await answer(exchange, reply);
+        await response(exchange, reply);
     }
 
     /// <summary>Asks the agent's cache if the client allows it and the method has one, and a server otherwise.</summary>
-    public static async ValueTask<RpcResult<TReply>> AskAsync<TRequest, TReply>(
+    public static async ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent agent,
         RpcMethod<TRequest, TReply> method,
@@ -104,8 +104,8 @@ internal static class Reads
         exchange.Keep(method, result);
 
         // Consul's servers leave the level to the agent.
-        return result.TryGet(out var answer, out _) && answer.ConsistencyLevel.Length == 0
-            ? (TReply)(answer with { ConsistencyLevel = request.ConsistencyLevel })
+        return result.TryGet(out var response, out _) && response.ConsistencyLevel.Length == 0
+            ? (TReply)(response with { ConsistencyLevel = request.ConsistencyLevel })
             : result;
     }
 
@@ -115,12 +115,12 @@ internal static class Reads
         ApiAgent agent,
         RpcMethod<TRequest, TReply> method,
         Func<string, TRequest> request,
-        Func<ApiExchange, TReply, ValueTask> answer,
+        Func<ApiExchange, TReply, ValueTask> response,
         bool marksErrors = true
     )
         where TRequest : QueryOptions
         where TReply : QueryMeta =>
-        ReadAsync(exchange, agent, method, request, MetaHeaders.SetWithConsistency, answer, marksErrors);
+        ReadAsync(exchange, agent, method, request, MetaHeaders.SetWithConsistency, response, marksErrors);
 
     /// <summary>The pairs of <c>?node-meta=key:value</c>; null when there are none.</summary>
     public static IReadOnlyDictionary<string, string>? NodeMeta(QueryParameters query)

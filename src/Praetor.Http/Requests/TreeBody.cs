@@ -14,7 +14,7 @@ internal static class TreeBody
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return null;
         }
 
@@ -30,5 +30,5 @@ internal static class TreeBody
     }
 
     public static ValueTask RefuseAsync(ApiExchange exchange, string fault) =>
-        exchange.AnswerBadRequestAsync($"Request decoding failed: {fault}");
+        exchange.RespondBadRequestAsync($"Request decoding failed: {fault}");
 }

@@ -27,8 +27,8 @@ internal readonly struct RequestTarget
     {
         target = default;
         rawTarget = WithoutAuthority(rawTarget);
-        var question = rawTarget.IndexOf('?', StringComparison.Ordinal);
-        var rawPath = question < 0 ? rawTarget.AsSpan() : rawTarget.AsSpan(0, question);
+        var queryStart = rawTarget.IndexOf('?', StringComparison.Ordinal);
+        var rawPath = queryStart < 0 ? rawTarget.AsSpan() : rawTarget.AsSpan(0, queryStart);
         if (rawPath.IsEmpty || rawPath[0] != '/')
         {
             return false;
@@ -39,7 +39,7 @@ internal readonly struct RequestTarget
             return false;
         }
 
-        target = new RequestTarget(path, question < 0 ? "" : rawTarget[(question + 1)..]);
+        target = new RequestTarget(path, queryStart < 0 ? "" : rawTarget[(queryStart + 1)..]);
         return true;
     }
 

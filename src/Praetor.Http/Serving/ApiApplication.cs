@@ -89,7 +89,7 @@ internal sealed partial class ApiApplication(
         if (context.Route is { } route)
         {
             var latency = Stopwatch.GetElapsedTime(began);
-            metrics.Answered(context, route, latency);
+            metrics.RecordResponse(context, route, latency);
             _requests.Add(context, latency);
         }
 
@@ -113,20 +113,20 @@ internal sealed partial class ApiApplication(
             return ValueTask.CompletedTask;
         }
 
-        return exchange.AnswerErrorAsync(status, text);
+        return exchange.RespondWithErrorAsync(status, text);
     }
 
     private ValueTask DispatchAsync(ApiExchange exchange)
     {
         if (!RequestTarget.TryParse(exchange.RawTarget, out var target))
         {
-            return exchange.AnswerTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
+            return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, "400 Bad Request");
         }
 
         exchange.Target = target;
         if (!BrowserRules.HasAllowedHost(exchange, settings))
         {
-            return exchange.AnswerTextAsync(
+            return exchange.RespondWithTextAsync(
                 StatusCodes.Status403Forbidden,
                 $"The Host header is not in http_config.allowed_hosts: {exchange.RequestHeaders.Host}"
             );
@@ -134,7 +134,7 @@ internal sealed partial class ApiApplication(
 
         if (settings.RefuseUnprintablePaths && !target.IsPrintable())
         {
-            return exchange.AnswerAsync(StatusCodes.Status400BadRequest);
+            return exchange.RespondAsync(StatusCodes.Status400BadRequest);
         }
 
         var path = target.Path.Span;
@@ -144,7 +144,7 @@ internal sealed partial class ApiApplication(
         }
 
         var route = routes.Find(path, out var addSlash);
-        if (addSlash || (route is null && settings.Console?.LacksSlash(target.Path.ToString()) == true))
+        if (addSlash || (route is null && settings.WebUi?.LacksSlash(target.Path.ToString()) == true))
         {
             return exchange.RedirectAsync(PathCleaning.Escape(path) + "/");
         }
@@ -160,10 +160,10 @@ internal sealed partial class ApiApplication(
             exchange.Headers[name] = value;
         }
 
-        return route is null ? AnswerOtherAsync(exchange) : AnswerAsync(exchange, route);
+        return route is null ? RespondOtherAsync(exchange) : RespondAsync(exchange, route);
     }
 
-    private ValueTask AnswerAsync(ApiExchange exchange, Route route)
+    private ValueTask RespondAsync(ApiExchange exchange, Route route)
     {
         exchange.Route = route;
         exchange.Headers.Vary = "Accept-Encoding";
@@ -175,18 +175,18 @@ internal sealed partial class ApiApplication(
 
         if (AccessRules.FaultOf(exchange, settings) is { } closed)
         {
-            return exchange.AnswerTextAsync(StatusCodes.Status403Forbidden, closed);
+            return exchange.RespondWithTextAsync(StatusCodes.Status403Forbidden, closed);
         }
 
         if (HttpMethods.IsOptions(exchange.Method) && !route.TakesAll)
         {
             exchange.Headers.Allow = route.Allow;
-            return exchange.AnswerAsync(StatusCodes.Status200OK);
+            return exchange.RespondAsync(StatusCodes.Status200OK);
         }
 
         if (!route.Takes(exchange.Method))
         {
-            return exchange.AnswerNotAllowedAsync(route.Allow);
+            return exchange.RespondNotAllowedAsync(route.Allow);
         }
 
         return HandleAsync(exchange, route);
@@ -196,13 +196,13 @@ internal sealed partial class ApiApplication(
     {
         if (!exchange.Query.TryParse(exchange.Target.Query))
         {
-            return exchange.AnswerAsync(StatusCodes.Status500InternalServerError);
+            return exchange.RespondAsync(StatusCodes.Status500InternalServerError);
         }
 
         settings.Audit?.Begin(exchange);
         if (EnterpriseInput.Find(exchange, route.Pattern) is { } refusal)
         {
-            return exchange.AnswerTextAsync(StatusCodes.Status400BadRequest, refusal);
+            return exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, refusal);
         }
 
         exchange.PathRest = exchange.Target.Path.Slice(Math.Min(route.Pattern.Length, exchange.Target.Path.Length));
@@ -244,7 +244,7 @@ internal sealed partial class ApiApplication(
     {
         if (rejection is { } reason)
         {
-            return exchange.AnswerErrorAsync(OverloadErrors.Of(reason));
+            return exchange.RespondWithErrorAsync(OverloadErrors.Of(reason));
         }
 
         // Closing a write would leave its client in doubt about the outcome.
@@ -258,9 +258,9 @@ internal sealed partial class ApiApplication(
     }
 
     /// <summary>Answers for a path that is not one of the API.</summary>
-    private async ValueTask AnswerOtherAsync(ApiExchange exchange)
+    private async ValueTask RespondOtherAsync(ApiExchange exchange)
     {
-        if (settings.Console is { } console && await console.TryAnswerAsync(exchange))
+        if (settings.WebUi is { } webUi && await webUi.TryRespondAsync(exchange))
         {
             return;
         }
@@ -268,8 +268,8 @@ internal sealed partial class ApiApplication(
         var path = exchange.Target.Path;
         await (
             path.Span.SequenceEqual("/"u8)
-                ? exchange.AnswerTextAsync(StatusCodes.Status200OK, UiDisabled)
-                : exchange.AnswerTextAsync(
+                ? exchange.RespondWithTextAsync(StatusCodes.Status200OK, UiDisabled)
+                : exchange.RespondWithTextAsync(
                     StatusCodes.Status404NotFound,
                     path.StartsWith("/v1/"u8)
                         ? "Invalid URL path: not a recognized HTTP API endpoint\n"

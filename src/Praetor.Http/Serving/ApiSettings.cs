@@ -3,7 +3,7 @@ using System.Net;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
-using Praetor.Http.Consoles;
+using Praetor.Http.WebUi;
 
 namespace Praetor.Http.Serving;
 
@@ -61,7 +61,7 @@ public sealed record ApiSettings
     public HttpsListeners? Https { get; init; }
 
     /// <summary>The console for browsers; null if it is disabled.</summary>
-    public ConsoleFiles? Console { get; init; }
+    public WebUiFiles? WebUi { get; init; }
 
     /// <summary>Which connections are closed because the process has too many; null for none.</summary>
     public DescriptorLimit? Descriptors { get; init; }

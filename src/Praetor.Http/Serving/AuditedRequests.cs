@@ -28,7 +28,7 @@ public sealed class AuditedRequests(TokenResolver tokens, DenialLog denials, Aud
             Id = audit.NewId(),
             Caller = tokens.ResolveAsync(secret, CancellationToken.None).AsTask(),
             Operation = AuditText.Bounded(exchange.Method),
-            Endpoint = _redaction.PathOf(exchange, isAnswered: false),
+            Endpoint = _redaction.PathOf(exchange, hasResponse: false),
             RemoteAddress = RequestRedaction.SourceOf(exchange),
             UserAgent = _redaction.Safe(exchange.RequestHeaders.UserAgent.ToString(), secret),
             Host = _redaction.Safe(exchange.RequestHeaders.Host.ToString(), secret),
@@ -47,9 +47,9 @@ public sealed class AuditedRequests(TokenResolver tokens, DenialLog denials, Aud
 
         if (exchange.Audited is { } started)
         {
-            var isAnswered = exchange.HasStarted || !exchange.Aborted.IsCancellationRequested;
-            var status = isAnswered ? exchange.Status.ToString(CultureInfo.InvariantCulture) : "Aborted";
-            audit?.Add(started with { Status = status, Endpoint = _redaction.PathOf(exchange, isAnswered) });
+            var hasResponse = exchange.HasStarted || !exchange.Aborted.IsCancellationRequested;
+            var status = hasResponse ? exchange.Status.ToString(CultureInfo.InvariantCulture) : "Aborted";
+            audit?.Add(started with { Status = status, Endpoint = _redaction.PathOf(exchange, hasResponse) });
         }
     }
 }

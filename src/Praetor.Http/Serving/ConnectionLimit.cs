@@ -28,8 +28,8 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
 
     /// <summary>Wraps what serves a connection.</summary>
     /// <param name="serve">Serves it.</param>
-    /// <param name="answers">Whether a client above the limit gets an answer. One that expects TLS could not read it.</param>
-    public ConnectionDelegate Wrap(ConnectionDelegate serve, bool answers) =>
+    /// <param name="responses">Whether a client above the limit gets an answer. One that expects TLS could not read it.</param>
+    public ConnectionDelegate Wrap(ConnectionDelegate serve, bool responses) =>
         async connection =>
         {
             if ((connection.RemoteEndPoint as IPEndPoint)?.Address is not { } client)
@@ -46,7 +46,7 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
                     LogRefused(logger, client, suppressed);
                 }
 
-                if (answers)
+                if (responses)
                 {
                     await connection.Transport.Output.WriteAsync(Refusal);
                 }

@@ -2,9 +2,9 @@ using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Http.Acl;
 using Praetor.Http.Agent;
+using Praetor.Http.AgentCommands;
 using Praetor.Http.Catalog;
 using Praetor.Http.ConfigEntries;
-using Praetor.Http.Consoles;
 using Praetor.Http.Coordinates;
 using Praetor.Http.Diagnosis;
 using Praetor.Http.Events;
@@ -13,7 +13,6 @@ using Praetor.Http.Journal;
 using Praetor.Http.Kv;
 using Praetor.Http.Mesh;
 using Praetor.Http.Operations;
-using Praetor.Http.Orders;
 using Praetor.Http.Peerings;
 using Praetor.Http.PreparedQueries;
 using Praetor.Http.Profiles;
@@ -23,6 +22,7 @@ using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
 using Praetor.Http.Snapshots;
 using Praetor.Http.Transactions;
+using Praetor.Http.WebUi;
 
 namespace Praetor.Http.Serving;
 
@@ -86,12 +86,12 @@ public static class HttpApi
             new JournalEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
             new SummaryEndpoints(agent).Routes,
-            new OrderEndpoints(settings, agent).Routes,
+            new AgentCommandEndpoints(settings, agent).Routes,
             new UsageEndpoints(agent).Routes,
             new SnapshotEndpoints(agent).Routes,
             new ProfileEndpoints(agent).Routes,
             new GossipEndpoints(agent).Routes,
-            new ConsoleEndpoints(agent).Routes,
+            new UiCatalogEndpoints(agent).Routes,
             .. AclRoutes(settings, agent),
             .. MeshRoutes(settings, agent),
             readers.Routes,

@@ -24,7 +24,7 @@ internal sealed class HttpMetrics : IDisposable
 
     private readonly Meter _meter;
     private readonly KeyValuePair<string, object?> _node;
-    private readonly Histogram<double> _answerTime;
+    private readonly Histogram<double> _responseTime;
     private readonly Dictionary<string, RequestCounts> _counts = new(StringComparer.Ordinal);
 
     /// <param name="meters">Null: nothing is reported.</param>
@@ -34,7 +34,7 @@ internal sealed class HttpMetrics : IDisposable
         const string Name = "praetor.http";
         _meter = meters?.Create(Name) ?? new Meter(Name);
         _node = KeyValuePair.Create<string, object?>("node", node);
-        _answerTime = _meter.CreateHistogram<double>(
+        _responseTime = _meter.CreateHistogram<double>(
             "api.http",
             "s",
             "How long an HTTP request took, by method and path. The time includes the wait of blocking queries"
@@ -46,9 +46,9 @@ internal sealed class HttpMetrics : IDisposable
     }
 
     /// <summary>Measures a request that was answered.</summary>
-    public void Answered(ApiExchange exchange, Route route, TimeSpan took)
+    public void RecordResponse(ApiExchange exchange, Route route, TimeSpan took)
     {
-        _answerTime.Record(
+        _responseTime.Record(
             took.TotalSeconds,
             KeyValuePair.Create<string, object?>("method", Known(exchange.Method)),
             KeyValuePair.Create<string, object?>("path", route.Label)

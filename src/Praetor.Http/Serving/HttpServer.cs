@@ -135,7 +135,7 @@ public sealed class HttpServer : IAsyncDisposable
     {
         // Without TLS no client speaks HTTP/2: browsers and Go's client agree on it in the TLS handshake.
         listen.Protocols = https is null ? HttpProtocols.Http1 : HttpProtocols.Http1AndHttp2;
-        listen.Use(serve => _limit.Wrap(serve, answers: https is null));
+        listen.Use(serve => _limit.Wrap(serve, responses: https is null));
 
         if (https is null)
         {

@@ -21,7 +21,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     /// <param name="latency">How long it took.</param>
     public void Add(ApiExchange exchange, TimeSpan latency)
     {
-        var text = exchange.AbortReason ?? (IsError(exchange) ? exchange.AnswerText : null);
+        var text = exchange.AbortReason ?? (IsError(exchange) ? exchange.ResponseText : null);
         if (text is not null && _errors.IsDue(out var suppressed))
         {
             var (method, url, source) = Describe(exchange);
@@ -52,7 +52,7 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
     {
         // After an early refusal the exchange still has the parameters of the connection's previous request.
         _ = exchange.Query.TryParse(exchange.Target.Query);
-        var path = Redaction.PathOf(exchange, isAnswered: exchange.HasStarted);
+        var path = Redaction.PathOf(exchange, hasResponse: exchange.HasStarted);
         var query = string.Join(
             '&',
             Redaction.ParametersOf(exchange).Select(static it => it.Value.Length > 0 ? $"{it.Key}={it.Value}" : it.Key)

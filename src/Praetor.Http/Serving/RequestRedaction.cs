@@ -38,12 +38,12 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
     ];
 
     /// <summary>An ID in a path of access control may be a secret that a person took for an accessor, unless the request has succeeded.</summary>
-    public string PathOf(ApiExchange exchange, bool isAnswered)
+    public string PathOf(ApiExchange exchange, bool hasResponse)
     {
         var path = exchange.Target.Path;
         var mayHoldSecret =
             (path.StartsWith("/v1/acl/"u8) || path.StartsWith("/v1/agent/token/"u8))
-            && !(isAnswered && exchange.Status == StatusCodes.Status200OK);
+            && !(hasResponse && exchange.Status == StatusCodes.Status200OK);
         var text = mayHoldSecret ? AuditText.WithoutUuids(path.ToString()) : path.ToString();
         // The route's own part stays: a client could otherwise hide a bootstrap by presenting its path as the token.
         var routeLength = text.AsSpan().CommonPrefixLength(exchange.Route?.Pattern);

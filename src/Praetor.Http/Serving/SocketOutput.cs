@@ -19,7 +19,7 @@ namespace Praetor.Http.Serving;
 /// <param name="original">Kestrel's output, which stays empty. Completing it closes the connection.</param>
 internal sealed class SocketOutput(Socket socket, PipeWriter original) : PipeWriter
 {
-    private readonly AnswerBuffer _buffer = new();
+    private readonly ResponseBuffer _buffer = new();
 
     /// <summary>Wraps what serves a connection.</summary>
     public static ConnectionDelegate Wrap(ConnectionDelegate serve) =>

@@ -37,7 +37,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         var body = await exchange.ReadBodyAsync(settings.BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTooLargeAsync(body, settings.BodySizeMax);
+            await exchange.RespondTooLargeAsync(body, settings.BodySizeMax);
             return;
         }
 
@@ -48,14 +48,14 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Request decode failed: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
             return;
         }
 
         var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
         if (datacenter != agent.Datacenter && !agent.IsServer)
         {
-            await exchange.AnswerTextAsync(
+            await exchange.RespondWithTextAsync(
                 StatusCodes.Status500InternalServerError,
                 "cross datacenter lock must be created at server agent"
             );
@@ -71,7 +71,9 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         };
         var result = await agent.Server.CallAsync(SessionMethods.Apply, request, exchange.Aborted);
         await (
-            result.TryGet(out var id, out var error) ? exchange.AnswerIdAsync(id) : exchange.AnswerErrorAsync(error)
+            result.TryGet(out var id, out var error)
+                ? exchange.RespondWithIdAsync(id)
+                : exchange.RespondWithErrorAsync(error)
         );
     }
 
@@ -79,7 +81,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (exchange.PathRest.IsEmpty)
         {
-            await exchange.AnswerBadRequestAsync("Missing session");
+            await exchange.RespondBadRequestAsync("Missing session");
             return;
         }
 
@@ -91,14 +93,14 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
             Session = Session.Empty with { ID = exchange.PathRestText() },
         };
         var result = await agent.Server.CallAsync(SessionMethods.Apply, request, exchange.Aborted);
-        await (result.Error is { } error ? exchange.AnswerErrorAsync(error) : exchange.AnswerJsonAsync(true));
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
     }
 
     private async ValueTask RenewAsync(ApiExchange exchange)
     {
         if (exchange.PathRest.IsEmpty)
         {
-            await exchange.AnswerBadRequestAsync("Missing session");
+            await exchange.RespondBadRequestAsync("Missing session");
             return;
         }
 
@@ -112,21 +114,21 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(SessionMethods.Renew, request, exchange.Aborted);
         if (!result.TryGet(out var reply, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
         }
         else if (reply.Sessions is not { Count: > 0 })
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status404NotFound, $"Session id '{id}' not found");
+            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"Session id '{id}' not found");
         }
         else
         {
-            await exchange.AnswerJsonListAsync(reply.Sessions);
+            await exchange.RespondWithJsonListAsync(reply.Sessions);
         }
     }
 
     private ValueTask InfoAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing session")
+            ? exchange.RespondBadRequestAsync("Missing session")
             : Reads.ReadAsync(
                 exchange,
                 agent,
@@ -137,19 +139,19 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
                     SessionID = exchange.PathRestText(),
                 },
                 MetaHeaders.Set,
-                static (it, reply) => it.AnswerJsonListAsync(reply.Sessions)
+                static (it, reply) => it.RespondWithJsonListAsync(reply.Sessions)
             );
 
     private ValueTask NodeAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty
-            ? exchange.AnswerBadRequestAsync("Missing node name")
+            ? exchange.RespondBadRequestAsync("Missing node name")
             : Reads.ReadAsync(
                 exchange,
                 agent,
                 SessionMethods.NodeSessions,
                 datacenter => new NodeSpecificRequest { Datacenter = datacenter, Node = exchange.PathRestText() },
                 MetaHeaders.Set,
-                static (it, reply) => it.AnswerJsonListAsync(reply.Sessions)
+                static (it, reply) => it.RespondWithJsonListAsync(reply.Sessions)
             );
 
     private ValueTask ListAsync(ApiExchange exchange) =>
@@ -159,7 +161,7 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
             SessionMethods.List,
             datacenter => new SessionSpecificRequest { Datacenter = datacenter },
             MetaHeaders.Set,
-            static (it, reply) => it.AnswerJsonListAsync(reply.Sessions)
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Sessions)
         );
 
     /// <summary>The session in a client's body, read into Consul's defaults.</summary>

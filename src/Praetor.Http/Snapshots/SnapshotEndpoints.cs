@@ -10,9 +10,9 @@ namespace Praetor.Http.Snapshots;
 /// <summary>Saves and restores the state of a datacenter: <c>/v1/snapshot</c>. Archives are streamed and never held.</summary>
 internal sealed class SnapshotEndpoints(ApiAgent agent)
 {
-    public IEnumerable<Route> Routes => [new Route("/v1/snapshot", ["GET", "PUT"], AnswerAsync)];
+    public IEnumerable<Route> Routes => [new Route("/v1/snapshot", ["GET", "PUT"], RespondAsync)];
 
-    private ValueTask AnswerAsync(ApiExchange exchange)
+    private ValueTask RespondAsync(ApiExchange exchange)
     {
         var request = new SnapshotRequest
         {
@@ -30,17 +30,17 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
         var result = await agent.Snapshots.SaveAsync(request, exchange.Aborted);
         if (!result.TryGet(out var saved, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
         await using (saved)
         {
             MetaHeaders.Set(exchange.Headers, saved.Reply);
-            var answer = exchange.OpenAnswer(StatusCodes.Status200OK, "application/x-gzip");
+            var response = exchange.OpenResponse(StatusCodes.Status200OK, "application/x-gzip");
             try
             {
-                await saved.WriteArchiveAsync(answer, exchange.Aborted);
+                await saved.WriteArchiveAsync(response, exchange.Aborted);
             }
             catch (IOException broken)
             {
@@ -55,16 +55,16 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
     {
         if (await LargeBodies.DenialOfWriteAsync(exchange, agent, AclResource.Acl, name: default) is { } denial)
         {
-            await exchange.AnswerErrorAsync(denial);
+            await exchange.RespondWithErrorAsync(denial);
             return;
         }
 
         if (await agent.Snapshots.RestoreAsync(request, exchange.OpenBody(), exchange.Aborted) is { } error)
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
-        await exchange.AnswerAsync(StatusCodes.Status200OK);
+        await exchange.RespondAsync(StatusCodes.Status200OK);
     }
 }

@@ -40,14 +40,14 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
         {
-            await exchange.AnswerBadRequestAsync(refusal);
+            await exchange.RespondBadRequestAsync(refusal);
             return;
         }
 
         var body = await exchange.ReadBodyAsync(BodySizeMax);
         if (body.Bytes is null)
         {
-            await exchange.AnswerTextAsync(
+            await exchange.RespondWithTextAsync(
                 StatusCodes.Status413PayloadTooLarge,
                 BodyLimit.Refusal(body, BodySizeMax, "txn_max_req_len")
             );
@@ -61,13 +61,13 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         }
         catch (JsonFormatException bad)
         {
-            await exchange.AnswerBadRequestAsync($"Failed to parse body: {bad.Message}");
+            await exchange.RespondBadRequestAsync($"Failed to parse body: {bad.Message}");
             return;
         }
 
         if (FaultOfSize(sent) is { } excess)
         {
-            await exchange.AnswerTextAsync(StatusCodes.Status413PayloadTooLarge, SizeLimits.Reject(excess));
+            await exchange.RespondWithTextAsync(StatusCodes.Status413PayloadTooLarge, SizeLimits.Reject(excess));
             return;
         }
 
@@ -90,9 +90,9 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         var result = await agent.Server.CallAsync(TxnMethods.Apply, request, exchange.Aborted);
         exchange.Keep(TxnMethods.Apply, result);
         await (
-            !result.TryGet(out var response, out var error) ? exchange.AnswerErrorAsync(error)
-            : response is { Results: { } results, Errors: null } ? TxnJson.AnswerAsync(exchange, results, meta: null)
-            : exchange.AnswerJsonAsync(response, OutcomeOf(exchange, response.Errors))
+            !result.TryGet(out var response, out var error) ? exchange.RespondWithErrorAsync(error)
+            : response is { Results: { } results, Errors: null } ? TxnJson.RespondAsync(exchange, results, meta: null)
+            : exchange.RespondWithJsonAsync(response, OutcomeOf(exchange, response.Errors))
         );
     }
 
@@ -103,7 +103,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         exchange.Keep(TxnMethods.Read, result);
         if (!result.TryGet(out var response, out var error))
         {
-            await exchange.AnswerErrorAsync(error);
+            await exchange.RespondWithErrorAsync(error);
             return;
         }
 
@@ -112,8 +112,8 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
         response = response with { ConsistencyLevel = "" };
         await (
             response is { Results: { } results, Errors: null }
-                ? TxnJson.AnswerAsync(exchange, results, response)
-                : exchange.AnswerJsonAsync(response, OutcomeOf(exchange, response.Errors))
+                ? TxnJson.RespondAsync(exchange, results, response)
+                : exchange.RespondWithJsonAsync(response, OutcomeOf(exchange, response.Errors))
         );
     }
 

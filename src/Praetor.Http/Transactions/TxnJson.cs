@@ -13,7 +13,7 @@ internal static class TxnJson
     /// <param name="exchange">The request.</param>
     /// <param name="results">Of a transaction without errors.</param>
     /// <param name="meta">Of a transaction that only reads; null for one that writes.</param>
-    public static async ValueTask AnswerAsync(ApiExchange exchange, IReadOnlyList<TxnResult> results, QueryMeta? meta)
+    public static async ValueTask RespondAsync(ApiExchange exchange, IReadOnlyList<TxnResult> results, QueryMeta? meta)
     {
         var json = exchange.BeginJson();
         json.WriteStartObject();

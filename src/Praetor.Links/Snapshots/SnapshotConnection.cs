@@ -71,7 +71,7 @@ public static class SnapshotConnection
         SavedSnapshot? saved = null;
         try
         {
-            var reply = await AskAsync(server, request, null, cancellationToken);
+            var reply = await RequestAsync(server, request, null, cancellationToken);
             if (reply.Error.Length > 0)
             {
                 return RpcError.Of(reply.Error);
@@ -104,7 +104,7 @@ public static class SnapshotConnection
     {
         await using (server.Stream)
         {
-            var reply = await AskAsync(server, request, archive, cancellationToken);
+            var reply = await RequestAsync(server, request, archive, cancellationToken);
             return reply.Error.Length == 0 ? null : RpcError.Of(reply.Error);
         }
     }
@@ -130,7 +130,7 @@ public static class SnapshotConnection
         }
     }
 
-    private static async ValueTask<SnapshotReply> AskAsync(
+    private static async ValueTask<SnapshotReply> RequestAsync(
         SnapshotChannel server,
         SnapshotRequest request,
         Stream? archive,

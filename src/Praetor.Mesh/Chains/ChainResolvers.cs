@@ -16,9 +16,9 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         $"sameness group missing for service {GoQuote.Quote(service)}";
 
     /// <summary>Adds the node at which requests for a target end, and returns its key.</summary>
-    public string Add(TargetName asked)
+    public string Add(TargetName requested)
     {
-        var (name, resolver, group) = Resolve(asked, group: "");
+        var (name, resolver, group) = Resolve(requested, group: "");
         var key = KeyOf(name);
         if (!compilation.Nodes.ContainsKey(key))
         {

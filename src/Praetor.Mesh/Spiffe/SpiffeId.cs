@@ -36,4 +36,4 @@ public sealed record ServerSpiffeId(string Host, string Datacenter) : SpiffeId(H
 public sealed record MeshGatewaySpiffeId(string Host, string Datacenter) : SpiffeId(Host);
 
 /// <summary>The certificate authority of a trust domain, whose URI has no path.</summary>
-public sealed record AuthoritySpiffeId(string Host) : SpiffeId(Host);
+public sealed record CASpiffeId(string Host) : SpiffeId(Host);

@@ -24,7 +24,7 @@ public static class SpiffeUri
             AgentSpiffeId it => [.. partition, "agent", "client", "dc", it.Datacenter, "id", it.Node],
             ServerSpiffeId it => ["agent", "server", "dc", it.Datacenter],
             MeshGatewaySpiffeId it => [.. partition, "gateway", "mesh", "dc", it.Datacenter],
-            AuthoritySpiffeId => [],
+            CASpiffeId => [],
             _ => throw new InvariantException($"Unknown kind of SPIFFE ID {id.GetType().Name}."),
         };
         return $"{Scheme}//{id.Host}{string.Concat(path.Select(static part => "/" + Escape(part)))}";
@@ -60,7 +60,7 @@ public static class SpiffeUri
     private static SpiffeId? IdOf(string host, string[] path) =>
         path switch
         {
-            [] when host.IndexOf('.', StringComparison.Ordinal) > 0 => new AuthoritySpiffeId(host),
+            [] when host.IndexOf('.', StringComparison.Ordinal) > 0 => new CASpiffeId(host),
             ["agent", "server", "dc", var datacenter] => new ServerSpiffeId(host, datacenter),
             ["ap", var partition, .. var rest] => PartitionedIdOf(host, rest) is { } id
                 ? id with

@@ -28,8 +28,8 @@ public sealed record JoinToken
         $"{Prefix}{MachineTokens.RoleOf(IsForServers)}+{Datacenter}+{Secret}+{Pin}+{string.Join('+', Servers)}";
 
     /// <summary>The hash of the whole text of the authorities, so that an attacker cannot add one.</summary>
-    public static string PinOf(string authorities) =>
-        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(authorities)));
+    public static string PinOf(string caCertificates) =>
+        Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(caCertificates)));
 
     /// <summary>Null if the text is not a whole token.</summary>
     public static JoinToken? Parse(string text) =>

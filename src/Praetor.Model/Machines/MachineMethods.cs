@@ -9,9 +9,9 @@ public static class MachineMethods
     internal static readonly MethodFamily Family = new();
 
     /// <summary>The authorities of the servers' certificates, which are public.</summary>
-    public static readonly RpcMethod<MachineRequest, MachineAuthorities> Authorities = Family.Add<
+    public static readonly RpcMethod<MachineRequest, MachineCACertificates> CACertificates = Family.Add<
         MachineRequest,
-        MachineAuthorities
+        MachineCACertificates
     >("Machine.Authorities");
 
     /// <summary>Gives the bearer of a join token what a new agent needs.</summary>
@@ -37,7 +37,7 @@ public sealed partial record MachineRequest : WriteRequest
 
 /// <summary>Answers <c>Machine.Authorities</c>.</summary>
 [WireRecord]
-public sealed partial record MachineAuthorities
+public sealed partial record MachineCACertificates
 {
     public string Pem { get; init; } = "";
 }

@@ -1,4 +1,5 @@
 using Praetor.Model.Acl;
+using Praetor.Model.AgentCommands;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
@@ -11,7 +12,6 @@ using Praetor.Model.Kv;
 using Praetor.Model.Machines;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
-using Praetor.Model.Orders;
 using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
@@ -44,7 +44,7 @@ public static class ServerMethods
         .. KvMethods.Family.Methods,
         .. MachineMethods.Family.Methods,
         .. OperatorMethods.Family.Methods,
-        .. OrderMethods.Family.Methods,
+        .. AgentCommandMethods.Family.Methods,
         .. PeeringMethods.Family.Methods,
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,

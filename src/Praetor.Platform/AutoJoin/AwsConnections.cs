@@ -4,11 +4,11 @@ namespace Praetor.Platform.AutoJoin;
 
 /// <summary>Makes a client of the AWS SDK send its requests over our connections.</summary>
 /// <param name="network">Sends the requests, and decides which certificates are trusted.</param>
-/// <param name="answerBytesMax">A longer answer is a failure.</param>
-internal sealed class AwsConnections(HttpMessageInvoker network, int answerBytesMax) : HttpClientFactory
+/// <param name="responseBytesMax">A longer answer is a failure.</param>
+internal sealed class AwsConnections(HttpMessageInvoker network, int responseBytesMax) : HttpClientFactory
 {
     public override HttpClient CreateHttpClient(IClientConfig clientConfig) =>
-        new(new BoundedAnswers(network, answerBytesMax));
+        new(new BoundedResponses(network, responseBytesMax));
 
     public override bool UseSDKHttpClientCaching(IClientConfig clientConfig) => false;
 }

@@ -41,7 +41,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException($"discover-aws: no response within {CloudApi.AnswerTimeMax.TotalSeconds} s");
+            throw new AutoJoinException($"discover-aws: no response within {CloudApi.ResponseTimeMax.TotalSeconds} s");
         }
     }
 
@@ -66,7 +66,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         {
             pages.Next();
             using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            slow.CancelAfter(CloudApi.AnswerTimeMax);
+            slow.CancelAfter(CloudApi.ResponseTimeMax);
             var page = await ec2.DescribeInstancesAsync(request, slow.Token);
             found.AddRange(
                 from reservation in page.Reservations ?? []
@@ -87,7 +87,7 @@ internal sealed class AwsInstances(CloudApi api, AutoJoinSeams seams) : IJoinPro
         {
             RegionEndpoint = RegionEndpoint.GetBySystemName(region),
             AuthenticationRegion = region,
-            HttpClientFactory = new AwsConnections(seams.Network, CloudApi.AnswerBytesMax),
+            HttpClientFactory = new AwsConnections(seams.Network, CloudApi.ResponseBytesMax),
             // retry_join repeats the whole search.
             MaxErrorRetry = 0,
         };

@@ -11,7 +11,7 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed class AwsTokenService(HttpMessageInvoker network, string region, Uri? endpoint = null)
 {
     // An answer has a few kilobytes.
-    private const int AnswerBytesMax = 1 << 20;
+    private const int ResponseBytesMax = 1 << 20;
 
     public async Task<AWSCredentials> AssumeAsync(
         AssumeRoleWithWebIdentityCredentials identity,
@@ -19,7 +19,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
     )
     {
         using var sts = ClientOf(new AnonymousAWSCredentials());
-        var answer = await sts.AssumeRoleWithWebIdentityAsync(
+        var response = await sts.AssumeRoleWithWebIdentityAsync(
             new()
             {
                 RoleArn = identity.RoleArn,
@@ -28,7 +28,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
             },
             cancellationToken
         );
-        return answer.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
+        return response.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
     }
 
     /// <param name="caller">Signs the request.</param>
@@ -39,7 +39,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
     )
     {
         using var sts = ClientOf(caller);
-        var answer = await sts.AssumeRoleAsync(
+        var response = await sts.AssumeRoleAsync(
                 new()
                 {
                     RoleArn = role.RoleArn,
@@ -49,7 +49,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
                 cancellationToken
             )
             .WaitAsync(cancellationToken);
-        return answer.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
+        return response.Credentials ?? throw new AutoJoinException("the STS response contains no credentials");
     }
 
     private AmazonSecurityTokenServiceClient ClientOf(AWSCredentials caller)
@@ -58,7 +58,7 @@ internal sealed class AwsTokenService(HttpMessageInvoker network, string region,
         {
             RegionEndpoint = RegionEndpoint.GetBySystemName(region),
             AuthenticationRegion = region,
-            HttpClientFactory = new AwsConnections(network, AnswerBytesMax),
+            HttpClientFactory = new AwsConnections(network, ResponseBytesMax),
             // retry_join repeats the whole search, and login reports the failure.
             MaxErrorRetry = 0,
         };

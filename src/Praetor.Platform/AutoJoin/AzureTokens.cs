@@ -12,8 +12,8 @@ internal sealed class AzureTokens(HttpMessageInvoker network)
     /// <exception cref="AutoJoinException">A parameter is missing or malformed, there is no answer, or it is a refusal.</exception>
     public async Task<string> GetAsync(JoinQuery query, string api, CancellationToken cancellationToken)
     {
-        using var answers = new BoundedAnswers(network, CloudApi.AnswerBytesMax);
-        using var transport = new HttpClientTransport(answers);
+        using var responses = new BoundedResponses(network, CloudApi.ResponseBytesMax);
+        using var transport = new HttpClientTransport(responses);
         try
         {
             var scopes = new TokenRequestContext([api + "/.default"]);
@@ -41,7 +41,7 @@ internal sealed class AzureTokens(HttpMessageInvoker network)
     {
         options.Transport = transport;
         options.Retry.MaxRetries = 0;
-        options.Retry.NetworkTimeout = CloudApi.AnswerTimeMax;
+        options.Retry.NetworkTimeout = CloudApi.ResponseTimeMax;
         return options;
     }
 }

@@ -9,26 +9,26 @@ namespace Praetor.Platform.AutoJoin;
 internal sealed class CloudApi(HttpMessageInvoker network)
 {
     // A page of a thousand machines, with all their attributes, stays below.
-    public const int AnswerBytesMax = 32 << 20;
+    public const int ResponseBytesMax = 32 << 20;
     private const int ErrorLengthMax = 300;
-    public static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>The body of an answer.</summary>
     /// <exception cref="AutoJoinException">There is no answer, or it is an error.</exception>
     public async Task<byte[]> SendAsync(HttpRequestMessage request, CancellationToken cancellationToken)
     {
         using var slow = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        slow.CancelAfter(AnswerTimeMax);
+        slow.CancelAfter(ResponseTimeMax);
         var target = request.RequestUri?.GetLeftPart(UriPartial.Path);
         try
         {
-            using var answer = await network.SendAsync(request, slow.Token);
-            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, slow.Token);
-            var body = await answer.Content.ReadAsByteArrayAsync(slow.Token);
-            return answer.StatusCode == HttpStatusCode.OK
+            using var response = await network.SendAsync(request, slow.Token);
+            await response.Content.LoadIntoBufferAsync(ResponseBytesMax, slow.Token);
+            var body = await response.Content.ReadAsByteArrayAsync(slow.Token);
+            return response.StatusCode == HttpStatusCode.OK
                 ? body
                 : throw new AutoJoinException(
-                    $"{target} answers {(int)answer.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
+                    $"{target} answers {(int)response.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
                 );
         }
         catch (HttpRequestException failure)
@@ -37,7 +37,7 @@ internal sealed class CloudApi(HttpMessageInvoker network)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AutoJoinException($"{target}: no response within {AnswerTimeMax.TotalSeconds} s");
+            throw new AutoJoinException($"{target}: no response within {ResponseTimeMax.TotalSeconds} s");
         }
     }
 

@@ -29,9 +29,9 @@ internal sealed class GoogleInstances(CloudApi api, GoogleTokens tokens) : IJoin
                 page.Length == 0 ? list : $"{list}&pageToken={Uri.EscapeDataString(page)}"
             );
             request.Headers.Authorization = new("Bearer", token);
-            var answer = await api.JsonAsync(request, cancellationToken);
-            found.AddRange(AddressesIn(answer.At("items"), zone, tag));
-            page = answer.TextAt("nextPageToken");
+            var response = await api.JsonAsync(request, cancellationToken);
+            found.AddRange(AddressesIn(response.At("items"), zone, tag));
+            page = response.TextAt("nextPageToken");
         } while (page.Length > 0);
 
         return found;

@@ -77,11 +77,11 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
             throw new AutoJoinException($"discover-k8s: {file} names no server for its current context");
         }
 
-        var authority = PemOf(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
+        var ca = PemOf(cluster.CertificateAuthorityData, cluster.CertificateAuthority);
         var certificate = PemOf(user.ClientCertificateData, user.ClientCertificate);
         var tls = new TlsClient
         {
-            Trust = authority is null ? CertificateTrust.Machine : TrustOf(authority),
+            Trust = ca is null ? CertificateTrust.Machine : TrustOf(ca),
             Certificate = certificate is null
                 ? null
                 : OwnCertificate.FromPem(certificate, PemOf(user.ClientKeyData, user.ClientKey) ?? ""),

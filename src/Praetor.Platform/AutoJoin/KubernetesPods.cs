@@ -32,10 +32,10 @@ internal sealed class KubernetesPods(Func<string, string?> environment, Func<Tls
             request.Headers.Authorization = new("Bearer", access.Token);
         }
 
-        var answer = await new CloudApi(network).JsonAsync(request, cancellationToken);
+        var response = await new CloudApi(network).JsonAsync(request, cancellationToken);
         return
         [
-            .. answer
+            .. response
                 .ItemsAt("items")
                 .Where(static pod => pod.TextAt("status", "phase") == "Running")
                 .Select(pod => AddressOf(pod, usesHost))

@@ -102,9 +102,9 @@ public static class AwsBearerToken
 
     private static async Task<AwsPrincipal> CallerAsync(WebCall request, CancellationToken cancellationToken)
     {
-        var answer = await new SocketWebClient(TimeProvider.System).SendAsync(request, cancellationToken);
-        return AwsPrincipal.Of(AwsAnswer.Read(answer.Body)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "")
-            ?? throw new IOException($"STS returned no role or user for the credentials (status {answer.Status})");
+        var response = await new SocketWebClient(TimeProvider.System).SendAsync(request, cancellationToken);
+        return AwsPrincipal.Of(AwsResponse.Read(response.Body)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "")
+            ?? throw new IOException($"STS returned no role or user for the credentials (status {response.Status})");
     }
 
     private static string HeadersJson(WebCall request) =>

@@ -5,7 +5,7 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Network;
 
 /// <summary>The machine's own name, interfaces and addresses.</summary>
-public sealed class MachineNetwork : INetworkFacts
+public sealed class MachineNetwork : IHostNetwork
 {
     private const string RouteTable = "/proc/net/route";
     private const string DefaultDestination = "00000000";

@@ -6,9 +6,9 @@ namespace Praetor.Platform.Network;
 public static class MetricsBackend
 {
     // A chart's data is some kilobytes. A larger or slower answer fails, and further requests wait for a connection.
-    private const int AnswerBytesMax = 8 * 1024 * 1024;
+    private const int ResponseBytesMax = 8 * 1024 * 1024;
     private const int ConnectionsMax = 8;
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     private static readonly Lazy<HttpClient> Client = new(static () =>
     {
@@ -17,7 +17,7 @@ public static class MetricsBackend
         handler.AllowAutoRedirect = false;
         handler.UseCookies = false;
         handler.MaxConnectionsPerServer = ConnectionsMax;
-        return new HttpClient(handler) { MaxResponseContentBufferSize = AnswerBytesMax, Timeout = AnswerTimeMax };
+        return new HttpClient(handler) { MaxResponseContentBufferSize = ResponseBytesMax, Timeout = ResponseTimeMax };
     });
 
     /// <summary>Sends a GET and reads the whole answer.</summary>

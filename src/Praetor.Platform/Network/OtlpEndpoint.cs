@@ -21,14 +21,14 @@ public sealed class OtlpEndpoint(Uri address) : IDisposable
         {
             using var message = new HttpRequestMessage(HttpMethod.Post, address) { Content = content };
             // Only the status counts, and the body may be of any length.
-            using var answer = await _http.SendAsync(
+            using var response = await _http.SendAsync(
                 message,
                 HttpCompletionOption.ResponseHeadersRead,
                 cancellationToken
             );
-            if (!answer.IsSuccessStatusCode)
+            if (!response.IsSuccessStatusCode)
             {
-                throw new IOException($"POST {address}: status {(int)answer.StatusCode}");
+                throw new IOException($"POST {address}: status {(int)response.StatusCode}");
             }
         }
         catch (HttpRequestException failure)

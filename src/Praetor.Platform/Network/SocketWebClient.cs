@@ -11,24 +11,24 @@ namespace Praetor.Platform.Network;
 public sealed class SocketWebClient(TimeProvider time) : IWebClient
 {
     // The largest answers are key sets with certificate chains: some tens of kilobytes.
-    private const int AnswerBytesMax = 1 << 20;
+    private const int ResponseBytesMax = 1 << 20;
     private const int RedirectsMax = 5;
 
     // Several requests of one login fit into the 60 seconds for which a client agent waits for a server.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
 
     /// <inheritdoc/>
-    public async Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken)
+    public async Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(AnswerTimeMax, time);
+        using var timeout = new CancellationTokenSource(ResponseTimeMax, time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         using var network = new HttpMessageInvoker(HandlerFor(request));
         using var message = MessageOf(request);
         try
         {
-            using var answer = await network.SendAsync(message, ended.Token);
-            await answer.Content.LoadIntoBufferAsync(AnswerBytesMax, ended.Token);
-            return new WebAnswer((int)answer.StatusCode, await answer.Content.ReadAsByteArrayAsync(ended.Token));
+            using var response = await network.SendAsync(message, ended.Token);
+            await response.Content.LoadIntoBufferAsync(ResponseBytesMax, ended.Token);
+            return new WebReply((int)response.StatusCode, await response.Content.ReadAsByteArrayAsync(ended.Token));
         }
         catch (HttpRequestException failure)
         {
@@ -41,16 +41,16 @@ public sealed class SocketWebClient(TimeProvider time) : IWebClient
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"no response within {AnswerTimeMax.TotalSeconds} s");
+            throw new IOException($"no response within {ResponseTimeMax.TotalSeconds} s");
         }
     }
 
     private static SocketsHttpHandler HandlerFor(WebCall request)
     {
         var trust =
-            request.Authorities.Length == 0
+            request.CACertificates.Length == 0
                 ? CertificateTrust.Machine
-                : CertificateTrust.FromPem(request.Authorities)
+                : CertificateTrust.FromPem(request.CACertificates)
                     ?? throw new IOException("the CA certificate cannot be used");
         var handler = new TlsClient
         {

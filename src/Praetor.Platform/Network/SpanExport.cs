@@ -115,13 +115,13 @@ public sealed class SpanExport : IDisposable
         {
             try
             {
-                var answer = base.Send(request, cancellationToken);
-                if (!answer.IsSuccessStatusCode)
+                var response = base.Send(request, cancellationToken);
+                if (!response.IsSuccessStatusCode)
                 {
-                    failed($"POST {request.RequestUri}: status {(int)answer.StatusCode}");
+                    failed($"POST {request.RequestUri}: status {(int)response.StatusCode}");
                 }
 
-                return answer;
+                return response;
             }
             catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
             {

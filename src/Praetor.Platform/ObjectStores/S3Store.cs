@@ -66,8 +66,8 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         WithClientAsync(
             async s3 =>
             {
-                using var answer = await s3.GetObjectAsync(place.Bucket, place.KeyOf(name), cancellationToken);
-                return await read(answer.ResponseStream);
+                using var response = await s3.GetObjectAsync(place.Bucket, place.KeyOf(name), cancellationToken);
+                return await read(response.ResponseStream);
             },
             cancellationToken
         );

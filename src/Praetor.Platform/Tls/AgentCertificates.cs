@@ -87,7 +87,7 @@ public sealed partial class AgentCertificates(
             _warned.Clear();
             foreach (var damaged in current.Rpc.Skipped.Union(current.Https.Skipped).Union(current.Grpc.Skipped))
             {
-                LogAuthoritySkipped(logger, damaged);
+                LogCASkipped(logger, damaged);
             }
         }
 
@@ -197,5 +197,5 @@ public sealed partial class AgentCertificates(
         Level = LogLevel.Warning,
         Message = "Skipped a damaged certificate in the CA file. Remove or replace that certificate: error={Error}"
     )]
-    private static partial void LogAuthoritySkipped(ILogger logger, string error);
+    private static partial void LogCASkipped(ILogger logger, string error);
 }

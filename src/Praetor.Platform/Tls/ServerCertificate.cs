@@ -16,13 +16,13 @@ namespace Praetor.Platform.Tls;
 /// all expired still starts. Certificate and key are one file, which is replaced at once; <see cref="AgentCertificates"/> then loads it.
 /// </summary>
 /// <param name="files">Names the authority and the file to write.</param>
-/// <param name="authorityKey">The key of the first authority, in PEM.</param>
+/// <param name="caKey">The key of the first authority, in PEM.</param>
 /// <param name="names">The DNS names of the certificate.</param>
 /// <param name="time">The clock.</param>
 /// <param name="logger">Gets each renewal and failure.</param>
 public sealed partial class ServerCertificate(
     TlsProtocolSettings files,
-    string authorityKey,
+    string caKey,
     IReadOnlyList<string> names,
     TimeProvider time,
     ILogger<ServerCertificate> logger
@@ -50,11 +50,11 @@ public sealed partial class ServerCertificate(
     {
         try
         {
-            var (authorities, now) = (await File.ReadAllTextAsync(files.AuthorityFile), time.GetUtcNow());
-            using var authority = new AgentAuthority(KeyPair.FromPem(authorities, authorityKey));
-            if (IsDue(authority, now))
+            var (caCertificates, now) = (await File.ReadAllTextAsync(files.CAFile), time.GetUtcNow());
+            using var ca = new AgentCA(KeyPair.FromPem(caCertificates, caKey));
+            if (IsDue(ca, now))
             {
-                await IssueAsync(authority, now);
+                await IssueAsync(ca, now);
                 LogIssued(logger, files.CertificateFile);
             }
         }
@@ -65,14 +65,14 @@ public sealed partial class ServerCertificate(
         }
     }
 
-    private bool IsDue(AgentAuthority authority, DateTimeOffset now)
+    private bool IsDue(AgentCA ca, DateTimeOffset now)
     {
         try
         {
             var text = File.ReadAllText(files.CertificateFile);
             using var present = KeyPair.FromPem(text, text);
             return present.NotAfter.ToUniversalTime() - now < RemainderMin
-                || CertificateTrust.FromPem(authority.Certificate.ExportCertificatePem()) is not { } trust
+                || CertificateTrust.FromPem(ca.Certificate.ExportCertificatePem()) is not { } trust
                 || names.Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);
         }
         catch (Exception unusable) when (unusable is FileNotFoundException or CryptographicException)
@@ -81,7 +81,7 @@ public sealed partial class ServerCertificate(
         }
     }
 
-    private async Task IssueAsync(AgentAuthority authority, DateTimeOffset now)
+    private async Task IssueAsync(AgentCA ca, DateTimeOffset now)
     {
         var options = new CertificateOptions
         {
@@ -90,7 +90,7 @@ public sealed partial class ServerCertificate(
             DnsNames = names,
             Purposes = [CertificatePurpose.Server, CertificatePurpose.Client],
         };
-        using var issued = authority.Issue(options, now - ClockMargin);
+        using var issued = ca.Issue(options, now - ClockMargin);
         using var key = issued.GetECDsaPrivateKey();
         var file = new FileInfo(files.CertificateFile);
         var text = $"{issued.ExportCertificatePem()}\n{key?.ExportECPrivateKeyPem()}\n";

@@ -31,8 +31,8 @@ internal sealed class TlsFiles
         {
             files.ReadFile(protocol.CertificateFile);
             files.ReadFile(protocol.KeyFile);
-            files.ReadFile(protocol.AuthorityFile);
-            files.ReadFolder(protocol.AuthorityFolder);
+            files.ReadFile(protocol.CAFile);
+            files.ReadFolder(protocol.CADirectory);
         }
 
         files.Fingerprint = files.ComputeFingerprint();
@@ -81,7 +81,7 @@ internal sealed class TlsFiles
 
         try
         {
-            var files = AuthorityFiles.Under(path);
+            var files = CAFiles.Under(path);
             _folders[path] = files;
             foreach (var file in files)
             {

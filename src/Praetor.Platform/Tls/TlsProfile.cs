@@ -34,8 +34,8 @@ public sealed class TlsProfile
 
         (Settings, _mesh) = (settings, mesh);
         _ofFile = CertificateOf(settings, files);
-        Authorities = AuthoritiesOf(settings, files, _skipped);
-        Expiry = ChainExpiry.Of(_ofFile, Authorities);
+        CACertificates = CACertificatesOf(settings, files, _skipped);
+        Expiry = ChainExpiry.Of(_ofFile, CACertificates);
         _suites = settings.CipherSuites.Count > 0 ? PolicyOf(settings.CipherSuites) : null;
     }
 
@@ -52,7 +52,7 @@ public sealed class TlsProfile
         };
 
     /// <summary>The authorities that peers' certificates must be signed by; null if none are configured.</summary>
-    public CertificateTrust? Authorities { get; }
+    public CertificateTrust? CACertificates { get; }
 
     /// <summary>The first certificate to expire between the agent's own and its authority; null without certificates.</summary>
     public ChainExpiry? Expiry { get; }
@@ -82,14 +82,14 @@ public sealed class TlsProfile
         CancellationToken cancellationToken
     ) => AcceptAsync(connection, protocols, Settings.VerifiesIncoming, cancellationToken);
 
-    /// <summary>The same, but the client must have a trusted certificate whatever the rules say. Needs <see cref="Authorities"/>.</summary>
+    /// <summary>The same, but the client must have a trusted certificate whatever the rules say. Needs <see cref="CACertificates"/>.</summary>
     public ValueTask<SslStream> AcceptVerifiedAsync(
         Stream connection,
         IReadOnlyList<SslApplicationProtocol> protocols,
         CancellationToken cancellationToken
     )
     {
-        Invariant.Check(Authorities is not null, "A client is verified with authorities.");
+        Invariant.Check(CACertificates is not null, "A client is verified with authorities.");
         return AcceptAsync(connection, protocols, verifiesClient: true, cancellationToken);
     }
 
@@ -167,14 +167,14 @@ public sealed class TlsProfile
         var client = new TlsClient
         {
             // As in Consul: without verify_outgoing a connection is encrypted, but the server is not authenticated.
-            Trust = Settings.VerifiesOutgoing ? Authorities : null,
+            Trust = Settings.VerifiesOutgoing ? CACertificates : null,
             VerifiesHost = Settings.VerifiesServerName || _mesh.VerifiesServerName,
             Certificate = Certificate,
         };
         return ConnectAsync(connection, client.Options(serverName), cancellationToken);
     }
 
-    /// <summary>The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say. Needs <see cref="Authorities"/>.</summary>
+    /// <summary>The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say. Needs <see cref="CACertificates"/>.</summary>
     public async ValueTask<SslStream> ConnectVerifiedAsync(
         Stream connection,
         string serverName,
@@ -182,8 +182,8 @@ public sealed class TlsProfile
         CancellationToken cancellationToken
     )
     {
-        Invariant.Check(Authorities is not null, "A server is verified with authorities.");
-        var options = new TlsClient { Trust = Authorities, Certificate = Certificate }.Options(serverName);
+        Invariant.Check(CACertificates is not null, "A server is verified with authorities.");
+        var options = new TlsClient { Trust = CACertificates, Certificate = Certificate }.Options(serverName);
         options.ApplicationProtocols = [protocol];
         var tls = await ConnectAsync(connection, options, cancellationToken);
         if (tls.NegotiatedApplicationProtocol != protocol)
@@ -227,7 +227,7 @@ public sealed class TlsProfile
         var server = new TlsServer
         {
             Certificate = Certificate ?? throw new AuthenticationException("cert_file and key_file are not configured"),
-            ClientTrust = verifiesClient ? Authorities : null,
+            ClientTrust = verifiesClient ? CACertificates : null,
             FurtherTrust = furtherTrust,
         };
         var options = server.Options(refusal => refused(refusal.Details));
@@ -260,10 +260,12 @@ public sealed class TlsProfile
     private static string? FaultOf(TlsProtocolSettings settings) =>
         settings switch
         {
-            { VerifiesIncoming: true, HasAuthorities: false } => "VerifyIncoming set, and no CA certificate provided!",
+            { VerifiesIncoming: true, HasCACertificates: false } =>
+                "VerifyIncoming set, and no CA certificate provided!",
             { VerifiesIncoming: true, HasCertificate: false, AutoCertificate: AutoCertificateUse.Never } =>
                 "VerifyIncoming set, and no Cert/Key pair provided!",
-            { VerifiesOutgoing: true, HasAuthorities: false } => "VerifyOutgoing set, and no CA certificate provided!",
+            { VerifiesOutgoing: true, HasCACertificates: false } =>
+                "VerifyOutgoing set, and no CA certificate provided!",
             _ => null,
         };
 
@@ -297,19 +299,22 @@ public sealed class TlsProfile
         }
     }
 
-    private static CertificateTrust? AuthoritiesOf(TlsProtocolSettings settings, TlsFiles files, List<string> skipped)
+    private static CertificateTrust? CACertificatesOf(
+        TlsProtocolSettings settings,
+        TlsFiles files,
+        List<string> skipped
+    )
     {
-        if (!settings.HasAuthorities)
+        if (!settings.HasCACertificates)
         {
             return null;
         }
 
-        var doing = settings.AuthorityFile.Length > 0 ? "Error loading CA File" : "Error loading CA Path";
+        var doing = settings.CAFile.Length > 0 ? "Error loading CA File" : "Error loading CA Path";
         try
         {
-            var paths =
-                settings.AuthorityFile.Length > 0 ? [settings.AuthorityFile] : files.FilesOf(settings.AuthorityFolder);
-            return AuthorityFiles.TrustOf(paths, files.TextOf, skipped.Add);
+            var paths = settings.CAFile.Length > 0 ? [settings.CAFile] : files.FilesOf(settings.CADirectory);
+            return CAFiles.TrustOf(paths, files.TextOf, skipped.Add);
         }
         catch (Exception wrong) when (wrong is CryptographicException or TlsFileException)
         {

@@ -41,18 +41,18 @@ public sealed class X509Issuer : ICertificateIssuer
     }
 
     /// <inheritdoc/>
-    public CertificateFacts FactsOf(string certificate)
+    public CertificateDetails DetailsOf(string certificate)
     {
         using var loaded = MeshCertificates.FromPem(certificate);
         var serial = new BigInteger(loaded.SerialNumberBytes.Span, isUnsigned: true, isBigEndian: true);
         var issuer = loaded.Extensions.OfType<X509AuthorityKeyIdentifierExtension>().FirstOrDefault()?.KeyIdentifier;
-        return new CertificateFacts
+        return new CertificateDetails
         {
             Fingerprint = ColonHex.Of(loaded.GetCertHash()),
             Key = KeyOf(loaded.PublicKey),
             KeyId = ColonHex.Of(MeshCertificates.KeyIdOf(loaded)),
             AuthorityKeyId = ColonHex.Of(issuer.GetValueOrDefault().Span),
-            IsAuthority = loaded.Extensions.Any(static it =>
+            IsCA = loaded.Extensions.Any(static it =>
                 it is X509BasicConstraintsExtension { CertificateAuthority: true }
             ),
             Names = NamesIn(loaded.Extensions),
@@ -74,7 +74,7 @@ public sealed class X509Issuer : ICertificateIssuer
         [
             .. plan.Role == CertificateRole.Leaf
                 ? MeshCertificates.ForLeaf()
-                : MeshCertificates.ForAuthority(signsOnlyLeaves: plan.Role == CertificateRole.Intermediate),
+                : MeshCertificates.ForCA(signsOnlyLeaves: plan.Role == CertificateRole.Intermediate),
             new X509SubjectKeyIdentifierExtension(MeshCertificates.KeyIdOf(subject), critical: false),
             ExtensionOf(plan.Names),
         ];

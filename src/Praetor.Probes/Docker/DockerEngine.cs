@@ -2,8 +2,8 @@ using System.Net.Sockets;
 using System.Text.Json;
 using Docker.DotNet;
 using Docker.DotNet.Models;
-using Praetor.Client.Connecting;
 using Praetor.Foundation.Text;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes.Docker;
 

@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
-using Praetor.Client.Connecting;
 using Praetor.Model.Services;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes.Docker;
 

@@ -2,7 +2,7 @@ using System.Net;
 using Docker.DotNet;
 using Docker.DotNet.Handler.Abstractions;
 using Microsoft.Extensions.Logging;
-using Praetor.Client.Connecting;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Probes.Docker;
 
@@ -14,7 +14,7 @@ namespace Praetor.Probes.Docker;
 internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
 {
     // Answers are some hundred bytes; only the output of a command is longer, and that is not read as a whole. A longer answer fails.
-    private const int AnswerLengthMax = 65_536;
+    private const int ResponseLengthMax = 65_536;
 
     /// <summary>A client without a timeout of its own. It asks for no version of the API, so the engine uses its newest.</summary>
     public static DockerClient ClientOf(DockerHost host) =>
@@ -30,13 +30,13 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
         DockerHost transportOptions,
         ResolvedClientOptions clientOptions,
         ILogger logger
-    ) => new(new BoundedAnswers(transportOptions.Handler()), transportOptions.Url);
+    ) => new(new BoundedResponses(transportOptions.Handler()), transportOptions.Url);
 
     public async Task<WriteClosableStream> HijackStreamAsync(HttpContent content) =>
         new CommandStream(await content.ReadAsStreamAsync());
 
     /// <summary>Reads each answer before the library does, except the output of a command, for which the library asks with an upgrade.</summary>
-    private sealed class BoundedAnswers(HttpMessageHandler inner) : DelegatingHandler(inner)
+    private sealed class BoundedResponses(HttpMessageHandler inner) : DelegatingHandler(inner)
     {
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
@@ -46,7 +46,7 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
             var response = await base.SendAsync(request, cancellationToken);
             if (request.Headers.Upgrade.Count == 0 || response.StatusCode >= HttpStatusCode.BadRequest)
             {
-                await response.Content.LoadIntoBufferAsync(AnswerLengthMax, cancellationToken);
+                await response.Content.LoadIntoBufferAsync(ResponseLengthMax, cancellationToken);
             }
 
             return response;

@@ -4,7 +4,7 @@ using Envoy.Type.Matcher.V3;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Tls;
-using Condition = System.Func<Praetor.Proxy.Matching.RequestFacts, bool>;
+using Condition = System.Func<Praetor.Proxy.Matching.RequestAttributes, bool>;
 
 namespace Praetor.Proxy.Authorization;
 
@@ -49,8 +49,8 @@ internal sealed class AccessRules
 
     /// <summary>Why the traffic is denied, for the log; null if it is allowed.</summary>
     /// <param name="destination">The service that is called.</param>
-    /// <param name="request"><see cref="RequestFacts.None"/> for a connection.</param>
-    public string? DenialOf(Caller caller, string destination, RequestFacts request)
+    /// <param name="request"><see cref="RequestAttributes.None"/> for a connection.</param>
+    public string? DenialOf(DownstreamIdentity caller, string destination, RequestAttributes request)
     {
         if (!_byCaller.TryGetValue(caller.Uri, out var matches))
         {
@@ -65,7 +65,7 @@ internal sealed class AccessRules
         var isAllowed = matches(request) == _allowsMatches;
         return request.IsTooCostly ? "denied: the regular expressions of the intentions take too long for a request"
             : isAllowed ? null
-            : caller == Caller.Anonymous ? "denied: the request lacks a valid JWT with the required claims"
+            : caller == DownstreamIdentity.Anonymous ? "denied: the request lacks a valid JWT with the required claims"
             : _allowsMatches ? $"denied: no intention allows {caller.Service} => {destination}"
             : $"denied by intention {caller.Service} => {destination}";
     }
@@ -78,9 +78,9 @@ internal sealed class AccessRules
             { OrIds: { } any } => Any(any.Ids.Select(Of)),
             { NotId: { } other } => Not(Of(other)),
             { Authenticated: { } identity } => Identified(
-                identity.PrincipalName is { } name ? Matchers.Of(name) : static (_, _) => true
+                identity.PrincipalName is { } name ? CompiledMatchers.Of(name) : static (_, _) => true
             ),
-            { Header: { } header } => Fixed(Matchers.Of(header)),
+            { Header: { } header } => Fixed(CompiledMatchers.Of(header)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
             _ => throw new RefusedResourceException("a principal is empty"),
         };
@@ -92,8 +92,8 @@ internal sealed class AccessRules
             { AndRules: { } all } => All(all.Rules.Select(Of)),
             { OrRules: { } any } => Any(any.Rules.Select(Of)),
             { NotRule: { } other } => Not(Of(other)),
-            { UrlPath: { } path } => AtPath(Matchers.Of(path.Path)),
-            { Header: { } header } => Fixed(Matchers.Of(header)),
+            { UrlPath: { } path } => AtPath(CompiledMatchers.Of(path.Path)),
+            { Header: { } header } => Fixed(CompiledMatchers.Of(header)),
             { Metadata: { } claim } => Fixed(ClaimOf(claim)),
             _ => throw new RefusedResourceException("a permission is empty"),
         };
@@ -105,7 +105,7 @@ internal sealed class AccessRules
             throw RefusedResourceException.Unsupported($"a rule on the metadata of {matcher.Filter}");
         }
 
-        var matches = Matchers.Of(matcher.Value?.StringMatch);
+        var matches = CompiledMatchers.Of(matcher.Value?.StringMatch);
         string[] path = [.. matcher.Path.Skip(1).Select(static it => it.Key)];
         return request =>
             matcher.Invert
@@ -134,10 +134,10 @@ internal sealed class AccessRules
             };
 
     private static Rule All(IEnumerable<Rule> rules) =>
-        Joined([.. rules], (Neutral: Always, Decisive: Never), Matchers.All);
+        Joined([.. rules], (Neutral: Always, Decisive: Never), CompiledMatchers.All);
 
     private static Rule Any(IEnumerable<Rule> rules) =>
-        Joined([.. rules], (Neutral: Never, Decisive: Always), Matchers.Any);
+        Joined([.. rules], (Neutral: Never, Decisive: Always), CompiledMatchers.Any);
 
     private static Rule Joined(
         Rule[] rules,

@@ -9,13 +9,13 @@ namespace Praetor.Proxy.Authorization;
 internal sealed class JwtFilter : IRequestFilter
 {
     private readonly Dictionary<string, JwtVerifier> _verifiers;
-    private readonly List<(Func<RequestFacts, bool> Applies, Requirement IsMet)> _rules;
+    private readonly List<(Func<RequestAttributes, bool> Applies, Requirement IsMet)> _rules;
 
     /// <exception cref="RefusedResourceException">A provider or a rule is invalid.</exception>
     public JwtFilter(JwtAuthentication settings, TableContext context)
     {
         _verifiers = settings.Providers.ToDictionary(static it => it.Key, it => new JwtVerifier(it.Value, context));
-        _rules = [.. settings.Rules.Select(rule => (Matchers.Of(rule.Match), Of(rule.Requires)))];
+        _rules = [.. settings.Rules.Select(rule => (CompiledMatchers.Of(rule.Match), Of(rule.Requires)))];
     }
 
     private delegate Task<bool> Requirement(HttpCall call, List<string> verified);

@@ -57,7 +57,7 @@ internal sealed class JwtVerifier
     /// <summary>Null if the request has a valid token, whose claims it then has; otherwise why not.</summary>
     /// <param name="verified">Gets the name of a field with a valid token that the application must not see.</param>
     public async Task<string?> FaultOfAsync(
-        RequestFacts request,
+        RequestAttributes request,
         List<string> verified,
         CancellationToken cancellationToken
     )
@@ -104,7 +104,7 @@ internal sealed class JwtVerifier
     }
 
     /// <summary>The first token in the provider's places, and the field that has it.</summary>
-    private (string Text, string? Header)? Find(RequestFacts request)
+    private (string Text, string? Header)? Find(RequestAttributes request)
     {
         foreach (var place in _headers)
         {
@@ -157,13 +157,13 @@ internal sealed class JwtVerifier
         try
         {
             var source = _context.ClusterOf(cluster) ?? throw new IOException($"there is no cluster {cluster}");
-            var answer = await _context.Services.Web.SendAsync(
-                new WebCall(url) { Authorities = source.Dialer.Tls?.Authorities ?? "" },
+            var response = await _context.Services.Web.SendAsync(
+                new WebCall(url) { CACertificates = source.Dialer.Tls?.CACertificates ?? "" },
                 CancellationToken.None
             );
-            return answer.IsSuccess
-                ? VerificationKey.SetOf(ForeignJson.Read(answer.Body))
-                : throw new IOException($"the status is {answer.Status}");
+            return response.IsSuccess
+                ? VerificationKey.SetOf(ForeignJson.Read(response.Body))
+                : throw new IOException($"the status is {response.Status}");
         }
         catch (IOException failure)
         {

@@ -20,7 +20,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
     // YARP takes these for fields of one hop, and applications need them.
     private static readonly string[] KeptOfRequests = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
-    private static readonly string[] KeptOfAnswers = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
+    private static readonly string[] KeptOfResponses = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
 
     // The application gets the path that the intentions have seen, byte for byte.
     private static readonly UriCreationOptions Unchanged = new()
@@ -30,7 +30,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
     private readonly HttpCall _call = forwarding.Call;
     private readonly long _began = time.GetTimestamp();
-    private bool _isAnswered;
+    private bool _hasResponse;
     private bool _isComplete;
 
     /// <summary>Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been asked.</summary>
@@ -65,7 +65,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
         var (reply, retriable) = ReplyOf(error, failure);
         if (
-            !_isAnswered
+            !_hasResponse
             && reply is { Status: >= 500 }
             && !(retriable == AttemptFailure.Refused && forwarding.TryResend())
         )
@@ -140,7 +140,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             throw new HttpRequestException(HttpRequestError.InvalidResponse);
         }
 
-        _isAnswered = true;
+        _hasResponse = true;
         var (status, grpcStatus) = ((int)proxyResponse.StatusCode, ValueOf(proxyResponse.Headers, "grpc-status"));
 
         // The statuses of gRPC that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable, data loss.
@@ -184,12 +184,12 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     }
 
     /// <summary>.NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.</summary>
-    private bool IsPossible(HttpResponseMessage answer) =>
-        (int)answer.StatusCode switch
+    private bool IsPossible(HttpResponseMessage result) =>
+        (int)result.StatusCode switch
         {
             101 => _call.IsWebSocket
-                && "websocket".Equals(ValueOf(answer.Headers, "Upgrade"), StringComparison.OrdinalIgnoreCase),
-            204 or 205 => ValueOf(answer.Content.Headers, "Content-Length") is null or "0",
+                && "websocket".Equals(ValueOf(result.Headers, "Upgrade"), StringComparison.OrdinalIgnoreCase),
+            204 or 205 => ValueOf(result.Content.Headers, "Content-Length") is null or "0",
             var status => status >= 200,
         };
 
@@ -197,37 +197,37 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;
 
     private static async Task BridgeAsync(
-        HttpResponseMessage answer,
+        HttpResponseMessage result,
         HttpResponse response,
         CancellationToken cancellationToken
     )
     {
-        await answer.Content.LoadIntoBufferAsync(BridgedLengthMax, cancellationToken);
-        if (ValueOf(answer.TrailingHeaders, "grpc-status") is { } status)
+        await result.Content.LoadIntoBufferAsync(BridgedLengthMax, cancellationToken);
+        if (ValueOf(result.TrailingHeaders, "grpc-status") is { } status)
         {
             (response.Headers.GrpcStatus, response.Headers.GrpcMessage) = (
                 status,
-                ValueOf(answer.TrailingHeaders, "grpc-message")
+                ValueOf(result.TrailingHeaders, "grpc-message")
             );
         }
 
-        response.ContentLength = answer.Content.Headers.ContentLength;
+        response.ContentLength = result.Content.Headers.ContentLength;
         response.StatusCode = response.Headers.GrpcStatus is [] or ["0"]
             ? response.StatusCode
             : StatusCodes.Status503ServiceUnavailable;
     }
 
-    private void EditFields(HttpResponseMessage answer, IHeaderDictionary headers)
+    private void EditFields(HttpResponseMessage result, IHeaderDictionary headers)
     {
-        foreach (var name in KeptOfAnswers)
+        foreach (var name in KeptOfResponses)
         {
-            if (ValueOf(answer.Headers, name) is { } value)
+            if (ValueOf(result.Headers, name) is { } value)
             {
                 headers[name] = value;
             }
         }
 
-        foreach (var name in HopFields.NamedBy(ValueOf(answer.Headers, "Connection")))
+        foreach (var name in HopFields.NamedBy(ValueOf(result.Headers, "Connection")))
         {
             headers.Remove(name);
         }

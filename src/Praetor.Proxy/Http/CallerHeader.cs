@@ -12,7 +12,12 @@ internal static class CallerHeader
     public static void Apply(HttpCall call)
     {
         var headers = call.Request.Headers;
-        switch (call.Table.Settings.ForwardClientCertDetails, call.Downstream.Caller != Caller.Anonymous)
+        switch
+            (
+                call.Table.Settings.ForwardClientCertDetails,
+                call.Downstream.DownstreamIdentity != DownstreamIdentity.Anonymous
+            )
+
         {
             case (CertificateMode.AlwaysForwardOnly, _) or (CertificateMode.ForwardOnly, true):
                 break;
@@ -40,14 +45,17 @@ internal static class CallerHeader
             var details = call.Table.Settings.SetCurrentClientCertDetails ?? new Details();
             call.Downstream.CallerHeader = known = new(
                 call.Chain,
-                string.Join(';', PartsOf(call.Downstream.Caller, details).Prepend($"By={call.Chain.Tls?.OwnUri}"))
+                string.Join(
+                    ';',
+                    PartsOf(call.Downstream.DownstreamIdentity, details).Prepend($"By={call.Chain.Tls?.OwnUri}")
+                )
             );
         }
 
         return known.Item2;
     }
 
-    private static IEnumerable<string> PartsOf(Caller caller, Details details) =>
+    private static IEnumerable<string> PartsOf(DownstreamIdentity caller, Details details) =>
         new[]
         {
             $"Hash={caller.Hash}",

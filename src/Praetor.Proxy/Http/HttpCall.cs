@@ -7,7 +7,7 @@ using Praetor.Proxy.Routes;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>One request on its way through the proxy. Its task alone uses it, but for <see cref="Judge"/>.</summary>
+/// <summary>One request on its way through the proxy. Its task alone uses it, but for <see cref="Reauthorize"/>.</summary>
 internal sealed class HttpCall(
     HttpContext context,
     Downstream downstream,
@@ -25,10 +25,10 @@ internal sealed class HttpCall(
 
     public HttpTable Table => table;
 
-    public RequestFacts Request { get; set; } = RequestFacts.None;
+    public RequestAttributes Request { get; set; } = RequestAttributes.None;
 
     /// <summary>The request as the intentions have seen it, before a route changed it; null if there are none.</summary>
-    public RequestFacts? Authorized { get; set; }
+    public RequestAttributes? Authorized { get; set; }
 
     /// <summary>Null if none matches.</summary>
     public RouteEntry? Route { get; set; }
@@ -63,7 +63,7 @@ internal sealed class HttpCall(
     public string? Denial => _denial;
 
     /// <summary>Ends it if the intentions of a newer chain deny it. Its connection's lock is held, so it has not been disposed.</summary>
-    public void Judge(FilterChainTable newer)
+    public void Reauthorize(FilterChainTable newer)
     {
         var rules = (newer.Http?.Filters ?? []).Select(static it => it.Filter).OfType<RbacFilter>();
         if (

@@ -36,7 +36,7 @@ internal static class IncomingRequest
         var request = call.Context.Request;
         var tunnel = call.Context.Features.Get<IHttpExtendedConnectFeature>()?.Protocol;
         var target = TargetOf(call.Context.Features.GetRequiredFeature<IHttpRequestFeature>().RawTarget);
-        call.Request = new RequestFacts(tunnel is null ? request.Method : "GET", target, request.Headers)
+        call.Request = new RequestAttributes(tunnel is null ? request.Method : "GET", target, request.Headers)
         {
             Scheme = call.Chain.Tls is null ? "http" : "https",
         };
@@ -61,15 +61,15 @@ internal static class IncomingRequest
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";
 
-    private static LocalReply? RefusalOfHead(HttpRequest request, RequestFacts facts) =>
+    private static LocalReply? RefusalOfHead(HttpRequest request, RequestAttributes attributes) =>
         HttpProtocol.IsHttp10(request.Protocol)
             ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client uses HTTP/1.0, which is not supported")
-        : !Methods.Contains(facts.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
+        : !Methods.Contains(attributes.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
         : request.Headers.Host is not [{ Length: > 0 }] ? LocalReply.Malformed.Because("a request has no host")
-        : facts.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
-        || facts.Target.Contains('#', StringComparison.Ordinal)
+        : attributes.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
+        || attributes.Target.Contains('#', StringComparison.Ordinal)
             ? LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL")
-        : facts.Method == "CONNECT" || !facts.Target.StartsWith('/')
+        : attributes.Method == "CONNECT" || !attributes.Target.StartsWith('/')
             ? LocalReply.NoRoute.Because("a request has no path")
         : request.Headers.TransferEncoding is not { Count: > 0 } codings ? null
         // Kestrel has renamed the length.
@@ -193,7 +193,7 @@ internal static class IncomingRequest
         path = settings.MergeSlashes ? RequestPath.WithSlashesMerged(path) : path;
         if (path != request.Path)
         {
-            call.Request = new RequestFacts(
+            call.Request = new RequestAttributes(
                 request.Method,
                 path + request.Target[request.Path.Length..],
                 request.Headers

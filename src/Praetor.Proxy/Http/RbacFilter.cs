@@ -21,6 +21,6 @@ internal sealed class RbacFilter(RBAC? settings) : IRequestFilter
     }
 
     /// <summary>Why the request is denied; null if it is allowed.</summary>
-    public string? DenialOf(HttpCall call, RequestFacts request) =>
-        _rules?.DenialOf(call.Downstream.Caller, call.Chain.Service, request);
+    public string? DenialOf(HttpCall call, RequestAttributes request) =>
+        _rules?.DenialOf(call.Downstream.DownstreamIdentity, call.Chain.Service, request);
 }

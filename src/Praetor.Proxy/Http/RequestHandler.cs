@@ -34,12 +34,12 @@ internal sealed class RequestHandler(
             context.Response.Body = new ResponseBody(context.Response.Body, call, time);
         }
 
-        var answering = Task.CompletedTask;
+        var responding = Task.CompletedTask;
         try
         {
             if ((call.Failure = await RunAsync(call)) is { } reply)
             {
-                answering = AnswerAsync(call, reply);
+                responding = RespondAsync(call, reply);
             }
         }
         finally
@@ -49,7 +49,7 @@ internal sealed class RequestHandler(
             DropFields(call);
         }
 
-        await answering;
+        await responding;
     }
 
     /// <summary>
@@ -120,7 +120,7 @@ internal sealed class RequestHandler(
         return null;
     }
 
-    private static Task AnswerAsync(HttpCall call, LocalReply reply)
+    private static Task RespondAsync(HttpCall call, LocalReply reply)
     {
         if (!call.Context.Response.HasStarted)
         {

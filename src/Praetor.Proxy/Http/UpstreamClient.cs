@@ -90,8 +90,8 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
         private static readonly TimeSpan DropTimeMax = TimeSpan.FromSeconds(5);
 
         private long? _brokenAt;
-        private volatile bool _awaitsAnswer;
-        private bool _hasAnswered;
+        private volatile bool _awaitsResponse;
+        private bool _hasResponded;
         private ReadOnlyMemory<byte> _unread;
 
         /// <summary>
@@ -113,7 +113,7 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
                 return;
             }
 
-            _awaitsAnswer = true;
+            _awaitsResponse = true;
             try
             {
                 await connection.Stream.WriteAsync(buffer, cancellationToken);
@@ -140,11 +140,11 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
             var count = await connection.Stream.ReadAsync(buffer, cancellationToken);
             if (count == 0)
             {
-                return !buffer.IsEmpty && _awaitsAnswer ? throw new IOException("the connection was closed") : 0;
+                return !buffer.IsEmpty && _awaitsResponse ? throw new IOException("the connection was closed") : 0;
             }
 
-            count = _hasAnswered ? count : TakeFirstAnswer(buffer.Span[..count]);
-            (_awaitsAnswer, _hasAnswered) = (false, true);
+            count = _hasResponded ? count : TakeFirstResponse(buffer.Span[..count]);
+            (_awaitsResponse, _hasResponded) = (false, true);
             return count;
         }
 
@@ -158,7 +158,7 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
         /// A server of HTTP/1.0 closes the connection after its answer without saying so (RFC 9112, section 9.3), and .NET's client would send the next
         /// request into that close. So the client reads a field that says it, after the status line. Returns how many bytes the client gets now.
         /// </summary>
-        private int TakeFirstAnswer(ReadOnlySpan<byte> bytes)
+        private int TakeFirstResponse(ReadOnlySpan<byte> bytes)
         {
             var lineLength = bytes.IndexOf((byte)'\n') + 1;
             if (lineLength == 0 || !bytes.StartsWith("HTTP/1.0 "u8) || bytes.StartsWith("HTTP/1.0 101"u8))

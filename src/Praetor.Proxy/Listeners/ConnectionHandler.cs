@@ -94,10 +94,10 @@ internal sealed class ConnectionHandler(
                     await ClientHello.PeekAsync(downstream.Connection, timeout.Token);
                 }
 
-                downstream.Caller = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
+                downstream.DownstreamIdentity = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
             }
 
-            return downstream.Judge(tables, chain) is { } denial ? LocalReply.Denied.Because(denial) : null;
+            return downstream.Reauthorize(tables, chain) is { } denial ? LocalReply.Denied.Because(denial) : null;
         }
         catch (AuthenticationException failure)
         {

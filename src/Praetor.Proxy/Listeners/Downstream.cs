@@ -38,7 +38,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <inheritdoc cref="ListenerTable.IsInbound"/>
     public bool IsInbound { get; set; }
 
-    public Caller Caller { get; set; } = Caller.Anonymous;
+    public DownstreamIdentity DownstreamIdentity { get; set; } = DownstreamIdentity.Anonymous;
 
     /// <summary>The newest chain that it fits; null before the handshake has ended.</summary>
     public FilterChainTable? Chain => _chain;
@@ -74,7 +74,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// </summary>
     /// <param name="listeners">Read under the lock, so that of two calls at once the later one has the newer listener.</param>
     /// <param name="first">The chain of its handshake, at the first call; else null.</param>
-    public string? Judge(Resources.ProxyTables listeners, FilterChainTable? first = null)
+    public string? Reauthorize(Resources.ProxyTables listeners, FilterChainTable? first = null)
     {
         lock (_gate)
         {
@@ -90,7 +90,10 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
             )
             {
                 // The intentions for a peer go with its roots, so the default would decide from now on.
-                if (before.Tls?.HasDomainOf(Caller) == true && chain.Tls?.HasDomainOf(Caller) == false)
+                if (
+                    before.Tls?.HasDomainOf(DownstreamIdentity) == true
+                    && chain.Tls?.HasDomainOf(DownstreamIdentity) == false
+                )
                 {
                     return "the service is no longer exported to the client's cluster";
                 }
@@ -98,10 +101,10 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 _chain = chain;
                 foreach (var call in _calls)
                 {
-                    call.Judge(chain);
+                    call.Reauthorize(chain);
                 }
 
-                return chain.DenialOf(Caller);
+                return chain.DenialOf(DownstreamIdentity);
             }
 
             // Without a chain of its kind, no later deny could reach it. A connection of the application itself has none to expect.
@@ -116,15 +119,15 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     }
 
     /// <summary>Has later changes of the intentions reach a request, until <see cref="Forget"/>.</summary>
-    /// <param name="judgedBy">The chain whose filters have let it pass.</param>
-    public void Watch(HttpCall call, FilterChainTable judgedBy)
+    /// <param name="authorizedBy">The chain whose filters have let it pass.</param>
+    public void Watch(HttpCall call, FilterChainTable authorizedBy)
     {
         lock (_gate)
         {
             _calls.Add(call);
-            if (_chain is { } newest && newest != judgedBy)
+            if (_chain is { } newest && newest != authorizedBy)
             {
-                call.Judge(newest);
+                call.Reauthorize(newest);
             }
         }
     }

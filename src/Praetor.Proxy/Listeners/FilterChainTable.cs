@@ -96,10 +96,13 @@ internal sealed class FilterChainTable
     public string Service => Tls?.OwnService ?? "";
 
     /// <summary>Why a connection of the caller is denied; null if it is allowed.</summary>
-    public string? DenialOf(Caller caller) =>
-        caller == Caller.Anonymous && Tls?.RequiresCertificate == true
+    public string? DenialOf(DownstreamIdentity caller) =>
+        caller == DownstreamIdentity.Anonymous && Tls?.RequiresCertificate == true
             ? "denied: the client presented no certificate"
-            : _rules.Select(it => it.DenialOf(caller, Service, RequestFacts.None)).OfType<string>().FirstOrDefault();
+            : _rules
+                .Select(it => it.DenialOf(caller, Service, RequestAttributes.None))
+                .OfType<string>()
+                .FirstOrDefault();
 
     private static IPNetwork NetworkOf(CidrRange range) =>
         IPNetwork.TryParse($"{range.AddressPrefix}/{range.PrefixLen ?? 0}", out var network)

@@ -8,31 +8,31 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>The pages on which an operator and a monitor read the state of the proxies of a process. They change nothing.</summary>
-internal sealed class AdminPages(IReadOnlyList<MeshProxy> proxies, TrafficMetrics metrics)
+internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMetrics metrics)
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <summary><c>/ready</c> alone: for the check of an ingress gateway, whose port any client reaches.</summary>
     public Task ServeReadinessAsync(HttpContext context) =>
-        context.Request.Path != "/ready" ? AnswerAsync(context, 404, "")
+        context.Request.Path != "/ready" ? RespondAsync(context, 404, "")
         : proxies.Select(static it => it.FaultOf()).OfType<string>().ToList() is { Count: > 0 } faults
-            ? AnswerAsync(context, 503, string.Join('\n', faults) + "\n")
-        : AnswerAsync(context, 200, "LIVE\n");
+            ? RespondAsync(context, 503, string.Join('\n', faults) + "\n")
+        : RespondAsync(context, 200, "LIVE\n");
 
     /// <summary>Also <c>/metrics</c>, under Envoy's name too.</summary>
     public Task ServeMetricsAsync(HttpContext context) =>
         context.Request.Path.Value is "/metrics" or "/stats/prometheus"
-            ? AnswerAsync(context, 200, metrics.Text(proxies.Sum(static it => it.Connections.All.Count())))
+            ? RespondAsync(context, 200, metrics.Text(proxies.Sum(static it => it.Connections.All.Count())))
             : ServeReadinessAsync(context);
 
     /// <summary>Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets nothing.</summary>
     public Task ServeAllAsync(HttpContext context) =>
         context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _)
-            ? AnswerAsync(context, 403, "Use localhost or an IP address.\n")
+            ? RespondAsync(context, 403, "Use localhost or an IP address.\n")
         : context.Request.Path == "/config"
-            ? AnswerAsync(context, 200, Configuration().ToJsonString(Indented) + "\n", "application/json")
+            ? RespondAsync(context, 200, Configuration().ToJsonString(Indented) + "\n", "application/json")
         : context.Request.Path == "/"
-            ? AnswerAsync(
+            ? RespondAsync(
                 context,
                 200,
                 "/ready    200 if all listeners are open, "
@@ -40,7 +40,7 @@ internal sealed class AdminPages(IReadOnlyList<MeshProxy> proxies, TrafficMetric
             )
         : ServeMetricsAsync(context);
 
-    private static Task AnswerAsync(
+    private static Task RespondAsync(
         HttpContext context,
         int status,
         string text,

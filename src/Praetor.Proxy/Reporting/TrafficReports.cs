@@ -38,13 +38,13 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         }
 
         traffic.IsCounted = true;
-        var (caller, tls) = (traffic.Downstream.Caller, traffic.Downstream.Chain?.Tls);
+        var (caller, tls) = (traffic.Downstream.DownstreamIdentity, traffic.Downstream.Chain?.Tls);
         var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
         {
             calls.Count(new(IsInbound: true, (caller.Service, ""), outcome));
         }
-        else if (caller == Caller.Anonymous && traffic.Cluster?.Destination.Target is { } target)
+        else if (caller == DownstreamIdentity.Anonymous && traffic.Cluster?.Destination.Target is { } target)
         {
             calls.Count(new(IsInbound: false, target, outcome));
         }
@@ -60,8 +60,8 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     {
         var downstream = traffic.Downstream;
         var (direction, source, destination) =
-            downstream.IsInbound || downstream.Caller.Service.Length > 0
-                ? ("inbound", downstream.Caller.Service, downstream.Chain?.Tls?.OwnService ?? service)
+            downstream.IsInbound || downstream.DownstreamIdentity.Service.Length > 0
+                ? ("inbound", downstream.DownstreamIdentity.Service, downstream.Chain?.Tls?.OwnService ?? service)
                 : ("outbound", service, traffic.Cluster?.Destination.Service ?? "");
         return new(
             direction,

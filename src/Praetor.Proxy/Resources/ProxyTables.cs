@@ -74,7 +74,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     {
         if (!_routes.ContainsKey(name))
         {
-            await WarmAsync(name, it => _held.ContainsKey((ResourceTypes.Routes, it)), cancellationToken);
+            await WarmAsync(name, it => _held.ContainsKey((TypeUrls.Routes, it)), cancellationToken);
         }
 
         return _routes.GetValueOrDefault(name);
@@ -82,7 +82,7 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     /// <summary>The names of the endpoints or the routes that clusters and listeners refer to. Only the source calls this.</summary>
     public HashSet<string> Wanted(string type) =>
-        type == ResourceTypes.Endpoints
+        type == TypeUrls.Endpoints
             ? [.. _clusters.Values.Select(static it => it.EndpointsName).OfType<string>()]
             : [.. _listeners.Values.SelectMany(static it => it.RouteNames)];
 
@@ -130,24 +130,24 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     {
         switch (type, message)
         {
-            case (ResourceTypes.Clusters, Cluster cluster):
+            case (TypeUrls.Clusters, Cluster cluster):
                 var upstream = new UpstreamCluster(cluster, context);
-                if (_held.GetValueOrDefault((ResourceTypes.Endpoints, upstream.EndpointsName ?? "")) is { } known)
+                if (_held.GetValueOrDefault((TypeUrls.Endpoints, upstream.EndpointsName ?? "")) is { } known)
                 {
                     upstream.Assign(known.Message as ClusterLoadAssignment);
                 }
 
                 _clusters[name] = upstream;
                 break;
-            case (ResourceTypes.Endpoints, ClusterLoadAssignment assignment):
+            case (TypeUrls.Endpoints, ClusterLoadAssignment assignment):
                 Assign(name, assignment);
                 break;
-            case (ResourceTypes.Listeners, Listener listener):
+            case (TypeUrls.Listeners, Listener listener):
                 var table = new ListenerTable(listener, context);
                 _listeners.Remove(name);
                 _listeners.Add(name, table);
                 break;
-            case (ResourceTypes.Routes, RouteConfiguration routes):
+            case (TypeUrls.Routes, RouteConfiguration routes):
                 _routes[name] = new RouteTable(routes, context);
                 break;
             default:
@@ -159,16 +159,16 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
     {
         switch (type)
         {
-            case ResourceTypes.Clusters:
+            case TypeUrls.Clusters:
                 _clusters.TryRemove(name, out _);
                 break;
-            case ResourceTypes.Endpoints:
+            case TypeUrls.Endpoints:
                 Assign(name, null);
                 break;
-            case ResourceTypes.Listeners:
+            case TypeUrls.Listeners:
                 _listeners.Remove(name);
                 break;
-            case ResourceTypes.Routes:
+            case TypeUrls.Routes:
                 _routes.TryRemove(name, out _);
                 break;
         }
@@ -184,11 +184,11 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 
     private void Publish(string type)
     {
-        if (type == ResourceTypes.Clusters)
+        if (type == TypeUrls.Clusters)
         {
             _byEndpoints = _clusters.Values.ToLookup(static it => it.EndpointsName);
         }
-        else if (type == ResourceTypes.Listeners)
+        else if (type == TypeUrls.Listeners)
         {
             _byAddress = _listeners
                 .Values.Reverse()

@@ -10,14 +10,14 @@ namespace Praetor.Proxy.Routes;
 internal sealed class RequestRewrite(RouteMatch match, RouteAction action)
 {
     private readonly GoPattern? _pattern = action.RegexRewrite is { } rewrite
-        ? Matchers.PatternOf(rewrite.Pattern?.Regex ?? "")
+        ? CompiledMatchers.PatternOf(rewrite.Pattern?.Regex ?? "")
         : null;
     private readonly string _prefix = Checked(action.PrefixRewrite);
     private readonly string _substitution = Checked(action.RegexRewrite?.Substitution ?? "");
     private readonly string _host = Checked(action.HostRewriteLiteral);
 
     /// <summary>The path with the query that is sent. Only the text that the route has matched is replaced.</summary>
-    public string TargetOf(RequestFacts request) =>
+    public string TargetOf(RequestAttributes request) =>
         _prefix.Length > 0 ? _prefix + request.Target[(match.HasPrefix ? match.Prefix.Length : request.Path.Length)..]
         : _pattern is not null ? Replaced(_pattern, request.Path) + request.Target[request.Path.Length..]
         : request.Target;

@@ -21,7 +21,7 @@ internal sealed class RouteEntry
     private RouteEntry(Route route, VirtualHost host, TableContext context)
     {
         var action = route.Route_ ?? new RouteAction();
-        (Name, Matches) = (route.Name, Matchers.Of(route.Match));
+        (Name, Matches) = (route.Name, CompiledMatchers.Of(route.Match));
         Filters = route.TypedPerFilterConfig.ToDictionary(
             static it => it.Key,
             it => RequestFilters.ForRoute(it.Value, context)
@@ -61,7 +61,7 @@ internal sealed class RouteEntry
 
     public string Name { get; }
 
-    public Func<RequestFacts, bool> Matches { get; }
+    public Func<RequestAttributes, bool> Matches { get; }
 
     /// <summary>What takes the place of the listener's filters with these names.</summary>
     public IReadOnlyDictionary<string, IRequestFilter> Filters { get; }

@@ -32,7 +32,7 @@ internal sealed class RouteTable
     }
 
     /// <summary>Null if there is none.</summary>
-    public RouteEntry? Find(RequestFacts request)
+    public RouteEntry? Find(RequestAttributes request)
     {
         var host = request.Headers.Host.ToString();
         foreach (var route in _exact.GetValueOrDefault(host) ?? WildcardOf(host))

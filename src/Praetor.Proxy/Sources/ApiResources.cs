@@ -18,7 +18,7 @@ using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>Makes the resources of a TCP sidecar from <see cref="ApiFacts"/>, so that traffic takes the same way as with xDS.</summary>
+/// <summary>Makes the resources of a TCP sidecar from <see cref="SidecarWatches"/>, so that traffic takes the same way as with xDS.</summary>
 internal sealed class ApiResources
 {
     public const string PublicListenerName = "public_listener";
@@ -28,18 +28,24 @@ internal sealed class ApiResources
 
     private readonly AgentService _sidecar;
     private readonly AgentServiceProxy _proxy;
-    private readonly ApiFacts _facts;
+    private readonly SidecarWatches _watches;
     private readonly ServiceSpiffeId _own;
     private readonly CommonTlsContext _tls;
 
-    private ApiResources(AgentService sidecar, ApiFacts facts, ServiceSpiffeId own, CommonTlsContext tls) =>
-        (_sidecar, _proxy, _facts, _own, _tls) = (sidecar, sidecar.Proxy ?? new AgentServiceProxy(), facts, own, tls);
+    private ApiResources(AgentService sidecar, SidecarWatches attributes, ServiceSpiffeId own, CommonTlsContext tls) =>
+        (_sidecar, _proxy, _watches, _own, _tls) = (
+            sidecar,
+            sidecar.Proxy ?? new AgentServiceProxy(),
+            attributes,
+            own,
+            tls
+        );
 
     /// <summary>Null until the leaf and the roots have come.</summary>
-    public static ApiResources? Of(AgentService sidecar, ApiFacts facts, ProxyLog log)
+    public static ApiResources? Of(AgentService sidecar, SidecarWatches attributes, ProxyLog log)
     {
         if (
-            facts is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
+            attributes is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
             || !SpiffeUri.TryParse(leaf.ServiceURI, out var id, out _)
             || id is not ServiceSpiffeId own
         )
@@ -47,7 +53,7 @@ internal sealed class ApiResources
             return null;
         }
 
-        foreach (var (upstream, _) in facts.Upstreams.Where(static it => it.Watch is null))
+        foreach (var (upstream, _) in attributes.Upstreams.Where(static it => it.Watch is null))
         {
             log.Note(
                 $"the proxy opens no listener for the upstream {upstream.DestinationName}, because the upstream is in "
@@ -70,7 +76,7 @@ internal sealed class ApiResources
                 TrustedCa = new() { InlineString = string.Join('\n', roots.Select(static it => it.RootCert)) },
             },
         };
-        return new ApiResources(sidecar, facts, own, tls);
+        return new ApiResources(sidecar, attributes, own, tls);
     }
 
     /// <summary>By name; null for one whose facts have not come yet.</summary>
@@ -84,7 +90,7 @@ internal sealed class ApiResources
                 TimeoutOf(_proxy.Config, "local_connect_timeout_ms", 1000)
             ),
         };
-        foreach (var (upstream, watch) in _facts.Upstreams)
+        foreach (var (upstream, watch) in _watches.Upstreams)
         {
             all[NameOf(upstream)] = watch?.Value is { } found ? ClusterOf(upstream, found) : null;
         }
@@ -96,12 +102,12 @@ internal sealed class ApiResources
     public Dictionary<string, IMessage?> Listeners()
     {
         var all = new Dictionary<string, IMessage?>();
-        if (_facts.Verdicts is { } verdicts)
+        if (_watches.Verdicts is { } verdicts)
         {
             all[PublicListenerName] = verdicts.Value is { } known ? PublicListener(known) : null;
         }
 
-        foreach (var (upstream, watch) in _facts.Upstreams)
+        foreach (var (upstream, watch) in _watches.Upstreams)
         {
             var address =
                 upstream.LocalBindPort > 0

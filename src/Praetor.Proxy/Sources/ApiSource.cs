@@ -2,10 +2,10 @@ using System.Threading.Channels;
 using Envoy.Service.Discovery.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
-using Praetor.Client;
 using Praetor.Model.Services;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
@@ -119,8 +119,8 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         var changes = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );
-        var facts = new ApiFacts(client, registration);
-        var watches = facts.Watches.Select<IApiWatch, Func<CancellationToken, Task>>(it =>
+        var attributes = new SidecarWatches(client, registration);
+        var watches = attributes.Watches.Select<IApiWatch, Func<CancellationToken, Task>>(it =>
             token => it.RunAsync(() => changes.Writer.TryWrite(true), Retries, log, time, token)
         );
         await UntilFirstEndsAsync([BuildAsync, .. watches], stopping);
@@ -129,10 +129,10 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         {
             while (await changes.Reader.ReadAsync(ended))
             {
-                if (ApiResources.Of(registration, facts, log) is { } resources)
+                if (ApiResources.Of(registration, attributes, log) is { } resources)
                 {
-                    Replace(tables, ResourceTypes.Clusters, resources.Clusters());
-                    Replace(tables, ResourceTypes.Listeners, resources.Listeners());
+                    Replace(tables, TypeUrls.Clusters, resources.Clusters());
+                    Replace(tables, TypeUrls.Listeners, resources.Listeners());
                 }
             }
         }

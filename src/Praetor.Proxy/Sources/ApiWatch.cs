@@ -1,8 +1,8 @@
-using Praetor.Client;
 using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Proxy.Reporting;
+using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
@@ -15,8 +15,8 @@ internal interface IApiWatch
 
 /// <summary>Asks with blocking queries. An answer without an index, as that of a prepared query, is asked for again after a time.</summary>
 /// <param name="subject">Names the answer in the log.</param>
-/// <param name="ask">Throws <see cref="ApiException"/>.</param>
-internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadAnswer<T>>> ask)
+/// <param name="request">Throws <see cref="ApiException"/>.</param>
+internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> request)
     : IApiWatch
     where T : class
 {
@@ -38,13 +38,13 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     {
         var isPolled = false;
         var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking };
-        await follower.RunAsync(AskAsync, stopping);
+        await follower.RunAsync(RequestAsync, stopping);
 
-        async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
+        async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken ended)
         {
             try
             {
-                (_value, index) = await ask(new ReadOptions { WaitIndex = index }, ended);
+                (_value, index) = await request(new ReadOptions { WaitIndex = index }, ended);
                 isPolled = index == 0;
                 changed();
                 return index;

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json.Nodes;
-using Praetor.Client;
 using Praetor.Model.Services;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
@@ -25,7 +25,7 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
     {
         for (
             var changed = tables.Changed;
-            !tables.Held.ContainsKey((ResourceTypes.Listeners, ApiResources.PublicListenerName));
+            !tables.Held.ContainsKey((TypeUrls.Listeners, ApiResources.PublicListenerName));
             changed = tables.Changed
         )
         {

@@ -22,7 +22,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
 
     // Consul ends a connection that pings more often than every 15 s.
     private static readonly TimeSpan PingInterval = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(10);
 
     /// <summary>The gRPC port, or a Unix socket.</summary>
     public required EndPoint Agent { get; init; }
@@ -54,7 +54,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
                 "source",
                 $"cannot get configuration from {Agent}, so the proxy keeps using its last configuration: {reason}"
             );
-            failures = time.GetElapsedTime(began) > AnswerTimeMax ? 1 : failures;
+            failures = time.GetElapsedTime(began) > ResponseTimeMax ? 1 : failures;
             await Task.Delay(Retries.After(failures), time, stopping);
         }
     }
@@ -74,7 +74,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         ).DeltaAggregatedResources(headers, cancellationToken: stopping);
         try
         {
-            await ExchangeAsync(call, new DeltaSession(tables), log, time, stopping);
+            await ExchangeAsync(call, new DeltaClientSession(tables), log, time, stopping);
             return "the agent closed the stream";
         }
         catch (RpcException ended)
@@ -87,7 +87,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
 
     private async Task ExchangeAsync(
         AsyncDuplexStreamingCall<DeltaDiscoveryRequest, DeltaDiscoveryResponse> call,
-        DeltaSession session,
+        DeltaClientSession session,
         ProxyLog log,
         TimeProvider time,
         CancellationToken stopping
@@ -185,10 +185,10 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         var handler = TlsClient.Default.Handler();
         (handler.UseProxy, handler.ConnectTimeout, handler.ConnectCallback) = (
             false,
-            AnswerTimeMax,
+            ResponseTimeMax,
             (_, cancellationToken) => ConnectAsync(cancellationToken)
         );
-        (handler.KeepAlivePingDelay, handler.KeepAlivePingTimeout) = (PingInterval, AnswerTimeMax);
+        (handler.KeepAlivePingDelay, handler.KeepAlivePingTimeout) = (PingInterval, ResponseTimeMax);
         return GrpcChannel.ForAddress(
             "http://localhost",
             new()

@@ -50,7 +50,7 @@ internal sealed class DownstreamTls
             ClientTrust = trust,
             TrustFor = domains is null ? null : shown => DomainTrustOf(domains, shown),
         };
-        (OwnUri, (OwnService, OwnDomain)) = (own.Uri, Caller.NamesOf(own.Uri));
+        (OwnUri, (OwnService, OwnDomain)) = (own.Uri, DownstreamIdentity.NamesOf(own.Uri));
         _origins =
         [
             .. (domains?.Keys.ToList() ?? (SpiffeUri.TryParse(own.Uri, out var id, out _) ? [id.Host] : [])).Select(
@@ -73,12 +73,12 @@ internal sealed class DownstreamTls
     public bool RequiresCertificate => _server.ClientTrust is not null;
 
     /// <summary>Whether a caller is of the proxy's own trust domain, or of that of a peer whose roots the chain has.</summary>
-    public bool HasDomainOf(Caller caller) =>
+    public bool HasDomainOf(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 
     /// <summary>Does the handshake, and returns who the client is.</summary>
     /// <exception cref="AuthenticationException">The handshake failed, or the client is not trusted.</exception>
-    public async Task<Caller> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
+    public async Task<DownstreamIdentity> AcceptAsync(SslStream stream, CancellationToken cancellationToken)
     {
         UntrustedPeerException? untrusted = null;
         var options = _server.Options(refusal => untrusted = refusal);
@@ -93,9 +93,9 @@ internal sealed class DownstreamTls
             throw untrusted;
         }
 
-        return !RequiresCertificate ? Caller.Anonymous
+        return !RequiresCertificate ? DownstreamIdentity.Anonymous
             : stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.UrisOf(shown) is [var uri]
-                ? new Caller(uri, shown)
+                ? new DownstreamIdentity(uri, shown)
             : throw new AuthenticationException("the client's certificate does not have exactly one URI");
     }
 

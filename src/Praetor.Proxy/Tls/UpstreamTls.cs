@@ -70,7 +70,7 @@ internal sealed class UpstreamTls
     }
 
     /// <summary>The roots in PEM; empty if the upstream is not verified.</summary>
-    public string Authorities => string.Concat(_client.Trust?.Pems ?? []);
+    public string CACertificates => string.Concat(_client.Trust?.Pems ?? []);
 
     /// <summary>Does the handshake, and checks who has answered.</summary>
     /// <exception cref="AuthenticationException">The handshake failed, or the upstream is not the expected one.</exception>

@@ -1,9 +1,9 @@
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
-using Praetor.Client;
 using Praetor.Foundation.Processes;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Commands;
 

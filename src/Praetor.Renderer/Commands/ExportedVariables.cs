@@ -1,5 +1,5 @@
-using Praetor.Client;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Commands;
 

@@ -1,10 +1,10 @@
 using System.Net;
 using System.Text;
 using System.Text.Json;
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;
@@ -21,22 +21,22 @@ internal static class CatalogFunctions
         functions
             .Add(
                 "services",
-                (string[] parts) => queries.AskForList(ServicesQuery(string.Concat(parts)), ConsulTypes.Services)
+                (string[] parts) => queries.FetchList(ServicesQuery(string.Concat(parts)), ConsulTypes.Services)
             )
-            .Add("nodes", (string[] parts) => queries.AskForList(NodesQuery(string.Concat(parts)), ConsulTypes.Nodes))
+            .Add("nodes", (string[] parts) => queries.FetchList(NodesQuery(string.Concat(parts)), ConsulTypes.Nodes))
             .Add(
                 "node",
                 (string[] parts) =>
-                    queries.Ask(new NodeQuery(new QueryText("catalog.node", QueryText.Node, string.Concat(parts))))
+                    queries.Fetch(new NodeQuery(new QueryText("catalog.node", QueryText.Node, string.Concat(parts))))
             )
-            .Add("partitions", () => queries.AskForList(PartitionsQuery(), ConsulTypes.Partitions))
+            .Add("partitions", () => queries.FetchList(PartitionsQuery(), ConsulTypes.Partitions))
             .Add(
                 new TemplateFunction(
                     "datacenters",
                     [GoType.Bool],
                     (_, all) =>
                         all.Length <= 1
-                            ? queries.AskForList(DatacentersQuery(all is [true]), GoType.StringList)
+                            ? queries.FetchList(DatacentersQuery(all is [true]), GoType.StringList)
                             : throw new TemplateException(
                                 $"datacenters: wrong number of arguments, expected 0 or 1, but got {all.Length}"
                             )
@@ -96,7 +96,7 @@ internal static class CatalogFunctions
             ServerKind.Consul,
             async (servers, cancellationToken) =>
             {
-                var all = (await servers.AskConsulAsync(ApiRequest.Get("/v1/catalog/datacenters"), cancellationToken))
+                var all = (await servers.QueryConsulAsync(ApiRequest.Get("/v1/catalog/datacenters"), cancellationToken))
                     .RequireOk()
                     .Body;
                 return (skipsUnreachable ? await ReachableAsync(servers, all, cancellationToken) : all, PollInterval);
@@ -122,7 +122,7 @@ internal static class CatalogFunctions
                 "/v1/catalog/services",
                 new ReadOptions { Datacenter = name, RequireConsistent = true }
             );
-            if ((await servers.AskConsulAsync(request, cancellationToken)).Status == HttpStatusCode.OK)
+            if ((await servers.QueryConsulAsync(request, cancellationToken)).Status == HttpStatusCode.OK)
             {
                 reachable.Add(json);
             }
@@ -136,12 +136,12 @@ internal static class CatalogFunctions
             "list.partitions",
             ServerKind.Consul,
             static async (servers, cancellationToken) =>
-                await servers.AskConsulAsync(ApiRequest.Get("/v1/partitions"), cancellationToken) is var answer
-                && answer.Status == HttpStatusCode.NotFound
+                await servers.QueryConsulAsync(ApiRequest.Get("/v1/partitions"), cancellationToken) is var response
+                && response.Status == HttpStatusCode.NotFound
                     ? throw new ApiException(
-                        $"Partitions are an enterprise feature: Unexpected response code: 404 ({answer.Text.Trim()})"
+                        $"Partitions are an enterprise feature: Unexpected response code: 404 ({response.Text.Trim()})"
                     )
-                    : (answer.RequireOk().Body, PollInterval),
+                    : (response.RequireOk().Body, PollInterval),
             static json =>
                 ReadList(ConsulTypes.Partitions, json.Items().OrderBy(static it => it.At("Name").Text(), ByteOrder))
         )
@@ -170,7 +170,7 @@ internal static class CatalogFunctions
         {
             if (_isOwn && index == 0)
             {
-                var self = await servers.AskConsulAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken);
+                var self = await servers.QueryConsulAsync(ApiRequest.Get("/v1/agent/self"), cancellationToken);
                 Path =
                     Prefix
                     + GoUrl.Segment(

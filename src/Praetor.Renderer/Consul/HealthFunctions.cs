@@ -22,7 +22,7 @@ internal static class HealthFunctions
                 (string[] parts) =>
                     parts is [] or ["", ..]
                         ? NoInstances
-                        : queries.Ask(QueryOf(kind, string.Join('|', parts))) ?? NoInstances
+                        : queries.Fetch(QueryOf(kind, string.Join('|', parts))) ?? NoInstances
             );
         }
 

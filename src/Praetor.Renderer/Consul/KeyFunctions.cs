@@ -16,11 +16,11 @@ internal static class KeyFunctions
     public static FunctionSet AddTo(FunctionSet functions, TemplateQueries queries)
     {
         object? ValueOf(string text, bool needsValue) =>
-            text.Length == 0 ? null : queries.Ask(KeyQuery(text, needsValue));
+            text.Length == 0 ? null : queries.Fetch(KeyQuery(text, needsValue));
 
         GoList PairsOf(string text, bool isFlat, bool isSafe)
         {
-            if (text.Length == 0 || ListQuery(text) is var query && queries.Ask(query) is not GoList all)
+            if (text.Length == 0 || ListQuery(text) is var query && queries.Fetch(query) is not GoList all)
             {
                 return NoPairs;
             }

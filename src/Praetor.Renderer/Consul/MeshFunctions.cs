@@ -16,24 +16,24 @@ internal static class MeshFunctions
             .Add(
                 "caRoots",
                 () =>
-                    queries.AskForList(
+                    queries.FetchList(
                         new BlockingQuery("connect.caroots", ServerKind.Consul, "/v1/agent/connect/ca/roots", RootsOf),
                         ConsulTypes.Roots
                     )
             )
             .Add(
                 "caLeaf",
-                (string[] names) => names is [{ Length: > 0 } name, ..] ? queries.Ask(LeafQuery(name)) : null
+                (string[] names) => names is [{ Length: > 0 } name, ..] ? queries.Fetch(LeafQuery(name)) : null
             )
             .Add(
                 "peerings",
-                (string[] parts) => queries.AskForList(PeeringsQuery(string.Concat(parts)), ConsulTypes.Peerings)
+                (string[] parts) => queries.FetchList(PeeringsQuery(string.Concat(parts)), ConsulTypes.Peerings)
             )
             .Add(
                 "exportedServices",
                 (string[] partitions) =>
                     partitions.Length <= 1
-                        ? queries.AskForList(ExportsQuery(string.Concat(partitions)), ConsulTypes.ExportedServices)
+                        ? queries.FetchList(ExportsQuery(string.Concat(partitions)), ConsulTypes.ExportedServices)
                         : throw new TemplateException(
                             $"exportedServices: wrong number of arguments, expected 0 or 1, but got {partitions.Length}"
                         )

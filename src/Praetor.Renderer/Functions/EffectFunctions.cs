@@ -1,12 +1,12 @@
 using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Files;
 using Praetor.Renderer.Commands;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Writing;
+using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Values;

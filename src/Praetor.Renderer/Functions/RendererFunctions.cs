@@ -1,4 +1,3 @@
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Ids;
 using Praetor.Renderer.Commands;
@@ -8,6 +7,7 @@ using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Vault;
+using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.Templates.Library;
@@ -60,7 +60,7 @@ internal sealed class RendererFunctions
         new NomadFunctions(queries, _nomadNamespace).AddTo(functions);
         functions.Add(
             "file",
-            (string path) => path.Length == 0 ? "" : queries.Ask(FileQueryOf(path.Trim(), template.Sandbox)) ?? ""
+            (string path) => path.Length == 0 ? "" : queries.Fetch(FileQueryOf(path.Trim(), template.Sandbox)) ?? ""
         );
 
         (TemplateRun? Run, GoNamed? Value) scratch = default;

@@ -32,7 +32,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
         functions
             .Add(
                 "nomadServices",
-                (string[] parts) => queries.AskForList(ServicesQuery(string.Concat(parts)), NomadTypes.Services)
+                (string[] parts) => queries.FetchList(ServicesQuery(string.Concat(parts)), NomadTypes.Services)
             )
             .Add(
                 "nomadService",
@@ -49,11 +49,11 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             )
             .Add(
                 "nomadVar",
-                (string text) => text.Length == 0 ? null : queries.Ask(VariableQuery(text, needsValue: true))
+                (string text) => text.Length == 0 ? null : queries.Fetch(VariableQuery(text, needsValue: true))
             )
             .Add(
                 "nomadVarExists",
-                (string text) => text.Length > 0 && queries.Ask(VariableQuery(text, needsValue: false)) is not null
+                (string text) => text.Length > 0 && queries.Fetch(VariableQuery(text, needsValue: false)) is not null
             )
             .Add("nomadVarList", (string[] parts) => Variables(string.Concat(parts), isSafe: false))
             .Add("nomadVarListSafe", (string[] parts) => Variables(string.Concat(parts), isSafe: true));
@@ -93,7 +93,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             Parameters = [.. PlaceOf(text), ("choose", choice)],
             IsShared = true,
         };
-        return queries.AskForList(query, NomadTypes.Instances);
+        return queries.FetchList(query, NomadTypes.Instances);
     }
 
     private static GoList InstancesOf(JsonElement json, string tag) =>
@@ -137,7 +137,7 @@ internal sealed partial class NomadFunctions(TemplateQueries queries, string def
             Parameters = [.. PlaceOf(text), ("prefix", text["name"].TrimStart('/'))],
             EmptyStatus = HttpStatusCode.Forbidden,
         };
-        var variables = queries.AskForList(query, NomadTypes.MetadataList);
+        var variables = queries.FetchList(query, NomadTypes.MetadataList);
         if (isSafe && variables.Items.Count == 0)
         {
             queries.WaitFor(query);

@@ -7,7 +7,7 @@ internal sealed class LiveQuery(Query query)
 {
     public Query Query => query;
 
-    public bool HasAnswer { get; set; }
+    public bool HasResponse { get; set; }
 
     public object? Value { get; set; }
 
@@ -24,7 +24,7 @@ internal sealed class QueryTable
     public int Count => _byName.Count;
 
     /// <summary>Whether every query has had an answer.</summary>
-    public bool IsAnswered => _byName.Values.All(static it => it.HasAnswer);
+    public bool IsCompleted => _byName.Values.All(static it => it.HasResponse);
 
     public bool Has(string name) => _byName.ContainsKey(name);
 
@@ -44,7 +44,7 @@ internal sealed class QueryTable
             return false;
         }
 
-        (live.HasAnswer, live.Value, live.Body) = (true, value, body);
+        (live.HasResponse, live.Value, live.Body) = (true, value, body);
         return true;
     }
 

@@ -12,7 +12,7 @@ internal sealed class TemplateQueries(QueryTable table)
     private HashSet<LiveQuery> _usedWithoutError = [];
 
     /// <summary>
-    /// Makes the query of the <see cref="SharedAnswers"/> that another process publishes; null if this process asks everything itself.
+    /// Makes the query of the <see cref="SharedResponses"/> that another process publishes; null if this process asks everything itself.
     /// </summary>
     public Func<Query>? SharedSource { get; set; }
 
@@ -24,7 +24,7 @@ internal sealed class TemplateQueries(QueryTable table)
 
     /// <summary>Those of them that have an answer which is not enough, such as an empty one for <c>safeLs</c>.</summary>
     public IEnumerable<Query> AwaitedAgain =>
-        _used.Where(it => it.HasAnswer && _awaited.Contains(it.Query.Name)).Select(static it => it.Query);
+        _used.Where(it => it.HasResponse && _awaited.Contains(it.Query.Name)).Select(static it => it.Query);
 
     public void BeginExecution()
     {
@@ -43,11 +43,11 @@ internal sealed class TemplateQueries(QueryTable table)
     }
 
     /// <summary>The query's value; null if it has no answer yet, and the function returns a placeholder.</summary>
-    public object? Ask(Query query)
+    public object? Fetch(Query query)
     {
         if (query.IsShared && SharedSource is { } source)
         {
-            if (Use(source()) is not SharedAnswers shared)
+            if (Use(source()) is not SharedResponses shared)
             {
                 WaitFor(query);
                 return null;
@@ -64,17 +64,17 @@ internal sealed class TemplateQueries(QueryTable table)
     }
 
     /// <summary>The same for a query whose value is a list of that type; the placeholder is an empty one.</summary>
-    public GoList AskForList(Query query, GoType type) => Ask(query) as GoList ?? new GoList(type, []);
+    public GoList FetchList(Query query, GoType type) => Fetch(query) as GoList ?? new GoList(type, []);
 
     /// <summary>
-    /// Like <see cref="Ask"/>, for a query that must not start with placeholders in its arguments: it starts only in an execution that has
+    /// Like <see cref="Fetch"/>, for a query that must not start with placeholders in its arguments: it starts only in an execution that has
     /// had all answers so far.
     /// </summary>
-    public object? AskWithFinalArguments(Query query)
+    public object? FetchWithFinalArguments(Query query)
     {
         if (_awaited.Count == 0 || table.Has(query.Name))
         {
-            return Ask(query);
+            return Fetch(query);
         }
 
         WaitFor(query);
@@ -88,7 +88,7 @@ internal sealed class TemplateQueries(QueryTable table)
     {
         var live = table.Use(query);
         _used.Add(live);
-        if (!live.HasAnswer)
+        if (!live.HasResponse)
         {
             WaitFor(query);
         }

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Text.Json;
-using Praetor.Client;
-using Praetor.Client.Asking;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Renderer.Queries;
 
@@ -36,18 +36,18 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
             WaitIndex = index,
             WaitTime = wait,
         };
-        var answer = await SendAsync(servers, options, cancellationToken);
-        if (options.AllowStale && answer.LastContact > staleMax)
+        var response = await SendAsync(servers, options, cancellationToken);
+        if (options.AllowStale && response.LastContact > staleMax)
         {
-            answer = await SendAsync(servers, options with { AllowStale = false }, cancellationToken);
+            response = await SendAsync(servers, options with { AllowStale = false }, cancellationToken);
         }
 
-        return new Reading(answer.Status == EmptyStatus ? [] : answer.RequireOk().Body, answer.Index);
+        return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index);
     }
 
     public override object? Decode(byte[] body) => JsonRecords.Parse(body, decode);
 
-    private Task<ApiAnswer> SendAsync(Servers servers, ReadOptions options, CancellationToken cancellationToken)
+    private Task<ApiResponse> SendAsync(Servers servers, ReadOptions options, CancellationToken cancellationToken)
     {
         var request = ApiRequest.Get(Path, options);
         foreach (var (parameter, value) in Parameters)

@@ -1,6 +1,6 @@
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Platform.Files;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Queries;
 

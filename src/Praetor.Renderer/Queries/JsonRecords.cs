@@ -1,7 +1,7 @@
 using System.Runtime.InteropServices;
 using System.Text.Json;
-using Praetor.Client;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Library;
 using Praetor.Templates.Values;

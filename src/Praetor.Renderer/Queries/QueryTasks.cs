@@ -1,12 +1,12 @@
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
-using Praetor.Client;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Rpc;
 using Praetor.Renderer.Running;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Queries;
 
@@ -26,7 +26,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
     /// For <c>-once</c>: blocking queries take turns for their first requests, and wait for <see cref="Resume"/> after their first answers.
     /// So their number is not limited by the connections that the agent takes.
     /// </summary>
-    public bool AsksOnce { get; init; }
+    public bool FetchesOnce { get; init; }
 
     public void Start(Query query)
     {
@@ -35,7 +35,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         background.Run(query.Name, token => FollowAsync(query, progress, token), stopping.Token);
     }
 
-    /// <summary>Has a running query follow changes despite <see cref="AsksOnce"/>.</summary>
+    /// <summary>Has a running query follow changes despite <see cref="FetchesOnce"/>.</summary>
     public void Resume(Query query) => _running[query].Progress.Resumed.TrySetResult();
 
     public void Stop(Query query)
@@ -54,13 +54,13 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
     {
         var (backoff, retriesMax) = RetryOf(query.Server);
         var failures = 0;
-        async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken cancellationToken)
+        async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken cancellationToken)
         {
             try
             {
-                var answered = await ReadAsync(query, index, progress, cancellationToken);
+                var responded = await ReadAsync(query, index, progress, cancellationToken);
                 failures = 0;
-                return answered;
+                return responded;
             }
             catch (ApiException failure) when (failures < retriesMax)
             {
@@ -73,7 +73,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         try
         {
             // No jitter: the operator configures the pauses, and the log announces them. An agent that returns may have lower indexes.
-            await new QueryFollower(backoff, jitter: null, servers.Time).RunAsync(AskAsync, stopping);
+            await new QueryFollower(backoff, jitter: null, servers.Time).RunAsync(RequestAsync, stopping);
         }
         catch (Exception last) when (last is ApiException or RendererException)
         {
@@ -92,7 +92,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         await Task.Delay(progress.Pause, servers.Time, cancellationToken);
         progress.Pause = TimeSpan.Zero;
         var reading = await (
-            AsksOnce && query is BlockingQuery
+            FetchesOnce && query is BlockingQuery
                 ? ReadInTurnAsync(query, index, progress, cancellationToken)
                 : query.ReadAsync(servers, index, cancellationToken)
         );
@@ -106,16 +106,16 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
             progress.Digest = digest;
             if (value is not null || !query.NeedsValue)
             {
-                progress.HasAnswered = true;
+                progress.HasResponded = true;
                 await inbox.WriteAsync(
-                    new RenderEvent.Answered(query, value, KeepsBodies && query.IsShared ? body : null),
+                    new RenderEvent.Fetched(query, value, KeepsBodies && query.IsShared ? body : null),
                     cancellationToken
                 );
             }
         }
 
         progress.Pause = reading.Pause;
-        return query.NeedsValue && !progress.HasAnswered && index > 0 && servers.Settings.Truth("err_on_failed_lookup")
+        return query.NeedsValue && !progress.HasResponded && index > 0 && servers.Settings.Truth("err_on_failed_lookup")
             ? throw new RendererException("lookup error")
             : reading.Index;
     }
@@ -127,7 +127,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         CancellationToken cancellationToken
     )
     {
-        if (progress.HasAnswered)
+        if (progress.HasResponded)
         {
             await progress.Resumed.Task.WaitAsync(cancellationToken);
         }
@@ -172,7 +172,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
         public TimeSpan Pause { get; set; }
 
-        public bool HasAnswered { get; set; }
+        public bool HasResponded { get; set; }
 
         /// <summary>The only member that the render loop uses.</summary>
         public TaskCompletionSource Resumed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

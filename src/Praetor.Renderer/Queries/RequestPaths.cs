@@ -1,5 +1,5 @@
-using Praetor.Client.Asking;
 using Praetor.Foundation.Text;
+using Praetor.RestClient.Requests;
 using Praetor.Templates;
 
 namespace Praetor.Renderer.Queries;

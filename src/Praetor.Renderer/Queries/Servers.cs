@@ -1,7 +1,7 @@
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Vault;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Renderer.Queries;
 
@@ -9,7 +9,7 @@ namespace Praetor.Renderer.Queries;
 internal sealed class Servers : IDisposable
 {
     // Beyond the time for which a server may hold a request. Without a limit, a server that hangs would look like one without news.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromMinutes(1);
 
     /// <param name="before">Those of the settings before a reload; null at the start.</param>
     /// <exception cref="ApiException">An address is wrong, or a file with a token or a certificate cannot be read.</exception>
@@ -38,7 +38,7 @@ internal sealed class Servers : IDisposable
     /// <summary>Sends a request, and gives the answer whatever its status.</summary>
     /// <param name="wait">How long the server may hold the request, without its jitter.</param>
     /// <exception cref="ApiException">There is no answer in time.</exception>
-    public static async Task<ApiAnswer> SendAsync(
+    public static async Task<ApiResponse> SendAsync(
         ApiTransport transport,
         ApiRequest request,
         TimeSpan wait,
@@ -46,7 +46,7 @@ internal sealed class Servers : IDisposable
         CancellationToken cancellationToken
     )
     {
-        using var deadline = new CancellationTokenSource(wait + (wait / 16) + AnswerTimeMax, time);
+        using var deadline = new CancellationTokenSource(wait + (wait / 16) + ResponseTimeMax, time);
         using var cancelled = cancellationToken.Register(deadline.Cancel);
         try
         {
@@ -60,7 +60,7 @@ internal sealed class Servers : IDisposable
 
     /// <summary>Sends a request that does not block to Consul.</summary>
     /// <exception cref="ApiException">There is no answer in time.</exception>
-    public Task<ApiAnswer> AskConsulAsync(ApiRequest request, CancellationToken cancellationToken) =>
+    public Task<ApiResponse> QueryConsulAsync(ApiRequest request, CancellationToken cancellationToken) =>
         SendAsync(Consul.Transport, request, TimeSpan.Zero, Time, cancellationToken);
 
     public void Dispose()

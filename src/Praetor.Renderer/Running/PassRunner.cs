@@ -26,7 +26,7 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
     /// <summary>When the next pass is due; null if nothing has changed since the last.</summary>
     public TimeSpan? NextDue =>
         !_hasNews ? null
-        : setup.Queries.IsAnswered ? TimeSpan.Zero
+        : setup.Queries.IsCompleted ? TimeSpan.Zero
         : _gatheredAt;
 
     /// <summary>Whether every template has been rendered, or has an error that no outstanding answer can mend.</summary>
@@ -48,8 +48,8 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
         return [.. _locks.Values.Distinct()];
     }
 
-    public void Take(RenderEvent.Answered answer) =>
-        _hasNews |= setup.Queries.Accept(answer.Query, answer.Value, answer.Body);
+    public void Take(RenderEvent.Fetched response) =>
+        _hasNews |= setup.Queries.Accept(response.Query, response.Value, response.Body);
 
     public void Take(RenderEvent.LockChanged change)
     {
@@ -120,7 +120,7 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
         var (started, stopped) = setup.Queries.Settle(setup.Templates.SelectMany(static it => it.Queries.Used));
         stopped.ForEach(tasks.Stop);
         started.ForEach(tasks.Start);
-        if (tasks.AsksOnce)
+        if (tasks.FetchesOnce)
         {
             setup.Templates.SelectMany(static it => it.Queries.AwaitedAgain).ToList().ForEach(tasks.Resume);
         }

@@ -7,7 +7,7 @@ namespace Praetor.Renderer.Running;
 internal abstract record RenderEvent
 {
     /// <summary>A query has a new value. The body is null unless deduplication needs it.</summary>
-    public sealed record Answered(Query Query, object? Value, byte[]? Body) : RenderEvent;
+    public sealed record Fetched(Query Query, object? Value, byte[]? Body) : RenderEvent;
 
     /// <summary>A query has failed, and is not tried again.</summary>
     public sealed record QueryFailed(Query Query, string Message) : RenderEvent;

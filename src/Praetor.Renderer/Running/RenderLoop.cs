@@ -45,7 +45,7 @@ internal sealed class RenderLoop
         _tasks = new QueryTasks(servers, _background, _inbox.Writer, log)
         {
             KeepsBodies = Deduplicates,
-            AsksOnce = setup.Flags.IsOnce,
+            FetchesOnce = setup.Flags.IsOnce,
         };
         _schedule = new WriteSchedule([.. setup.Templates.Select(static it => it.Settings)]);
         _passes = new PassRunner(setup, _schedule, _tasks, log);
@@ -146,8 +146,8 @@ internal sealed class RenderLoop
     {
         switch (next)
         {
-            case RenderEvent.Answered answer:
-                _passes.Take(answer);
+            case RenderEvent.Fetched response:
+                _passes.Take(response);
                 break;
             case RenderEvent.LockChanged change:
                 _passes.Take(change);

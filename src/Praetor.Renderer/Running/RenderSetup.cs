@@ -1,9 +1,9 @@
 using Microsoft.Extensions.Logging;
-using Praetor.Client;
 using Praetor.Renderer.Commands;
 using Praetor.Renderer.Functions;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Running;
 

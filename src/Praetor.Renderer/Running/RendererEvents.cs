@@ -88,7 +88,7 @@ internal static partial class RendererEvents
         Message = "(dedup) {Bytes} bytes of query results do not fit into the KV entry {Key}, so each process runs the "
             + "queries itself"
     )]
-    public static partial void LogAnswersTooLarge(this ILogger logger, string key, int bytes);
+    public static partial void LogResponsesTooLarge(this ILogger logger, string key, int bytes);
 
     [LoggerMessage(EventId = 21015, Level = LogLevel.Warning, Message = "(cli) the setting {Key} has no effect here")]
     public static partial void LogSettingIgnored(this ILogger logger, string key);

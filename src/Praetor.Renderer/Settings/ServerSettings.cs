@@ -1,4 +1,4 @@
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Settings;
 
@@ -67,8 +67,8 @@ internal static class ServerSettings
     private static ClientTlsSettings TlsOf(string block, SettingValues values, ClientTlsSettings inherited) =>
         new()
         {
-            AuthorityFile = values.Get($"{block}.ca_cert", inherited.AuthorityFile),
-            AuthorityFolder = values.Get($"{block}.ca_path", inherited.AuthorityFolder),
+            CAFile = values.Get($"{block}.ca_cert", inherited.CAFile),
+            CADirectory = values.Get($"{block}.ca_path", inherited.CADirectory),
             AuthorityText = values.Text($"{block}.ca_cert_bytes"),
             CertificateFile = values.Get($"{block}.cert", inherited.CertificateFile),
             KeyFile = values.Get($"{block}.key", values.Get($"{block}.cert", inherited.KeyFile)),

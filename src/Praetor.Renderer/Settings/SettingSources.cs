@@ -1,6 +1,6 @@
-using Praetor.Client;
 using Praetor.Foundation.Files;
 using Praetor.Platform.Files;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Settings;
 

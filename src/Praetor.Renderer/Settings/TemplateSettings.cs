@@ -1,6 +1,6 @@
-using Praetor.Client;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Commands;
+using Praetor.RestClient;
 using Praetor.Templates;
 
 namespace Praetor.Renderer.Settings;

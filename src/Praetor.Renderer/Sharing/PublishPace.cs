@@ -22,10 +22,10 @@ internal sealed class PublishPace
     public bool IsRefused => _refusals > 0;
 
     /// <summary>Whether these answers differ from the last ones. A query keeps the same array until its answer changes.</summary>
-    public bool Takes((string Name, byte[] Body)[] answers)
+    public bool Takes((string Name, byte[] Body)[] responses)
     {
-        (var before, _last) = (_last, answers);
-        return before?.SequenceEqual(answers) != true;
+        (var before, _last) = (_last, responses);
+        return before?.SequenceEqual(responses) != true;
     }
 
     /// <summary>Notes that a value was written, and gives the pause.</summary>

@@ -3,14 +3,14 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
-using Praetor.Client;
-using Praetor.Client.Locks;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Consul;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Running;
+using Praetor.RestClient;
+using Praetor.RestClient.Locks;
 
 namespace Praetor.Renderer.Sharing;
 
@@ -27,11 +27,11 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
     private readonly string _key = KeyOf(servers.Settings.Text("deduplicate.prefix"), text);
 
     // Only the latest answers matter.
-    private readonly Channel<(string, byte[])[]> _answers = Channel.CreateBounded<(string, byte[])[]>(
+    private readonly Channel<(string, byte[])[]> _responses = Channel.CreateBounded<(string, byte[])[]>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
-    /// <summary>The query whose value is the holder's <see cref="SharedAnswers"/>; null while there are none.</summary>
+    /// <summary>The query whose value is the holder's <see cref="SharedResponses"/>; null while there are none.</summary>
     public Query CreateQuery() =>
         new BlockingQuery(
             $"dedup({_key})",
@@ -41,7 +41,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             static json =>
                 json.Items()
                     .Select(static it =>
-                        SharedAnswers.Decode(it.At("Session").Text().Length > 0 ? KeyFunctions.BytesOf(it) : [])
+                        SharedResponses.Decode(it.At("Session").Text().Length > 0 ? KeyFunctions.BytesOf(it) : [])
                     )
                     .FirstOrDefault()
         )
@@ -55,7 +55,7 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
 
     /// <summary>Has the answers of a complete execution written, if this process holds the lock. Does not wait.</summary>
     public void Publish(IEnumerable<LiveQuery> used) =>
-        _answers.Writer.TryWrite([
+        _responses.Writer.TryWrite([
             .. used.SelectMany(static it =>
                 it.Body is { } body ? [(it.Query.Name, body)] : Array.Empty<(string, byte[])>()
             ),
@@ -77,12 +77,12 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             {
                 await using var held = new ExclusiveLock(servers.Consul, _key, settings, servers.Time)
                 {
-                    FirstValue = SharedAnswers.NotYet.ToArray(),
+                    FirstValue = SharedResponses.NotYet.ToArray(),
                     IsEphemeral = true,
                 };
                 await held.AcquireAsync(CancellationToken.None, stopping);
                 failures = 1;
-                _answers.Reader.TryRead(out _);
+                _responses.Reader.TryRead(out _);
                 await inbox.WriteAsync(new RenderEvent.LockChanged(this, IsHeld: true), stopping);
                 await HoldAsync(held, stopping);
             }
@@ -109,21 +109,21 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
     private async Task HoldAsync(ExclusiveLock held, CancellationToken stopping)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(stopping);
-        Task[] tasks = [held.WaitUntilLostAsync(over.Token), WriteAnswersAsync(held, over.Token)];
+        Task[] tasks = [held.WaitUntilLostAsync(over.Token), WriteResponsesAsync(held, over.Token)];
         var first = await Task.WhenAny(tasks);
         over.Cancel();
         await Task.WhenAll(tasks).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await first;
     }
 
-    private async Task WriteAnswersAsync(ExclusiveLock held, CancellationToken cancellationToken)
+    private async Task WriteResponsesAsync(ExclusiveLock held, CancellationToken cancellationToken)
     {
         var pace = new PublishPace();
         while (true)
         {
-            var answers = await _answers.Reader.ReadAsync(cancellationToken);
+            var responses = await _responses.Reader.ReadAsync(cancellationToken);
             if (
-                (pace.Takes(answers) ? await WriteAsync(held, answers, pace, cancellationToken) : TimeSpan.Zero)
+                (pace.Takes(responses) ? await WriteAsync(held, responses, pace, cancellationToken) : TimeSpan.Zero)
                 is not { } pause
             )
             {
@@ -137,13 +137,13 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
     /// <summary>Gives the pause before the next write; null if the lock is lost.</summary>
     private async Task<TimeSpan?> WriteAsync(
         ExclusiveLock held,
-        (string, byte[])[] answers,
+        (string, byte[])[] responses,
         PublishPace pace,
         CancellationToken cancellationToken
     )
     {
         var began = servers.Time.GetTimestamp();
-        var value = SharedAnswers.Encode(answers);
+        var value = SharedResponses.Encode(responses);
         var encoding = servers.Time.GetElapsedTime(began);
         try
         {
@@ -152,8 +152,8 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         catch (ApiException tooLarge) when (tooLarge.Status == HttpStatusCode.RequestEntityTooLarge)
         {
             // Without answers each process asks for itself; with the old ones it would never see a change.
-            log.LogAnswersTooLarge(_key, value.Length);
-            return pace.IsRefused || await held.WriteAsync(SharedAnswers.Encode([]), cancellationToken)
+            log.LogResponsesTooLarge(_key, value.Length);
+            return pace.IsRefused || await held.WriteAsync(SharedResponses.Encode([]), cancellationToken)
                 ? pace.AfterRefusal()
                 : null;
         }

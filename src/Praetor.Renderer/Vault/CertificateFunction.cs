@@ -13,7 +13,7 @@ namespace Praetor.Renderer.Vault;
 /// <param name="destination">The template's file.</param>
 internal sealed class CertificateFunction(TemplateQueries queries, string destination)
 {
-    private bool _hasAnswered;
+    private bool _hasResponded;
     private bool _needsMissingPart;
 
     /// <summary>Null until there is a certificate.</summary>
@@ -24,15 +24,15 @@ internal sealed class CertificateFunction(TemplateQueries queries, string destin
         // A later query has other arguments, for which the file's certificate was not issued.
         var query = new CertificateQuery(name, path, pairs)
         {
-            Source = _hasAnswered ? "" : destination,
+            Source = _hasResponded ? "" : destination,
             IsSecret = true,
         };
-        if (queries.AskWithFinalArguments(query) is not GoStruct parts)
+        if (queries.FetchWithFinalArguments(query) is not GoStruct parts)
         {
             return null;
         }
 
-        _hasAnswered = true;
+        _hasResponded = true;
         return Guard(parts);
     }
 

@@ -1,9 +1,9 @@
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Praetor.Client;
 using Praetor.Platform.Files;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient;
 using Praetor.Templates.Values;
 using static Praetor.Renderer.Queries.JsonRecords;
 

@@ -21,8 +21,8 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
         HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && LeaseOf(secret) > TimeSpan.Zero;
 
     /// <summary>Whether a renewal has given less than was asked for, which Vault does when the lease's maximum is near.</summary>
-    public static bool IsEnding(TimeSpan asked, TimeSpan granted) =>
-        granted <= TimeSpan.Zero || granted < asked - PauseMin;
+    public static bool IsEnding(TimeSpan requested, TimeSpan granted) =>
+        granted <= TimeSpan.Zero || granted < requested - PauseMin;
 
     /// <summary>The time until the next renewal, which leaves a third of the lease for a new secret if it fails.</summary>
     public static TimeSpan UntilRenewal(TimeSpan lease) => Bounded(lease * 2 / 3);

@@ -14,7 +14,7 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
         try
         {
             return new PemBundle(
-                [.. BlocksOf(text, "CERTIFICATE").Distinct().Select(Read).OrderBy(static it => it.IsAuthority)],
+                [.. BlocksOf(text, "CERTIFICATE").Distinct().Select(Read).OrderBy(static it => it.IsCA)],
                 BlocksOf(text, "PRIVATE KEY").FirstOrDefault()
             );
         }
@@ -28,7 +28,7 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
     /// <summary>Whether it has one certificate beside those of authorities, with this common name. Among several, the key could be another's.</summary>
     /// <param name="commonName">Null for any.</param>
     public bool IsIssuedTo(string? commonName) =>
-        Certificates.Where(static it => !it.IsAuthority).ToList() is [var leaf]
+        Certificates.Where(static it => !it.IsCA).ToList() is [var leaf]
         && leaf.CommonName.Equals(commonName ?? leaf.CommonName, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>The blocks whose labels end so. PemEncoding finds only those between white space, and none in quotes or in JSON.</summary>
@@ -57,7 +57,7 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
             CommonName = certificate.GetNameInfo(X509NameType.SimpleName, forIssuer: false),
             NotBefore = new DateTimeOffset(certificate.NotBefore),
             NotAfter = new DateTimeOffset(certificate.NotAfter),
-            IsAuthority = certificate
+            IsCA = certificate
                 .Extensions.OfType<X509BasicConstraintsExtension>()
                 .Any(static it => it.CertificateAuthority),
         };
@@ -73,6 +73,6 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
 
         public required DateTimeOffset NotAfter { get; init; }
 
-        public required bool IsAuthority { get; init; }
+        public required bool IsCA { get; init; }
     }
 }

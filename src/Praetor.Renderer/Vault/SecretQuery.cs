@@ -3,8 +3,8 @@ using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
-using Praetor.Client;
 using Praetor.Renderer.Queries;
+using Praetor.RestClient;
 using Praetor.Templates.Library;
 using Praetor.Templates.Values;
 using static Praetor.Renderer.Queries.JsonRecords;
@@ -111,13 +111,13 @@ internal sealed class SecretQuery : Query
             body["lease_id"] = lease.Id;
         }
 
-        var answer = await vault.SendAsync(
+        var response = await vault.SendAsync(
             isToken ? "auth/token/renew-self" : "sys/leases/renew",
             body,
             isToken ? lease.Token : null,
             cancellationToken
         );
-        return answer.Status == HttpStatusCode.OK ? Parse(answer.Body, LeaseTimes.LeaseOf) : TimeSpan.Zero;
+        return response.Status == HttpStatusCode.OK ? Parse(response.Body, LeaseTimes.LeaseOf) : TimeSpan.Zero;
     }
 
     private async Task<byte[]> FetchAsync(VaultAccess vault, CancellationToken cancellationToken)
@@ -125,10 +125,10 @@ internal sealed class SecretQuery : Query
         var mount = await vault.VersionedMountAsync(_path, cancellationToken);
         var path = mount is null ? _path : VersionedPath(_path, mount, "data");
         var body = mount is null || _pairs is null ? _pairs : new JsonObject { ["data"] = _pairs.DeepClone() };
-        var answer = await vault.SendAsync(path, body, token: null, cancellationToken);
-        return body is null && answer.Status == HttpStatusCode.NotFound
+        var response = await vault.SendAsync(path, body, token: null, cancellationToken);
+        return body is null && response.Status == HttpStatusCode.NotFound
             ? throw new ApiException($"no secret exists at {path}")
-            : VaultAccess.BodyOf(answer, path);
+            : VaultAccess.BodyOf(response, path);
     }
 
     /// <summary>Vault's JSON has the names of the fields in snake case.</summary>

@@ -35,16 +35,16 @@ internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKin
             return new Reading(null, index + 1, LookInterval);
         }
 
-        var answer = await vault.SendAsync(Path, [], token, cancellationToken);
-        if (answer.Status is HttpStatusCode.BadRequest or HttpStatusCode.Forbidden)
+        var response = await vault.SendAsync(Path, [], token, cancellationToken);
+        if (response.Status is HttpStatusCode.BadRequest or HttpStatusCode.Forbidden)
         {
             // The queries report it if the token does not work either.
-            log.LogTokenNotRenewed(answer.Text.Trim());
+            log.LogTokenNotRenewed(response.Text.Trim());
             (_refused, _logsInAgain) = (token, vault.LogsIn);
             return new Reading(null, index + 1, LookInterval);
         }
 
-        var granted = JsonRecords.Parse(VaultAccess.BodyOf(answer, Path), LeaseTimes.LeaseOf);
+        var granted = JsonRecords.Parse(VaultAccess.BodyOf(response, Path), LeaseTimes.LeaseOf);
         (_logsInAgain, _lease) = (vault.LogsIn && LeaseTimes.IsEnding(_lease, granted), granted);
         return new Reading(null, index + 1, granted > TimeSpan.Zero ? LeaseTimes.UntilRenewal(granted) : LookInterval);
     }

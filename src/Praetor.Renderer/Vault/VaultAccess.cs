@@ -1,12 +1,12 @@
 using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Renderer.Vault;
 
@@ -36,18 +36,18 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     private string Role => values.Text("vault.k8s_auth_role_name");
 
     /// <summary>The body of an answer without an error.</summary>
-    public static byte[] BodyOf(ApiAnswer answer, string path) =>
-        answer.Status is HttpStatusCode.OK or HttpStatusCode.NoContent
-            ? answer.Body
+    public static byte[] BodyOf(ApiResponse response, string path) =>
+        response.Status is HttpStatusCode.OK or HttpStatusCode.NoContent
+            ? response.Body
             : throw new ApiException(
-                $"Error making API request to /v1/{path}. Code: {(int)answer.Status}. Errors: {ErrorsOf(answer)}"
+                $"Error making API request to /v1/{path}. Code: {(int)response.Status}. Errors: {ErrorsOf(response)}"
             );
 
     /// <summary>Reads a path, or writes to it if there is a body. The answer may have any status.</summary>
     /// <param name="path">Not escaped, after <c>/v1/</c>. Its parameters follow a <c>?</c>.</param>
     /// <param name="body">Null to read.</param>
     /// <param name="token">Null for this process's own.</param>
-    public async Task<ApiAnswer> SendAsync(
+    public async Task<ApiResponse> SendAsync(
         string path,
         JsonObject? body,
         string? token,
@@ -74,16 +74,16 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
     /// <summary>Where a path is mounted, with a final slash, if that is a key-value store of version 2; otherwise null.</summary>
     public async Task<string?> VersionedMountAsync(string path, CancellationToken cancellationToken)
     {
-        var answer = await SendAsync(
+        var response = await SendAsync(
             $"sys/internal/ui/mounts/{path.Split('?')[0]}",
             body: null,
             token: null,
             cancellationToken
         );
-        return answer.Status != HttpStatusCode.OK
+        return response.Status != HttpStatusCode.OK
             ? null
             : JsonRecords.Parse(
-                answer.Body,
+                response.Body,
                 static json =>
                     json.At("data") is var mount
                     && mount.At("type").Text() == "kv"
@@ -172,11 +172,11 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         }
     }
 
-    private static string ErrorsOf(ApiAnswer answer) =>
-        answer.Body is [(byte)'{', ..]
+    private static string ErrorsOf(ApiResponse response) =>
+        response.Body is [(byte)'{', ..]
             ? JsonRecords.Parse(
-                answer.Body,
+                response.Body,
                 static json => string.Join("; ", json.At("errors").Items().Select(static it => it.Text().Trim()))
             )
-            : answer.Text.Trim();
+            : response.Text.Trim();
 }

@@ -18,7 +18,7 @@ internal static class VaultFunctions
                 "secret",
                 (string[] all) =>
                     all is [{ Length: > 0 } path, .. var pairs]
-                        ? queries.Ask(
+                        ? queries.Fetch(
                             new SecretQuery(PathOf("vault.read", path), pairs.Length == 0 ? null : PairsOf(pairs))
                         )
                         : null
@@ -28,7 +28,7 @@ internal static class VaultFunctions
                 (string path) =>
                     path.Length == 0
                         ? GoValues.ListOf([])
-                        : queries.AskForList(ListQuery(PathOf("vault.list", path)), GoType.StringList)
+                        : queries.FetchList(ListQuery(PathOf("vault.list", path)), GoType.StringList)
             )
             .Add(
                 "pkiCert",
@@ -66,14 +66,14 @@ internal static class VaultFunctions
                 var listed = await servers.Vault.VersionedMountAsync(path, cancellationToken) is { } mount
                     ? SecretQuery.VersionedPath(path, mount, "metadata")
                     : path;
-                var answer = await servers.Vault.SendAsync(
+                var response = await servers.Vault.SendAsync(
                     $"{listed}?list=true",
                     body: null,
                     token: null,
                     cancellationToken
                 );
                 return (
-                    answer.Status == HttpStatusCode.NotFound ? [] : VaultAccess.BodyOf(answer, listed),
+                    response.Status == HttpStatusCode.NotFound ? [] : VaultAccess.BodyOf(response, listed),
                     LeaseTimes.Bounded(servers.Vault.Times.DefaultLease)
                 );
             },

@@ -1,10 +1,10 @@
 using System.Security.Cryptography;
 using System.Text;
-using Praetor.Client;
 using Praetor.Foundation.Storage;
 using Praetor.Platform.Files;
 using Praetor.Platform.Storage;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
 
 namespace Praetor.Renderer.Writing;
 

@@ -64,7 +64,7 @@ internal sealed record CallAdmission(
     {
         var bytes = ((long)request.Length * Copies) + (SizeOfWrapped(request.Span) ?? decoded).Bytes;
         if (
-            bytes > CallLimits.WithoutRightsBytesMax
+            bytes > CallLimits.WithoutPermissionsBytesMax
             && DenialOfLarge is not null
             && await DenialOfLarge(TokenOf(request.Span), cancellationToken) is { } denial
         )

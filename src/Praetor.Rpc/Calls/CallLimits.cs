@@ -18,7 +18,7 @@ public static class CallLimits
     public const int FirstCallBytesMax = 64 * 1024;
 
     /// <summary>For the answer to such a call, which may wait for an election, an identity provider and Vault.</summary>
-    public static readonly TimeSpan FirstAnswerTimeMax = TimeSpan.FromSeconds(30);
+    public static readonly TimeSpan FirstResponseTimeMax = TimeSpan.FromSeconds(30);
 
     /// <summary>A request of an unknown method, which is read only so that the client receives the error.</summary>
     public const int SkippedRequestBytesMax = 1024 * 1024;
@@ -36,7 +36,7 @@ public static class CallLimits
     public const int ReceivedFreeBytes = 64 * 1024;
 
     /// <summary>A request that is estimated to take more is decoded only for a token that may write. Several times the largest value.</summary>
-    public const int WithoutRightsBytesMax = 4 * 1024 * 1024;
+    public const int WithoutPermissionsBytesMax = 4 * 1024 * 1024;
 
     /// <summary>For a header or a request that has begun to arrive. Callers give up after twice this time by default.</summary>
     public static readonly TimeSpan ArrivalTimeMax = TimeSpan.FromSeconds(30);

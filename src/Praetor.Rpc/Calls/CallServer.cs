@@ -13,12 +13,12 @@ namespace Praetor.Rpc.Calls;
 /// <param name="link">Answers the calls.</param>
 /// <param name="isOffered">Whether clients may call a method; the others are unknown to them.</param>
 /// <param name="admission">Limits what the requests hold, and how long they take to arrive.</param>
-/// <param name="answered">Told of each answer whether it is an error.</param>
+/// <param name="responded">Told of each answer whether it is an error.</param>
 internal sealed class CallServer(
     IServerLink link,
     Func<RpcMethod, bool> isOffered,
     CallAdmission admission,
-    Action<bool>? answered = null
+    Action<bool>? responded = null
 )
 {
     // A shorter reply is copied behind its header, which costs less than a second write.
@@ -74,14 +74,14 @@ internal sealed class CallServer(
         var error = await (
             header.TraceParent is { } parent
                 ? TraceAsync(parent, method, request, served)
-                : AnswerAsync(method, request, served)
+                : DispatchAsync(method, request, served)
         );
         await RespondAsync(error?.Text ?? "");
         return FirstCallArrived is null;
 
         ValueTask RespondAsync(string errorText)
         {
-            answered?.Invoke(errorText.Length > 0);
+            responded?.Invoke(errorText.Length > 0);
             return SendAsync(
                 stream,
                 new ReplyHeader(Cut(errorText), header.Sequence, header.Method),
@@ -130,7 +130,7 @@ internal sealed class CallServer(
     )
     {
         using var span = Spans.Receive(method.Name, parent);
-        var error = await AnswerAsync(method, request, served);
+        var error = await DispatchAsync(method, request, served);
         if (error is not null)
         {
             span?.SetStatus(ActivityStatusCode.Error, Cut(error.Text));
@@ -139,7 +139,11 @@ internal sealed class CallServer(
         return error;
     }
 
-    private async ValueTask<RpcError?> AnswerAsync(RpcMethod method, ReadOnlyMemory<byte> request, ServedStream served)
+    private async ValueTask<RpcError?> DispatchAsync(
+        RpcMethod method,
+        ReadOnlyMemory<byte> request,
+        ServedStream served
+    )
     {
         var client = admission.ClientOf(request.Span);
         var kind = CallAdmission.KindOf(method, request.Length, client);
@@ -188,23 +192,23 @@ internal sealed class CallServer(
 
     /// <summary>Waits for a call, perhaps for minutes, and cancels it if its client disconnects.</summary>
     private static async ValueTask WatchClientAsync(
-        Task answering,
+        Task responding,
         MessageReader messages,
         ResettableTimeout late,
         CancellationTokenSource gone
     )
     {
         var more = messages.HasUnread ? Task.FromResult(true) : messages.MoreAsync(late.Token);
-        if (await Task.WhenAny(answering, more) != more)
+        if (await Task.WhenAny(responding, more) != more)
         {
-            await answering;
+            await responding;
             return;
         }
 
         if (!(more.IsCompletedSuccessfully && await more))
         {
             gone.Cancel();
-            await answering;
+            await responding;
             return;
         }
 
@@ -213,7 +217,7 @@ internal sealed class CallServer(
         late.Restart(CallLimits.ArrivalTimeMax);
         try
         {
-            await answering;
+            await responding;
             late.Restart(Timeout.InfiniteTimeSpan);
         }
         catch (OperationCanceledException) when (late.IsOver)

@@ -18,7 +18,7 @@ public sealed class FirstCallLink(ServerDialer dialer, ServerAddress server, Tim
         CancellationToken cancellationToken
     )
     {
-        using var deadline = new ResettableTimeout(CallLimits.FirstAnswerTimeMax, time, cancellationToken);
+        using var deadline = new ResettableTimeout(CallLimits.FirstResponseTimeMax, time, cancellationToken);
         try
         {
             await using var stream = await dialer.DialAsync(server, ConnectionKind.TlsInsecure, deadline.Token);

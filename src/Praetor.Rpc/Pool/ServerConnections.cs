@@ -187,12 +187,12 @@ public sealed partial class ServerConnections(
 
     private TimeSpan TimeoutOf<TRequest>(TRequest request)
     {
-        if (request is not QueryOptions { MinQueryIndex: > 0, MaxQueryTime: var asked })
+        if (request is not QueryOptions { MinQueryIndex: > 0, MaxQueryTime: var requested })
         {
             return CallTimeout;
         }
 
-        var wait = asked.ToTimeSpan() > TimeSpan.Zero ? asked.ToTimeout() : WaitDefault;
+        var wait = requested.ToTimeSpan() > TimeSpan.Zero ? requested.ToTimeout() : WaitDefault;
         return GoDuration.From(CallTimeout + WaitSettings.WithJitter(wait, share: 1)).ToTimeout();
     }
 

@@ -37,7 +37,7 @@ internal sealed class PortMetrics : IDisposable
 
     public void ConnectedForRaft() => _raft.Add(1);
 
-    public void Answered(bool isError)
+    public void RecordResponse(bool isError)
     {
         _requests.Add(1);
         if (isError)

@@ -143,13 +143,13 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
                 new JoinSourceLink(options.LinkFor(client), client),
                 static method => AutoConfigMethods.Has(method) || MachineMethods.Has(method),
                 AdmissionOf(client),
-                _metrics.Answered
+                _metrics.RecordResponse
             )
             {
                 FirstCallArrived = () =>
                 {
                     overdue = "the agent disconnected or the request timed out before the response was ready";
-                    deadline.Restart(CallLimits.FirstAnswerTimeMax);
+                    deadline.Restart(CallLimits.FirstResponseTimeMax);
                 },
             };
             await calls.ServeAsync(secured, deadline.Token);
@@ -185,7 +185,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             new JoinSourceLink(options.LinkFor(client), client),
             static _ => true,
             AdmissionOf(client),
-            _metrics.Answered
+            _metrics.RecordResponse
         ).ServeAsync(stream, stopping);
 
     private async Task ServeRaftAsync(Stream stream, Socket socket, CancellationToken stopping)

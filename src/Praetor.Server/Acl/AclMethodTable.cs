@@ -11,13 +11,13 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
     private static readonly RpcError Disabled = RpcError.Invalid(WellKnownErrors.AclDisabled);
 
     /// <param name="method">The method.</param>
-    /// <param name="answeredBy">Which server may run it.</param>
+    /// <param name="servedBy">Which server may run it.</param>
     /// <param name="run">The code.</param>
     /// <param name="resolvesToken">False for a method that needs no rights, or checks the token itself.</param>
     /// <param name="inPrimary">Whether a request to this secondary datacenter must be answered by the primary one.</param>
     public void Add<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
-        AnsweredBy answeredBy,
+        ServedBy servedBy,
         ServerMethod<TRequest, TReply> run,
         bool resolvesToken = true,
         Func<TRequest, bool>? inPrimary = null
@@ -28,19 +28,19 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
         {
             table.Add(
                 method,
-                AnsweredBy.AnyServer,
+                ServedBy.AnyServer,
                 static (_, _, _) => ValueTask.FromResult<RpcResult<TReply>>(Disabled)
             );
         }
         else if (inPrimary is null || settings.IsPrimary)
         {
-            table.Add(method, answeredBy, run, resolvesToken);
+            table.Add(method, servedBy, run, resolvesToken);
         }
         else
         {
             table.Add(
                 method,
-                answeredBy,
+                servedBy,
                 run,
                 resolvesToken,
                 request => IsForHere(request) && inPrimary(request) ? (TRequest)ToPrimary(request) : request

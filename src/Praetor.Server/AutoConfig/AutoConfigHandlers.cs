@@ -8,10 +8,10 @@ using Praetor.Model.AutoConfig;
 using Praetor.Model.Membership;
 using Praetor.Model.Protos;
 using Praetor.Server.Acl.Objects;
-using Praetor.Server.Authority;
+using Praetor.Server.CA;
 using Praetor.Server.Requests;
 using Praetor.State;
-using static Praetor.Server.Authority.AuthorityException;
+using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.AutoConfig;
 
@@ -33,13 +33,13 @@ internal sealed class AutoConfigHandlers(
     {
         table.Add(
             AutoConfigMethods.Sign,
-            settings.AllowsAutoEncrypt ? AnsweredBy.Leader : AnsweredBy.AnyServer,
+            settings.AllowsAutoEncrypt ? ServedBy.Leader : ServedBy.AnyServer,
             (request, caller, ended) => CatchAsync(() => SignAsync(request, caller, ended)),
             resolvesToken: settings.AllowsAutoEncrypt
         );
         table.Add(
             AutoConfigMethods.InitialConfiguration,
-            introTokens is null ? AnsweredBy.AnyServer : AnsweredBy.Leader,
+            introTokens is null ? ServedBy.AnyServer : ServedBy.Leader,
             (request, _, ended) => CatchAsync(() => ConfigureAsync(request, ended)),
             resolvesToken: false
         );
@@ -53,7 +53,7 @@ internal sealed class AutoConfigHandlers(
         select new IPEndPoint(member.Address, member.Port).ToString();
 
     private static string NodeOf(LeafRequest request) =>
-        (request.Id as AgentSpiffeId)?.Node ?? throw new AuthorityException("SPIFFE ID is not an Agent ID");
+        (request.Id as AgentSpiffeId)?.Node ?? throw new CAException("SPIFFE ID is not an Agent ID");
 
     private async ValueTask<AutoEncryptReply> SignAsync(
         AutoEncryptRequest request,
@@ -63,29 +63,29 @@ internal sealed class AutoConfigHandlers(
     {
         if (!settings.AllowsAutoEncrypt)
         {
-            throw new AuthorityException("AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
+            throw new CAException("AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
         }
 
         if (settings.IsOtherDatacenter(request.Datacenter))
         {
-            throw new AuthorityException(
+            throw new CAException(
                 $"mismatched datacenter (client_dc='{request.Datacenter}' server_dc='{settings.Datacenter}'); check client has same datacenter set as servers"
             );
         }
 
-        var asked = signer.RequestOf(request.CSR);
-        if (caller.Rights.Require(AclResource.Node, AclAccess.Write, NodeOf(asked)) is { } denial)
+        var requested = signer.RequestOf(request.CSR);
+        if (caller.Permissions.Require(AclResource.Node, AclAccess.Write, NodeOf(requested)) is { } denial)
         {
-            throw new AuthorityException(denial);
+            throw new CAException(denial);
         }
 
-        var leaf = await signer.SignAsync(asked, cancellationToken);
+        var leaf = await signer.SignAsync(requested, cancellationToken);
         var tls = seams.Tls();
         return new AutoEncryptReply
         {
             IssuedCert = leaf,
             ConnectCARoots = store.View().CARoots(watch: null),
-            ManualCARoots = tls.Authorities,
+            ManualCARoots = tls.CACertificates,
             VerifyServerHostname = tls.Rules.VerifyServerHostname,
         };
     }
@@ -97,24 +97,24 @@ internal sealed class AutoConfigHandlers(
     {
         if (settings.IsOtherDatacenter(request.Datacenter))
         {
-            throw new AuthorityException(
+            throw new CAException(
                 $"invalid datacenter {GoQuote.Quote(request.Datacenter)} - agent auto configuration cannot target a remote datacenter"
             );
         }
 
         if (introTokens is null || settings.AutoConfig is not { } own)
         {
-            throw new AuthorityException("Auto Config is disabled");
+            throw new CAException("Auto Config is disabled");
         }
 
         if (await introTokens.DenialOfAsync(request, cancellationToken) is { } denial)
         {
-            throw new AuthorityException(denial);
+            throw new CAException(denial);
         }
 
         var tls = seams.Tls();
-        var reply = new AutoConfigResponse { ExtraCACertificates = { tls.Authorities } };
-        if (settings.Authority is not null && request.CSR.Length > 0)
+        var reply = new AutoConfigResponse { ExtraCACertificates = { tls.CACertificates } };
+        if (settings.CA is not null && request.CSR.Length > 0)
         {
             // All callers with a JWT share one part of the limits, as those with one token do.
             var leaf = await signer.SignAsync(LeafRequestOf(request), cancellationToken);
@@ -136,10 +136,10 @@ internal sealed class AutoConfigHandlers(
 
     private LeafRequest LeafRequestOf(AutoConfigRequest request)
     {
-        var asked = signer.RequestOf(request.CSR);
-        return NodeOf(asked) is var node && node == request.Node
-            ? asked
-            : throw new AuthorityException(
+        var requested = signer.RequestOf(request.CSR);
+        return NodeOf(requested) is var node && node == request.Node
+            ? requested
+            : throw new CAException(
                 $"Spiffe ID agent name ({node}) of the certificate signing request is not for the correct node ({request.Node})"
             );
     }

@@ -17,5 +17,5 @@ public sealed record AutoConfigSettings(JwtConfig Jwt, IReadOnlyList<string> Ass
 
 /// <summary>What a server tells new client agents about the TLS of its port.</summary>
 /// <param name="Rules">As the agents are to use them.</param>
-/// <param name="Authorities">Those of the server's files, each in PEM.</param>
-public sealed record ServerTlsFacts(AutoConfigTls Rules, IReadOnlyList<string> Authorities);
+/// <param name="CACertificates">Those of the server's files, each in PEM.</param>
+public sealed record ServerTlsDetails(AutoConfigTls Rules, IReadOnlyList<string> CACertificates);

@@ -86,7 +86,7 @@ internal sealed partial class AutopilotDuty(
         _health = health;
         foreach (var follower in health.Servers.Where(it => it.Server.Id != local))
         {
-            metrics.FollowerAnswered(follower.Progress.LastContact?.ToTimeSpan());
+            metrics.FollowerResponded(follower.Progress.LastContact?.ToTimeSpan());
         }
 
         foreach (var server in AutopilotRules.Suffrages(input, health))

@@ -104,16 +104,16 @@ internal static class AutopilotRules
     private static ServerHealth Health(AutopilotInput input, RaftServer server, GroupHealth? before)
     {
         var last = before?.Servers.FirstOrDefault(it => it.Server.Id == server.Id);
-        var answered = input.Progress.TryGetValue(server.Id, out var progress);
+        var responded = input.Progress.TryGetValue(server.Id, out var progress);
         var member = MemberOf(input.Members, server);
-        var isHealthy = answered && member is { IsAlive: true } && IsCurrent(input, progress);
+        var isHealthy = responded && member is { IsAlive: true } && IsCurrent(input, progress);
         // A server that fails keeps the time, as Consul shows it.
         var isSame = last is not null && (last.IsHealthy || !isHealthy);
         return new ServerHealth
         {
             Server = server,
             Member = member,
-            Progress = answered ? progress : last?.Progress ?? default,
+            Progress = responded ? progress : last?.Progress ?? default,
             IsHealthy = isHealthy,
             Since = isSame ? last!.Since : input.Now, // There is a last one.
             StableSince = isSame ? last!.StableSince : input.Date, // The same.

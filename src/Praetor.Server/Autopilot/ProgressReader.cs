@@ -22,7 +22,7 @@ internal sealed class ProgressReader(
 )
 {
     // A server that takes longer is no healthy one.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(1);
 
     /// <summary>The servers that answered in time, this one included.</summary>
     public async ValueTask<IReadOnlyDictionary<ServerId, RaftProgress>> ReadAsync(
@@ -37,16 +37,16 @@ internal sealed class ProgressReader(
             [local] = new RaftProgress(contact, view.LastLogTerm.Value, view.LastLog.Value),
         };
         var others = group.Servers.Where(it => it.Id != local).ToList();
-        var answers = await Task.WhenAll(others.Select(it => AskAsync(it, cancellationToken)));
+        var responses = await Task.WhenAll(others.Select(it => RequestAsync(it, cancellationToken)));
         for (var i = 0; i < others.Count; i++)
         {
-            if (answers[i] is { } progress)
+            if (responses[i] is { } progress)
             {
                 found[others[i].Id] = progress;
             }
         }
 
-        UpdateQuota([.. answers.Where((_, i) => others[i].Suffrage == Suffrage.Voter)]);
+        UpdateQuota([.. responses.Where((_, i) => others[i].Suffrage == Suffrage.Voter)]);
         return found;
     }
 
@@ -58,14 +58,14 @@ internal sealed class ProgressReader(
             .DefaultIfEmpty(long.MaxValue)
             .Min();
 
-    private async Task<RaftProgress?> AskAsync(RaftServer server, CancellationToken cancellationToken)
+    private async Task<RaftProgress?> RequestAsync(RaftServer server, CancellationToken cancellationToken)
     {
         var address =
             directory.Find(server)?.Server.Address
             ?? new ServerAddress("", settings.Datacenter, server.Address, UsesTls: false);
         var result = await CallDeadline.RunAsync(
             ended => remote.CallAsync(address, StatusMethods.RaftStats, new EmptyRequest(), ended),
-            AnswerTimeMax,
+            ResponseTimeMax,
             time,
             cancellationToken
         );

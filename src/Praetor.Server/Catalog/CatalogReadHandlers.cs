@@ -27,15 +27,15 @@ internal sealed class CatalogReadHandlers(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(CatalogMethods.ListDatacenters, AnsweredBy.AnyServer, ListDatacentersAsync, resolvesToken: false);
-        table.Add(CatalogMethods.ListNodes, AnsweredBy.UpToDateServer, ListNodesAsync);
-        table.Add(CatalogMethods.ListServices, AnsweredBy.UpToDateServer, ListServicesAsync);
-        table.Add(CatalogMethods.ServiceList, AnsweredBy.UpToDateServer, ServiceListAsync);
-        table.Add(CatalogMethods.ServiceNodes, AnsweredBy.UpToDateServer, ServiceNodesAsync);
-        table.Add(CatalogMethods.NodeServices, AnsweredBy.UpToDateServer, NodeServicesAsync);
-        table.Add(CatalogMethods.NodeServiceList, AnsweredBy.UpToDateServer, NodeServiceListAsync);
-        table.Add(CatalogMethods.VirtualIPForService, AnsweredBy.Leader, VirtualIPAsync);
-        table.Add(CatalogMethods.AddressOwner, AnsweredBy.UpToDateServer, AddressOwnerAsync);
+        table.Add(CatalogMethods.ListDatacenters, ServedBy.AnyServer, ListDatacentersAsync, resolvesToken: false);
+        table.Add(CatalogMethods.ListNodes, ServedBy.UpToDateServer, ListNodesAsync);
+        table.Add(CatalogMethods.ListServices, ServedBy.UpToDateServer, ListServicesAsync);
+        table.Add(CatalogMethods.ServiceList, ServedBy.UpToDateServer, ServiceListAsync);
+        table.Add(CatalogMethods.ServiceNodes, ServedBy.UpToDateServer, ServiceNodesAsync);
+        table.Add(CatalogMethods.NodeServices, ServedBy.UpToDateServer, NodeServicesAsync);
+        table.Add(CatalogMethods.NodeServiceList, ServedBy.UpToDateServer, NodeServiceListAsync);
+        table.Add(CatalogMethods.VirtualIPForService, ServedBy.Leader, VirtualIPAsync);
+        table.Add(CatalogMethods.AddressOwner, ServedBy.UpToDateServer, AddressOwnerAsync);
     }
 
     private ValueTask<RpcResult<IReadOnlyList<string>?>> ListDatacentersAsync(
@@ -57,10 +57,10 @@ internal sealed class CatalogReadHandlers(
         queries.RunFilteredAsync<Node, IndexedNodes>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var (index, nodes) = view.Nodes(watch, peer: request.PeerName);
-                var readable = rights.Readable(nodes, CatalogRights.CanRead);
+                var readable = permissions.Readable(nodes, CatalogPermissions.CanRead);
                 var wanted = request.NodeMetaFilters is { } meta
                     ? [.. readable.Where(node => InstanceFilter.HasMeta(node.Meta, meta))]
                     : readable;
@@ -82,22 +82,22 @@ internal sealed class CatalogReadHandlers(
         queries.RunFilteredAsync<ServiceNode, IndexedServices>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 // Services that the caller may not read stay until their names are removed below, whether they are wanted or not.
                 Func<ServiceNode, bool>? isWanted =
                     filter.MatchesAll && request.NodeMetaFilters is null
                         ? null
                         : instance =>
-                            !rights.CanRead(AclResource.Service, instance.ServiceName, request.PeerName)
-                            || IsWanted(WithoutHiddenNode(instance, rights));
+                            !permissions.CanRead(AclResource.Service, instance.ServiceName, request.PeerName)
+                            || IsWanted(WithoutHiddenNode(instance, permissions));
                 bool IsWanted(ServiceNode seen) =>
                     InstanceFilter.HasMeta(seen.NodeMeta, request.NodeMetaFilters) && filter.Matches(seen);
                 var (index, services) = view.Services(watch, request.PeerName, isWanted);
                 var readable = new SortedList<string, IReadOnlyList<string>?>(services.Count, StringComparer.Ordinal);
                 foreach (var (name, tags) in services)
                 {
-                    if (rights.CanRead(AclResource.Service, name, request.PeerName))
+                    if (permissions.CanRead(AclResource.Service, name, request.PeerName))
                     {
                         readable.Add(name, tags);
                     }
@@ -114,8 +114,8 @@ internal sealed class CatalogReadHandlers(
         );
 
     /// <summary>The list of services needs no right on nodes, so its filter and <c>node-meta</c> must not tell what is in a node that the caller may not read.</summary>
-    private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer rights) =>
-        rights.CanRead(instance)
+    private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer permissions) =>
+        permissions.CanRead(instance)
             ? instance
             : instance with
             {
@@ -134,13 +134,13 @@ internal sealed class CatalogReadHandlers(
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, services) = view.Services(watch, peer: request.PeerName);
                 List<ServiceName> readable =
                 [
                     .. from name in services.Keys
-                    where rights.CanRead(AclResource.Service, name, request.PeerName)
+                    where permissions.CanRead(AclResource.Service, name, request.PeerName)
                     select new ServiceName { Name = name },
                 ];
                 return new IndexedServiceList
@@ -157,7 +157,7 @@ internal sealed class CatalogReadHandlers(
         ServiceSpecificRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) => metrics.Answered(request, await FindServiceNodesAsync(request, caller, cancellationToken));
+    ) => metrics.RecordResponse(request, await FindServiceNodesAsync(request, caller, cancellationToken));
 
     private ValueTask<RpcResult<IndexedServiceNodes>> FindServiceNodesAsync(
         ServiceSpecificRequest request,
@@ -166,10 +166,10 @@ internal sealed class CatalogReadHandlers(
     )
     {
         var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
-        var answering = queries.RunFilteredAsync<ServiceNode, IndexedServiceNodes>(
+        var responding = queries.RunFilteredAsync<ServiceNode, IndexedServiceNodes>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var found =
                     request.ServiceAddress.Length > 0
@@ -183,10 +183,10 @@ internal sealed class CatalogReadHandlers(
                     : view.ServiceNodes(watch, request.ServiceName, request.PeerName);
                 // The proxies of a service have other names than the service.
                 var isHidden =
-                    request.Connect && !rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
+                    request.Connect && !permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
                 var readable = found with
                 {
-                    Value = isHidden ? [] : rights.Readable(found.Value, CatalogRights.CanRead),
+                    Value = isHidden ? [] : permissions.Readable(found.Value, CatalogPermissions.CanRead),
                 };
                 var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
                 var wanted = request.Select(filter.Apply(instances));
@@ -204,7 +204,7 @@ internal sealed class CatalogReadHandlers(
             },
             cancellationToken
         );
-        return central is null ? answering : central.UnlessCutOffAsync(answering);
+        return central is null ? responding : central.UnlessCutOffAsync(responding);
     }
 
     private ValueTask<RpcResult<IndexedNodeServices>> NodeServicesAsync(
@@ -215,12 +215,12 @@ internal sealed class CatalogReadHandlers(
         queries.RunFilteredAsync<NodeService, IndexedNodeServices>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var (index, services) = view.NodeServices(watch, request.Node, request.PeerName);
                 var readable =
-                    services?.Node is { } node && rights.CanRead(node)
-                        ? Where(services.Services, rights.CanRead)
+                    services?.Node is { } node && permissions.CanRead(node)
+                        ? Where(services.Services, permissions.CanRead)
                         : null;
                 return new IndexedNodeServices
                 {
@@ -244,18 +244,20 @@ internal sealed class CatalogReadHandlers(
     )
     {
         var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
-        var answering = queries.RunFilteredAsync<NodeService, IndexedNodeServiceList>(
+        var responding = queries.RunFilteredAsync<NodeService, IndexedNodeServiceList>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var (index, list) = view.NodeServiceList(watch, request.Node, request.PeerName);
-                if (list?.Node is not { } node || !rights.CanRead(node))
+                if (list?.Node is not { } node || !permissions.CanRead(node))
                 {
                     return new IndexedNodeServiceList { Index = index, ResultsFilteredByAcls = list is not null };
                 }
 
-                var readable = list.Services is { } services ? rights.Readable(services, CatalogRights.CanRead) : null;
+                var readable = list.Services is { } services
+                    ? permissions.Readable(services, CatalogPermissions.CanRead)
+                    : null;
                 if (central is not null && readable is not null)
                 {
                     (index, readable) = central.Merge(
@@ -278,7 +280,7 @@ internal sealed class CatalogReadHandlers(
             },
             cancellationToken
         );
-        return central is null ? answering : central.UnlessCutOffAsync(answering);
+        return central is null ? responding : central.UnlessCutOffAsync(responding);
     }
 
     private ValueTask<RpcResult<string>> VirtualIPAsync(
@@ -287,9 +289,9 @@ internal sealed class CatalogReadHandlers(
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult<RpcResult<string>>(
-            caller.Rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
+            caller.Permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName)
                 ? store.View().VirtualIPOf(request.ServiceName, request.PeerName)
-                : caller.Rights.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
+                : caller.Permissions.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
         );
 
     private ValueTask<RpcResult<AddressOwner>> AddressOwnerAsync(
@@ -303,14 +305,17 @@ internal sealed class CatalogReadHandlers(
                 MinQueryIndex = 0,
             },
             caller,
-            (view, _, rights) =>
+            (view, _, permissions) =>
             {
-                if (view.NodeWithAddress(request.Address) is { } node && rights.CanRead(node))
+                if (view.NodeWithAddress(request.Address) is { } node && permissions.CanRead(node))
                 {
                     return new AddressOwner { Node = node };
                 }
 
-                var services = rights.Readable(view.ServiceNodesAt(null, request.Address).Value, CatalogRights.CanRead);
+                var services = permissions.Readable(
+                    view.ServiceNodesAt(null, request.Address).Value,
+                    CatalogPermissions.CanRead
+                );
                 return new AddressOwner { Service = services is [var first, ..] ? first.ServiceName : "" };
             },
             cancellationToken

@@ -13,8 +13,8 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(CatalogMethods.Register, AnsweredBy.Leader, RegisterAsync);
-        table.Add(CatalogMethods.Deregister, AnsweredBy.Leader, DeregisterAsync);
+        table.Add(CatalogMethods.Register, ServedBy.Leader, RegisterAsync);
+        table.Add(CatalogMethods.Deregister, ServedBy.Leader, DeregisterAsync);
     }
 
     private async ValueTask<RpcResult<EmptyReply>> RegisterAsync(
@@ -28,14 +28,14 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return fault;
         }
 
-        var rights = RightsOf(caller);
-        if (rights.Register(completed) is { } denial)
+        var permissions = PermissionsOf(caller);
+        if (permissions.Register(completed) is { } denial)
         {
             return denial;
         }
 
         // Without the right to write the node, it was allowed because it does not change the node. That must hold when it is applied, too.
-        if (rights.WriteNode(completed.Node) is not null)
+        if (permissions.WriteNode(completed.Node) is not null)
         {
             if (completed is { Service: null, Checks: null or [] })
             {
@@ -46,9 +46,9 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         }
 
         using var hold = await locks.LockAsync(
-            RecordsOf(completed, rights),
+            RecordsOf(completed, permissions),
             caller,
-            () => RightsOf(caller).Register(completed)
+            () => PermissionsOf(caller).Register(completed)
         );
         if (hold.Denial is { } since)
         {
@@ -71,7 +71,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             store.View(),
             request.Service is { } service ? [(request.Node, service)] : [],
             checks,
-            RightsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
+            PermissionsOf(caller).ChangesNode(request) ? [RegisteredNode.Of(request)] : []
         );
         if (excess is not null)
         {
@@ -115,21 +115,25 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return CatalogRules.PeerNameRefused;
         }
 
-        if (RightsOf(caller).Deregister(request) is { } denial)
+        if (PermissionsOf(caller).Deregister(request) is { } denial)
         {
             return denial;
         }
 
-        using var hold = await locks.LockAsync(RecordsOf(request), caller, () => RightsOf(caller).Deregister(request));
+        using var hold = await locks.LockAsync(
+            RecordsOf(request),
+            caller,
+            () => PermissionsOf(caller).Deregister(request)
+        );
         return hold.Denial ?? await proposals.ProposeAsync(MessageType.Deregister, request, CancellationToken.None);
     }
 
-    private CatalogWriteRights RightsOf(Caller caller) => new(caller.Rights, store.View());
+    private CatalogWritePermissions PermissionsOf(Caller caller) => new(caller.Permissions, store.View());
 
     // Lazy: without access control they are not needed.
-    private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWriteRights rights)
+    private static IEnumerable<RecordKey> RecordsOf(RegisterRequest request, CatalogWritePermissions permissions)
     {
-        var node = rights.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];
+        var node = permissions.ChangesNode(request) ? RecordKey.OfNode(request.Node, request.ID) : [];
         RecordKey[] service = request.Service is { ID: var id } ? [RecordKey.OfService(request.Node, id)] : [];
         foreach (var record in node.Concat(service).Concat((request.Checks ?? []).SelectMany(RecordKey.OfCheck)))
         {

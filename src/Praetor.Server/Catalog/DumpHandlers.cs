@@ -14,19 +14,19 @@ internal sealed class DumpHandlers(BlockingQuery queries)
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(CatalogMethods.NodeDump, AnsweredBy.UpToDateServer, NodesAsync);
-        table.Add(CatalogMethods.NodeInfo, AnsweredBy.UpToDateServer, NodeAsync);
-        table.Add(CatalogMethods.ServiceDump, AnsweredBy.UpToDateServer, ServicesAsync);
-        table.Add(CatalogMethods.GatewayServiceDump, AnsweredBy.UpToDateServer, GatewayServicesAsync);
-        table.Add(CatalogMethods.GatewayServices, AnsweredBy.UpToDateServer, GatewayLinksAsync);
+        table.Add(CatalogMethods.NodeDump, ServedBy.UpToDateServer, NodesAsync);
+        table.Add(CatalogMethods.NodeInfo, ServedBy.UpToDateServer, NodeAsync);
+        table.Add(CatalogMethods.ServiceDump, ServedBy.UpToDateServer, ServicesAsync);
+        table.Add(CatalogMethods.GatewayServiceDump, ServedBy.UpToDateServer, GatewayServicesAsync);
+        table.Add(CatalogMethods.GatewayServices, ServedBy.UpToDateServer, GatewayLinksAsync);
     }
 
     /// <summary>A node that the caller may read, without the services and checks that it may not.</summary>
-    public static NodeDump Readable(NodeDump node, Authorizer rights) =>
+    public static NodeDump Readable(NodeDump node, Authorizer permissions) =>
         node with
         {
-            Services = rights.Readable(node.Services ?? [], CatalogRights.CanRead),
-            Checks = rights.Readable(node.Checks ?? [], CatalogRights.CanRead),
+            Services = permissions.Readable(node.Services ?? [], CatalogPermissions.CanRead),
+            Checks = permissions.Readable(node.Checks ?? [], CatalogPermissions.CanRead),
         };
 
     private ValueTask<RpcResult<IndexedNodeDump>> NodesAsync(
@@ -37,14 +37,14 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         queries.RunFilteredAsync<NodeDump, IndexedNodeDump>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
-                var readable = Readable(view.NodeDumps(watch, request.PeerName), rights);
+                var readable = Readable(view.NodeDumps(watch, request.PeerName), permissions);
                 var imported = Readable(
                     request.PeerName.Length == 0
                         ? OfAllPeers(view, watch, peer => view.NodeDumps(watch, peer))
                         : new(0, []),
-                    rights
+                    permissions
                 );
                 return new IndexedNodeDump
                 {
@@ -65,15 +65,15 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) => Readable(view.NodeDump(watch, request.Node, request.PeerName), rights),
+            (view, watch, permissions) => Readable(view.NodeDump(watch, request.Node, request.PeerName), permissions),
             cancellationToken
         );
 
-    private static IndexedNodeDump Readable(Indexed<IReadOnlyList<NodeDump>> found, Authorizer rights)
+    private static IndexedNodeDump Readable(Indexed<IReadOnlyList<NodeDump>> found, Authorizer permissions)
     {
         var readable = found
-            .Value.Where(node => rights.CanRead(AclResource.Node, node.Node, node.PeerName))
-            .Select(node => Readable(node, rights))
+            .Value.Where(node => permissions.CanRead(AclResource.Node, node.Node, node.PeerName))
+            .Select(node => Readable(node, permissions))
             .ToList();
         return new IndexedNodeDump
         {
@@ -93,7 +93,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         queries.RunFilteredAsync<CheckServiceNode, ServiceDump>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var isOwn = request.PeerName.Length == 0;
                 var own =
@@ -107,10 +107,10 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                     : view.AllInstances(watch, request.PeerName);
                 var links = isWhole ? new GatewayLinks(view, watch).All() : new(0, []);
                 var (ownReadable, importedReadable) = (
-                    rights.Readable(own.Value, CatalogRights.CanRead),
-                    rights.Readable(imported.Value, CatalogRights.CanRead)
+                    permissions.Readable(own.Value, CatalogPermissions.CanRead),
+                    permissions.Readable(imported.Value, CatalogPermissions.CanRead)
                 );
-                var gateways = rights.Readable(links.Value, CanRead);
+                var gateways = permissions.Readable(links.Value, CanRead);
                 return new ServiceDump
                 {
                     Index = Math.Max(Math.Max(own.Index, imported.Index), links.Index),
@@ -152,28 +152,28 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.CanReadService(request.ServiceName)
+        caller.Permissions.CanReadService(request.ServiceName)
             ? queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) => Behind(request.ServiceName, view, watch, rights),
+                (view, watch, permissions) => Behind(request.ServiceName, view, watch, permissions),
                 cancellationToken
             )
             : ValueTask.FromResult<RpcResult<GatewayServiceDump>>(
-                caller.Rights.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
+                caller.Permissions.Denial(AclResource.Service, AclAccess.Read, request.ServiceName)
             );
 
-    private static GatewayServiceDump Behind(string gateway, StateView view, WatchSet? watch, Authorizer rights)
+    private static GatewayServiceDump Behind(string gateway, StateView view, WatchSet? watch, Authorizer permissions)
     {
         var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
         var dump = new List<GatewayInstance>();
-        var readableLinks = rights.Readable(links, CanRead);
+        var readableLinks = permissions.Readable(links, CanRead);
         var isFiltered = readableLinks.Count < links.Count;
         foreach (var link in readableLinks)
         {
             var instances = view.CheckServiceNodes(watch, link.Service.Name);
             index = Math.Max(index, instances.Index);
-            var readable = rights.Readable(instances.Value, CatalogRights.CanRead);
+            var readable = permissions.Readable(instances.Value, CatalogPermissions.CanRead);
             isFiltered |= readable.Count < instances.Value.Count;
             dump.AddRange(
                 readable
@@ -201,15 +201,15 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.Require(AclResource.Service, AclAccess.Read, request.ServiceName) is { } denial
+        caller.Permissions.Require(AclResource.Service, AclAccess.Read, request.ServiceName) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedGatewayServices>>(denial)
             : queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) =>
+                (view, watch, permissions) =>
                 {
                     var (index, links) = new GatewayLinks(view, watch).OfGateway(request.ServiceName);
-                    var readable = rights.Readable(links, CanRead);
+                    var readable = permissions.Readable(links, CanRead);
                     return new IndexedGatewayServices
                     {
                         Index = index,
@@ -220,6 +220,6 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                 cancellationToken
             );
 
-    private static bool CanRead(Authorizer rights, GatewayService link) =>
-        rights.CanReadService(link.Gateway.Name) && rights.CanReadService(link.Service.Name);
+    private static bool CanRead(Authorizer permissions, GatewayService link) =>
+        permissions.CanReadService(link.Gateway.Name) && permissions.CanReadService(link.Service.Name);
 }

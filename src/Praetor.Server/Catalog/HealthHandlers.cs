@@ -19,11 +19,11 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(HealthMethods.NodeChecks, AnsweredBy.UpToDateServer, NodeChecksAsync);
-        table.Add(HealthMethods.ServiceChecks, AnsweredBy.UpToDateServer, ServiceChecksAsync);
-        table.Add(HealthMethods.ChecksInState, AnsweredBy.UpToDateServer, ChecksInStateAsync);
-        table.Add(HealthMethods.ServiceNodes, AnsweredBy.UpToDateServer, ServiceNodesAsync);
-        table.Add(HealthMethods.ServiceVersions, AnsweredBy.UpToDateServer, ServiceVersionsAsync);
+        table.Add(HealthMethods.NodeChecks, ServedBy.UpToDateServer, NodeChecksAsync);
+        table.Add(HealthMethods.ServiceChecks, ServedBy.UpToDateServer, ServiceChecksAsync);
+        table.Add(HealthMethods.ChecksInState, ServedBy.UpToDateServer, ChecksInStateAsync);
+        table.Add(HealthMethods.ServiceNodes, ServedBy.UpToDateServer, ServiceNodesAsync);
+        table.Add(HealthMethods.ServiceVersions, ServedBy.UpToDateServer, ServiceVersionsAsync);
     }
 
     private ValueTask<RpcResult<IndexedHealthChecks>> NodeChecksAsync(
@@ -86,25 +86,25 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             return InGroupAsync(request, caller, cancellationToken);
         }
 
-        if (!MayAsk(request, caller.Rights))
+        if (!MayRequest(request, caller.Permissions))
         {
             return ValueTask.FromResult<RpcResult<IndexedCheckServiceNodes>>(RpcError.PermissionDenied);
         }
 
         var central = request.MergeCentralConfig ? new CentralConfigQuery() : null;
-        var answering = queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
+        var responding = queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
             request,
             caller,
-            (view, watch, rights, filter) => ServiceNodes(request, central, view, watch, rights, filter),
+            (view, watch, permissions, filter) => ServiceNodes(request, central, view, watch, permissions, filter),
             cancellationToken
         );
-        return central is null ? answering : central.UnlessCutOffAsync(answering);
+        return central is null ? responding : central.UnlessCutOffAsync(responding);
     }
 
     /// <summary>Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.</summary>
-    private static bool MayAsk(ServiceSpecificRequest request, Authorizer rights) =>
+    private static bool MayRequest(ServiceSpecificRequest request, Authorizer permissions) =>
         !(request.Connect || request.Ingress)
-        || rights.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
+        || permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
 
     /// <summary>The answer of the first member of a sameness group that has an instance which is not critical, or else of its first member.</summary>
     private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(
@@ -121,14 +121,18 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         var result = await queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var (index, group) = view.SamenessGroup(watch, request.SamenessGroup);
                 IndexedCheckServiceNodes? chosen = null;
-                var asked = (group?.Clusters() ?? [])
+                var requested = (group?.Clusters() ?? [])
                     .Select(peer => request with { PeerName = peer })
-                    .Where(it => MayAsk(it, rights));
-                foreach (var found in asked.Select(it => ServiceNodes(it, central: null, view, watch, rights, filter)))
+                    .Where(it => MayRequest(it, permissions));
+                foreach (
+                    var found in requested.Select(it =>
+                        ServiceNodes(it, central: null, view, watch, permissions, filter)
+                    )
+                )
                 {
                     // All members are read, so that the index does not fall when an earlier one recovers.
                     index = Math.Max(index, found.Index);
@@ -155,7 +159,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         CentralConfigQuery? central,
         StateView view,
         WatchSet? watch,
-        Authorizer rights,
+        Authorizer permissions,
         RecordFilter<CheckServiceNode> filter
     )
     {
@@ -169,7 +173,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 )
             : request.Connect ? view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName)
             : view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
-        var readable = found with { Value = rights.Readable(found.Value, CatalogRights.CanRead) };
+        var readable = found with { Value = permissions.Readable(found.Value, CatalogPermissions.CanRead) };
         var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
         var wanted = request.Select(filter.Apply(instances));
         return new IndexedCheckServiceNodes
@@ -193,21 +197,22 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                     MinQueryIndex = 0,
                 },
                 caller,
-                (view, _, rights) => new ServiceVersions { Services = [.. VersionsOf(request, view, rights)] },
+                (view, _, permissions) =>
+                    new ServiceVersions { Services = [.. VersionsOf(request, view, permissions)] },
                 cancellationToken
             );
 
     private static IEnumerable<ServiceVersion> VersionsOf(
         ServiceVersionsRequest request,
         StateView view,
-        Authorizer rights
+        Authorizer permissions
     ) =>
         from name in (request.Services ?? []).Distinct(NameCase.Comparer)
-        where name.Length > 0 && rights.CanRead(AclResource.Service, name, "")
+        where name.Length > 0 && permissions.CanRead(AclResource.Service, name, "")
         let found = view.CheckServiceNodes(null, name)
-        let readable = rights.Readable(found.Value, CatalogRights.CanRead).Count
+        let readable = permissions.Readable(found.Value, CatalogPermissions.CanRead).Count
         // An anonymous client is not told that there is more.
-        where readable > 0 && (readable == found.Value.Count || rights.IsAnonymous)
+        where readable > 0 && (readable == found.Value.Count || permissions.IsAnonymous)
         select new ServiceVersion
         {
             Name = name,
@@ -226,16 +231,16 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         queries.RunFilteredAsync<HealthCheck, IndexedHealthChecks>(
             request,
             caller,
-            (view, watch, rights, filter) =>
+            (view, watch, permissions, filter) =>
             {
                 var (index, checks) = query(view, watch, nodeMeta);
-                var readable = rights.Readable(checks, CatalogRights.CanRead);
+                var readable = permissions.Readable(checks, CatalogPermissions.CanRead);
 
                 // Whether something is hidden must not depend on the metadata, or it would confirm a guess at that of a hidden node.
                 var isFiltered =
-                    nodeMeta is null || rights.AllowsEverything
+                    nodeMeta is null || permissions.AllowsEverything
                         ? readable.Count < checks.Count
-                        : !query(view, null, null).Value.All(rights.CanRead);
+                        : !query(view, null, null).Value.All(permissions.CanRead);
                 return new IndexedHealthChecks
                 {
                     Index = index,

@@ -17,7 +17,7 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
     // Two requests may count at the same time; either result is recent enough.
     private volatile Counted _last = new(new CatalogOverview(), time.GetTimestamp());
 
-    public void AddTo(MethodTable table) => table.Add(CatalogMethods.Overview, AnsweredBy.Leader, OverviewAsync);
+    public void AddTo(MethodTable table) => table.Add(CatalogMethods.Overview, ServedBy.Leader, OverviewAsync);
 
     private ValueTask<RpcResult<CatalogOverview>> OverviewAsync(
         DCSpecificRequest request,
@@ -25,7 +25,7 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
         CancellationToken cancellationToken
     ) =>
         ValueTask.FromResult<RpcResult<CatalogOverview>>(
-            caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial ? denial : Recent()
+            caller.Permissions.Require(AclResource.Operator, AclAccess.Read) is { } denial ? denial : Recent()
         );
 
     private CatalogOverview Recent()

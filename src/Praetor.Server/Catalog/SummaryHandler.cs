@@ -12,8 +12,7 @@ namespace Praetor.Server.Catalog;
 /// <summary><c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.</summary>
 internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings settings)
 {
-    public void AddTo(MethodTable table) =>
-        table.Add(CatalogMethods.Summary, AnsweredBy.UpToDateServer, SummarizeAsync);
+    public void AddTo(MethodTable table) => table.Add(CatalogMethods.Summary, ServedBy.UpToDateServer, SummarizeAsync);
 
     private ValueTask<RpcResult<IndexedCatalogSummary>> SummarizeAsync(
         CatalogSummaryRequest request,
@@ -25,7 +24,7 @@ internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings setti
             : queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) => Summarize(request, view, watch, rights),
+                (view, watch, permissions) => Summarize(request, view, watch, permissions),
                 cancellationToken
             );
 
@@ -33,25 +32,25 @@ internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings setti
         CatalogSummaryRequest request,
         StateView view,
         WatchSet? watch,
-        Authorizer rights
+        Authorizer permissions
     )
     {
         var (index, services) = view.InstancesByService(watch);
-        var readable = services.Select(it => rights.Readable(it, CatalogRights.CanRead)).ToList();
+        var readable = services.Select(it => permissions.Readable(it, CatalogPermissions.CanRead)).ToList();
         var nodes = view.Nodes(null).Value;
-        var readableNodes = rights.Readable(nodes, CatalogRights.CanRead);
+        var readableNodes = permissions.Readable(nodes, CatalogPermissions.CanRead);
         var catalog = new ReadableCatalog(
             readable.Where(static it => it.Count > 0),
             readableNodes,
-            rights.Readable(view.FailingChecks(), CatalogRights.CanRead),
-            node => DumpHandlers.Readable(view.NodeDump(null, node.Name).Value[0], rights)
+            permissions.Readable(view.FailingChecks(), CatalogPermissions.CanRead),
+            node => DumpHandlers.Readable(view.NodeDump(null, node.Name).Value[0], permissions)
         );
         return new IndexedCatalogSummary
         {
             Index = index,
             Summary = catalog.Summarize(request) with
             {
-                ServersExpected = rights.Allows(AclResource.Operator, AclAccess.Read, "")
+                ServersExpected = permissions.Allows(AclResource.Operator, AclAccess.Read, "")
                     ? settings.BootstrapExpect
                     : 0,
             },

@@ -18,7 +18,7 @@ internal sealed class UsageHandlers(
     ServerSettings settings
 )
 {
-    public void AddTo(MethodTable table) => table.Add(OperatorMethods.Usage, AnsweredBy.AnyServer, UsageAsync);
+    public void AddTo(MethodTable table) => table.Add(OperatorMethods.Usage, ServedBy.AnyServer, UsageAsync);
 
     private async ValueTask<RpcResult<UsageReply>> UsageAsync(
         UsageRequest request,
@@ -26,7 +26,7 @@ internal sealed class UsageHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Read) is { } denial)
         {
             return denial;
         }
@@ -84,11 +84,11 @@ internal sealed class UsageHandlers(
                 continue;
             }
 
-            var asked = request with { Datacenter = datacenter, IsGlobal = false };
+            var requested = request with { Datacenter = datacenter, IsGlobal = false };
             var result = await forwarding.ToDatacenterAsync(
                 datacenter,
                 OperatorMethods.Usage,
-                asked,
+                requested,
                 cancellationToken
             );
             if (!result.TryGet(out var other, out var error))

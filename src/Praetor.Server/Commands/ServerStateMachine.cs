@@ -43,8 +43,8 @@ internal sealed partial class ServerStateMachine(
             return CommandResult.Done;
         }
 
-        var answer = ApplyOrRollBack(entry);
-        if (answer.IsRefused && !entry.Extensions.IsEmpty)
+        var response = ApplyOrRollBack(entry);
+        if (response.IsRefused && !entry.Extensions.IsEmpty)
         {
             // The rollback has brought back the earlier parts of the refused command.
             using var transaction = store.Begin(entry.Index.Value);
@@ -52,7 +52,7 @@ internal sealed partial class ServerStateMachine(
             transaction.Commit();
         }
 
-        return answer;
+        return response;
     }
 
     public void BatchApplied(LogIndex applied)
@@ -75,16 +75,16 @@ internal sealed partial class ServerStateMachine(
     private CommandResult ApplyOrRollBack(LogEntry entry)
     {
         using var transaction = store.Begin(entry.Index.Value);
-        var answer = Apply(transaction, entry);
-        if (answer is CommandResult.Checkpoint)
+        var response = Apply(transaction, entry);
+        if (response is CommandResult.Checkpoint)
         {
             // Hashing takes a published state.
             transaction.Commit();
             hashes.Take(transaction.Index, store.View());
-            return answer;
+            return response;
         }
 
-        if (!answer.IsRefused)
+        if (!response.IsRefused)
         {
             transaction.Stage();
             UpdateLockDelays(transaction, entry.AppendedAt);
@@ -94,7 +94,7 @@ internal sealed partial class ServerStateMachine(
             }
         }
 
-        return answer;
+        return response;
     }
 
     private void UpdateLockDelays(StateTransaction transaction, GoTime appendedAt)
@@ -127,13 +127,13 @@ internal sealed partial class ServerStateMachine(
         Invariant.Check(command.Length > 0, "A command has a type.");
         using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
         {
-            var answer = _commands.Apply(transaction, command) ?? Unknown(command[0]);
-            if (!answer.IsRefused)
+            var response = _commands.Apply(transaction, command) ?? Unknown(command[0]);
+            if (!response.IsRefused)
             {
                 journal?.Record(transaction, entry, command);
             }
 
-            return answer;
+            return response;
         }
     }
 

@@ -21,16 +21,16 @@ internal sealed class CentralConfigQuery
     private long _bytesLeft;
 
     /// <summary>The answer of the request; an error if the last merge was cut off at its limit.</summary>
-    public async ValueTask<RpcResult<TReply>> UnlessCutOffAsync<TReply>(ValueTask<RpcResult<TReply>> answering)
+    public async ValueTask<RpcResult<TReply>> UnlessCutOffAsync<TReply>(ValueTask<RpcResult<TReply>> responding)
     {
-        var answer = await answering;
+        var response = await responding;
         return _bytesLeft < 0
             ? RpcError.Invalid(
                 SizeLimits.Reject(
                     $"The central settings of these proxies are longer than {SizeLimits.Proxies.CentralResponseBytes} bytes in sum"
                 )
             )
-            : answer;
+            : response;
     }
 
     public Indexed<IReadOnlyList<ServiceNode>> Merge(

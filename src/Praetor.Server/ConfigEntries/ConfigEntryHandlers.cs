@@ -27,12 +27,12 @@ internal sealed class ConfigEntryHandlers(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(ConfigEntryMethods.Apply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(ConfigEntryMethods.Delete, AnsweredBy.Leader, DeleteAsync);
-        table.Add(ConfigEntryMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(ConfigEntryMethods.List, AnsweredBy.UpToDateServer, ListAsync);
-        table.Add(ConfigEntryMethods.ListAll, AnsweredBy.UpToDateServer, ListAllAsync);
-        table.Add(ConfigEntryMethods.ResolveServiceConfig, AnsweredBy.UpToDateServer, ResolveServiceConfigAsync);
+        table.Add(ConfigEntryMethods.Apply, ServedBy.Leader, ApplyAsync);
+        table.Add(ConfigEntryMethods.Delete, ServedBy.Leader, DeleteAsync);
+        table.Add(ConfigEntryMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(ConfigEntryMethods.List, ServedBy.UpToDateServer, ListAsync);
+        table.Add(ConfigEntryMethods.ListAll, ServedBy.UpToDateServer, ListAllAsync);
+        table.Add(ConfigEntryMethods.ResolveServiceConfig, ServedBy.UpToDateServer, ResolveServiceConfigAsync);
     }
 
     private async ValueTask<RpcResult<bool>> ApplyAsync(
@@ -48,12 +48,12 @@ internal sealed class ConfigEntryHandlers(
         }
 
         return (
-                DenialOfWrite(request.Entry, caller.Rights)
+                DenialOfWrite(request.Entry, caller.Permissions)
                 ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
             )
             ?? await turns.RunAsync(
-                caller.Rights,
-                (view, limits) => WriteAsync(request, caller.Rights, view, limits),
+                caller.Permissions,
+                (view, limits) => WriteAsync(request, caller.Permissions, view, limits),
                 cancellationToken
             );
     }
@@ -70,7 +70,7 @@ internal sealed class ConfigEntryHandlers(
 
     private async ValueTask<RpcResult<bool>> WriteAsync(
         ConfigEntryRequest request,
-        Authorizer rights,
+        Authorizer permissions,
         StateView view,
         EntryLimits limits
     )
@@ -81,7 +81,10 @@ internal sealed class ConfigEntryHandlers(
         }
 
         // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
-        if ((DenialOfWrite(request.Entry, rights) ?? DenialOfContent(request.Entry, rights, view)) is { } denial)
+        if (
+            (DenialOfWrite(request.Entry, permissions) ?? DenialOfContent(request.Entry, permissions, view)) is
+            { } denial
+        )
         {
             return denial;
         }
@@ -116,19 +119,19 @@ internal sealed class ConfigEntryHandlers(
         }
 
         return (
-                DenialOfWrite(request.Entry, caller.Rights)
+                DenialOfWrite(request.Entry, caller.Permissions)
                 ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
             )
             ?? await turns.RunAsync(
-                caller.Rights,
-                (_, limits) => RemoveAsync(request, caller.Rights, limits),
+                caller.Permissions,
+                (_, limits) => RemoveAsync(request, caller.Permissions, limits),
                 cancellationToken
             );
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
         ConfigEntryRequest request,
-        Authorizer rights,
+        Authorizer permissions,
         EntryLimits limits
     )
     {
@@ -138,7 +141,7 @@ internal sealed class ConfigEntryHandlers(
             return new ConfigEntryDeleteResponse { Deleted = true };
         }
 
-        if (rights.RequireWrite(stored) is { } denial)
+        if (permissions.RequireWrite(stored) is { } denial)
         {
             return denial;
         }
@@ -167,7 +170,7 @@ internal sealed class ConfigEntryHandlers(
             request,
             caller,
             view =>
-                caller.Rights.RequireEntryRead(
+                caller.Permissions.RequireEntryRead(
                     request.Kind,
                     view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name
                 ) ?? (IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind))),
@@ -195,10 +198,10 @@ internal sealed class ConfigEntryHandlers(
             : queries.RunFilteredAsync<ServiceDefaults, IndexedConfigEntries>(
                 request,
                 caller,
-                (view, watch, rights, filter) =>
+                (view, watch, permissions, filter) =>
                 {
                     var (index, entries) = view.ConfigEntries(watch, request.Kind);
-                    var readable = rights.Readable(entries, ConfigEntryRights.CanRead);
+                    var readable = permissions.Readable(entries, ConfigEntryPermissions.CanRead);
                     return new IndexedConfigEntries
                     {
                         Index = index,
@@ -221,7 +224,7 @@ internal sealed class ConfigEntryHandlers(
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, entries) = view.ConfigEntries(watch);
                 // A caller that names kinds would not understand others.
@@ -229,7 +232,7 @@ internal sealed class ConfigEntryHandlers(
                     is { Count: > 0 } kinds
                     ? [.. entries.Where(entry => kinds.Contains(entry.Kind))]
                     : entries;
-                var readable = rights.Readable(known, ConfigEntryRights.CanRead);
+                var readable = permissions.Readable(known, ConfigEntryPermissions.CanRead);
                 return new IndexedGenericConfigEntries
                 {
                     Index = index,
@@ -250,7 +253,7 @@ internal sealed class ConfigEntryHandlers(
         var result = await queries.RunCheckedAsync(
             request,
             caller,
-            view => caller.Rights.RequireDefaultsRead(view, request.Name),
+            view => caller.Permissions.RequireDefaultsRead(view, request.Name),
             (view, watch, _) =>
                 ServiceConfigResolution.Resolve(view, watch, request)
                 ?? new ServiceConfigResponse { Index = ulong.MaxValue },
@@ -265,18 +268,18 @@ internal sealed class ConfigEntryHandlers(
             : result;
     }
 
-    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer rights) =>
-        rights.RequireWrite(entry)
-        ?? (Stored(entry.Kind, entry.Name) is { } replaced ? rights.RequireWrite(replaced) : null);
+    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions) =>
+        permissions.RequireWrite(entry)
+        ?? (Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null);
 
     /// <summary>An entry needs the right to read the services that it names, and <c>mesh:write</c> for code.</summary>
-    private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer rights, StateView view) =>
+    private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer permissions, StateView view) =>
         entry.Kind == ConfigEntryKinds.ServiceDefaults
-            ? rights.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
+            ? permissions.RequireForCode(ProxyCode.In(entry.As<ServiceDefaults>()))
             : RoutingEntries
                 .ServicesNamedBy(entry)
                 .Distinct(StringComparer.Ordinal)
-                .Select(service => rights.RequireChainRead(view, service))
+                .Select(service => permissions.RequireChainRead(view, service))
                 .FirstOrDefault(static denial => denial is not null);
 
     /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>

@@ -20,12 +20,12 @@ namespace Praetor.Server.ConfigEntries;
 /// Consul decides it. Pure.
 /// </summary>
 /// <param name="view">The state on which the change will be applied.</param>
-/// <param name="rights">With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.</param>
+/// <param name="permissions">With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.</param>
 /// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
-internal sealed class EntryLimits(StateView view, Authorizer rights, string? consulServer)
+internal sealed class EntryLimits(StateView view, Authorizer permissions, string? consulServer)
 {
     private readonly ChainLimits _limits = new(
-        BoundsCost: !rights.Allows(AclResource.Mesh, AclAccess.Write, ""),
+        BoundsCost: !permissions.Allows(AclResource.Mesh, AclAccess.Write, ""),
         HasConsulServers: consulServer is not null
     );
 

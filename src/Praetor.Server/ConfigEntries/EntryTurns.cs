@@ -16,11 +16,11 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
     private readonly AsyncSlots _turn = new(1);
 
     /// <summary>Runs a change in its turn. </summary>
-    /// <param name="rights">Those of the caller.</param>
+    /// <param name="permissions">Those of the caller.</param>
     /// <param name="change">Decides on the view and proposes. It must wait until the proposal is applied, also if the caller disconnects.</param>
     /// <param name="cancellationToken">Ends the wait for the turn.</param>
     public async ValueTask<RpcResult<T>> RunAsync<T>(
-        Authorizer rights,
+        Authorizer permissions,
         Func<StateView, EntryLimits, ValueTask<RpcResult<T>>> change,
         CancellationToken cancellationToken
     )
@@ -36,7 +36,7 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
             var view = store.View();
 
             // Entries are replicated, so the servers of all datacenters count.
-            return await change(view, new EntryLimits(view, rights, servers.ConsulServer(inAnyDatacenter: true)));
+            return await change(view, new EntryLimits(view, permissions, servers.ConsulServer(inAnyDatacenter: true)));
         }
         finally
         {

@@ -31,10 +31,10 @@ internal sealed class CoordinateHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(CoordinateMethods.Update, AnsweredBy.Leader, UpdateAsync);
-        table.Add(CoordinateMethods.ListDatacenters, AnsweredBy.AnyServer, ListDatacentersAsync, resolvesToken: false);
-        table.Add(CoordinateMethods.ListNodes, AnsweredBy.UpToDateServer, ListNodesAsync);
-        table.Add(CoordinateMethods.Node, AnsweredBy.UpToDateServer, NodeAsync);
+        table.Add(CoordinateMethods.Update, ServedBy.Leader, UpdateAsync);
+        table.Add(CoordinateMethods.ListDatacenters, ServedBy.AnyServer, ListDatacentersAsync, resolvesToken: false);
+        table.Add(CoordinateMethods.ListNodes, ServedBy.UpToDateServer, ListNodesAsync);
+        table.Add(CoordinateMethods.Node, ServedBy.UpToDateServer, NodeAsync);
     }
 
     /// <summary>Accepts a coordinate. It is usually written later, in a batch, and the sender does not wait for that.</summary>
@@ -54,7 +54,7 @@ internal sealed class CoordinateHandlers(
             return RpcError.Invalid("incompatible coordinate");
         }
 
-        if (caller.Rights.RequireWriteOnNode(store.View(), AclResource.Node, request.Node) is { } denial)
+        if (caller.Permissions.RequireWriteOnNode(store.View(), AclResource.Node, request.Node) is { } denial)
         {
             return denial;
         }
@@ -66,7 +66,7 @@ internal sealed class CoordinateHandlers(
             Coord = request.Coord,
         };
         var stored = store.View().NodeCoordinates(null, request.Node).Value;
-        if (caller.Rights.AllowsEverything || stored.Any(it => it.Segment == request.Segment))
+        if (caller.Permissions.AllowsEverything || stored.Any(it => it.Segment == request.Segment))
         {
             pending.Add(coordinate);
             return new EmptyReply();
@@ -116,10 +116,10 @@ internal sealed class CoordinateHandlers(
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, places) = view.Coordinates(watch);
-                var readable = rights.Readable(places, CatalogRights.CanRead);
+                var readable = permissions.Readable(places, CatalogPermissions.CanRead);
                 return new IndexedCoordinates
                 {
                     Index = index,
@@ -135,18 +135,18 @@ internal sealed class CoordinateHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.Require(AclResource.Node, AclAccess.Read, request.Node) is { } denial
+        caller.Permissions.Require(AclResource.Node, AclAccess.Read, request.Node) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedCoordinates>>(denial)
             : queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) =>
+                (view, watch, permissions) =>
                 {
                     var (index, places) = view.NodeCoordinates(watch, request.Node);
                     return new IndexedCoordinates
                     {
                         Index = index,
-                        Coordinates = rights.Readable(places, CatalogRights.CanRead),
+                        Coordinates = permissions.Readable(places, CatalogPermissions.CanRead),
                     };
                 },
                 cancellationToken

@@ -59,12 +59,12 @@ internal sealed class DataplaneCalls(
             return fault;
         }
 
-        return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var refusal)
-            ? Find(instance.Node, instance.Id, rights)
+        return (await tokens.ResolveAsync(token, cancellationToken)).TryGet(out var permissions, out var refusal)
+            ? Find(instance.Node, instance.Id, permissions)
             : refusal;
     }
 
-    private RpcResult<CatalogProxy> Find(string nameOrId, string id, Authorizer rights)
+    private RpcResult<CatalogProxy> Find(string nameOrId, string id, Authorizer permissions)
     {
         var view = store.View();
         if (view.Node(null, nameOrId).Value is not { } node)
@@ -77,7 +77,7 @@ internal sealed class DataplaneCalls(
             return new RpcError(RpcErrorKind.NotFound, "Service not found");
         }
 
-        if (rights.Require(AclResource.Service, AclAccess.Read, service.Service) is { } denial)
+        if (permissions.Require(AclResource.Service, AclAccess.Read, service.Service) is { } denial)
         {
             return denial;
         }
@@ -102,7 +102,7 @@ internal sealed class DataplaneCalls(
 
     private async ValueTask<RpcResult<IndexedCARoots>> NextRootsAsync(IndexedCARoots? known, CancellationToken ended)
     {
-        while (settings.Authority is not null)
+        while (settings.CA is not null)
         {
             using var watch = new WatchSet();
             var roots = store.View().CARoots(watch);
@@ -149,12 +149,12 @@ internal sealed class DataplaneCalls(
     {
         while (!stopping.IsCancellationRequested)
         {
-            if (!(await IdentifyAsync(token, cancellationToken)).TryGet(out var rights, out var refusal))
+            if (!(await IdentifyAsync(token, cancellationToken)).TryGet(out var permissions, out var refusal))
             {
                 return refusal;
             }
 
-            using var watch = tokens.Watch(token, rights);
+            using var watch = tokens.Watch(token, permissions);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(
                 stopping,
                 watch.Changed,
@@ -163,7 +163,7 @@ internal sealed class DataplaneCalls(
             try
             {
                 var result = await wait(ended.Token);
-                if (await tokens.StillHasAsync(token, rights, cancellationToken))
+                if (await tokens.StillHasAsync(token, permissions, cancellationToken))
                 {
                     return result;
                 }
@@ -184,7 +184,7 @@ internal sealed class DataplaneCalls(
     private async ValueTask<RpcResult<Authorizer>> IdentifyAsync(string token, CancellationToken cancellationToken)
     {
         var resolved = await tokens.ResolveAsync(token, cancellationToken);
-        return resolved.TryGet(out var rights, out _) && tokens.IsEnabled && rights.IsAnonymous
+        return resolved.TryGet(out var permissions, out _) && tokens.IsEnabled && permissions.IsAnonymous
             ? TokenMissing
             : resolved;
     }

@@ -21,7 +21,7 @@ internal sealed class AgentReportHandler(
     ServerSeams seams
 )
 {
-    public void AddTo(MethodTable table) => table.Add(StatusMethods.AgentReport, AnsweredBy.AnyServer, ReportAsync);
+    public void AddTo(MethodTable table) => table.Add(StatusMethods.AgentReport, ServedBy.AnyServer, ReportAsync);
 
     private async ValueTask<RpcResult<AgentReport>> ReportAsync(
         AgentReportRequest request,
@@ -29,14 +29,14 @@ internal sealed class AgentReportHandler(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Read) is { } denial)
         {
             return denial;
         }
 
         // The report would give away the address of a member that does not answer.
-        var asker = caller.Rights.Allows(AclResource.Agent, AclAccess.Read, request.Node) ? request.Node : "";
-        if (!(await seams.MakeReport(asker, cancellationToken)).TryGet(out var report, out var error))
+        var requester = caller.Permissions.Allows(AclResource.Agent, AclAccess.Read, request.Node) ? request.Node : "";
+        if (!(await seams.MakeReport(requester, cancellationToken)).TryGet(out var report, out var error))
         {
             return error;
         }

@@ -12,10 +12,10 @@ internal static class LoadHandler
     public static void AddTo(MethodTable table, Func<AgentLoad> read) =>
         table.Add(
             StatusMethods.Load,
-            AnsweredBy.LeaderWithoutState,
+            ServedBy.LeaderWithoutState,
             (_, caller, _) =>
                 ValueTask.FromResult<RpcResult<AgentLoad>>(
-                    caller.Rights.Require(AclResource.Operator, AclAccess.Read) is { } denial ? denial : read()
+                    caller.Permissions.Require(AclResource.Operator, AclAccess.Read) is { } denial ? denial : read()
                 )
         );
 }

@@ -13,15 +13,19 @@ internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings
     public void AddTo(MethodTable table) =>
         table.Add(
             StatusMethods.Readers,
-            AnsweredBy.AnyServer,
-            (request, caller, _) => ValueTask.FromResult(List(request, caller.Rights))
+            ServedBy.AnyServer,
+            (request, caller, _) => ValueTask.FromResult(List(request, caller.Permissions))
         );
 
     /// <summary>The rights that this server's own HTTP API asks for.</summary>
-    private RpcResult<ReaderList> List(ReaderRequest request, Authorizer rights) =>
+    private RpcResult<ReaderList> List(ReaderRequest request, Authorizer permissions) =>
         (
-            rights.Require(AclResource.Agent, AclAccess.Read, settings.NodeName)
-            ?? rights.Require(request.IsKey ? AclResource.Key : AclResource.Service, AclAccess.Read, request.Name.Span)
+            permissions.Require(AclResource.Agent, AclAccess.Read, settings.NodeName)
+            ?? permissions.Require(
+                request.IsKey ? AclResource.Key : AclResource.Service,
+                AclAccess.Read,
+                request.Name.Span
+            )
         )
             is { } denial
             ? denial

@@ -21,13 +21,13 @@ internal sealed class FederationHandlers(
     {
         table.Add(
             FederationMethods.Apply,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             ApplyAsync,
             redirect: request => request with { Datacenter = settings.PrimaryDatacenter }
         );
-        table.Add(FederationMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(FederationMethods.List, AnsweredBy.UpToDateServer, ListAsync);
-        table.Add(FederationMethods.ListMeshGateways, AnsweredBy.UpToDateServer, MeshGatewaysAsync);
+        table.Add(FederationMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(FederationMethods.List, ServedBy.UpToDateServer, ListAsync);
+        table.Add(FederationMethods.ListMeshGateways, ServedBy.UpToDateServer, MeshGatewaysAsync);
     }
 
     private async ValueTask<RpcResult<bool>> ApplyAsync(
@@ -36,7 +36,7 @@ internal sealed class FederationHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
         {
             return denial;
         }
@@ -100,7 +100,7 @@ internal sealed class FederationHandlers(
         );
 
     private RpcError? FaultOfRead(Caller caller) =>
-        caller.Rights.Require(AclResource.Operator, AclAccess.Read) ?? log.FaultOfServers();
+        caller.Permissions.Require(AclResource.Operator, AclAccess.Read) ?? log.FaultOfServers();
 
     private ValueTask<RpcResult<DatacenterGateways>> MeshGatewaysAsync(
         DCSpecificRequest request,
@@ -110,19 +110,21 @@ internal sealed class FederationHandlers(
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, states) = view.FederationStates(watch);
                 var readable =
                     from state in states
-                    let gateways = rights.Readable(state.MeshGateways ?? [], CatalogRights.CanRead)
+                    let gateways = permissions.Readable(state.MeshGateways ?? [], CatalogPermissions.CanRead)
                     where gateways.Count > 0
                     select KeyValuePair.Create<string, IReadOnlyList<CheckServiceNode>?>(state.Datacenter, gateways);
                 return new DatacenterGateways
                 {
                     Index = index,
                     DatacenterNodes = WireMap.From(readable),
-                    ResultsFilteredByAcls = !states.SelectMany(static it => it.MeshGateways ?? []).All(rights.CanRead),
+                    ResultsFilteredByAcls = !states
+                        .SelectMany(static it => it.MeshGateways ?? [])
+                        .All(permissions.CanRead),
                 };
             },
             cancellationToken

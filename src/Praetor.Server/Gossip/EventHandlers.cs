@@ -11,7 +11,7 @@ namespace Praetor.Server.Gossip;
 /// <summary>Sends user events to all agents of the datacenter: <c>Internal.EventFire</c>.</summary>
 internal sealed class EventHandlers(GossipPool lan, RaftNode raft)
 {
-    public void AddTo(MethodTable table) => table.Add(EventMethods.Fire, AnsweredBy.AnyServer, FireAsync);
+    public void AddTo(MethodTable table) => table.Add(EventMethods.Fire, ServedBy.AnyServer, FireAsync);
 
     private async ValueTask<RpcResult<EventFireResponse>> FireAsync(
         EventFireRequest request,
@@ -19,7 +19,7 @@ internal sealed class EventHandlers(GossipPool lan, RaftNode raft)
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Event, AclAccess.Write, request.Name) is { } denial)
+        if (caller.Permissions.Require(AclResource.Event, AclAccess.Write, request.Name) is { } denial)
         {
             return denial;
         }

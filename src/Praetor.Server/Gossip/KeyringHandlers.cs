@@ -28,7 +28,7 @@ internal sealed class KeyringHandlers(
 {
     private static readonly SortedList<string, int> NoKeys = new(StringComparer.Ordinal);
 
-    public void AddTo(MethodTable table) => table.Add(KeyringMethods.Operation, AnsweredBy.AnyServer, OperateAsync);
+    public void AddTo(MethodTable table) => table.Add(KeyringMethods.Operation, ServedBy.AnyServer, OperateAsync);
 
     private async ValueTask<RpcResult<KeyringResponses>> OperateAsync(
         KeyringRequest request,
@@ -42,7 +42,7 @@ internal sealed class KeyringHandlers(
         }
 
         var access = operation == KeyOperation.List ? AclAccess.Read : AclAccess.Write;
-        if (caller.Rights.Require(AclResource.Keyring, access) is { } denial)
+        if (caller.Permissions.Require(AclResource.Keyring, access) is { } denial)
         {
             return denial;
         }
@@ -67,10 +67,10 @@ internal sealed class KeyringHandlers(
         List<KeyringResponse> responses = [];
         if (isForAll && wan is not null)
         {
-            responses.Add(await AskAsync(wan, isWan: true, operation, request, aborted));
+            responses.Add(await RequestAsync(wan, isWan: true, operation, request, aborted));
         }
 
-        responses.Add(await AskAsync(lan, isWan: false, operation, request, aborted));
+        responses.Add(await RequestAsync(lan, isWan: false, operation, request, aborted));
         responses.AddRange((await elsewhere).SelectMany(static it => it));
         return new KeyringResponses { Responses = responses };
     }
@@ -85,7 +85,7 @@ internal sealed class KeyringHandlers(
             _ => null,
         };
 
-    private async ValueTask<KeyringResponse> AskAsync(
+    private async ValueTask<KeyringResponse> RequestAsync(
         GossipPool pool,
         bool isWan,
         KeyOperation operation,

@@ -15,7 +15,7 @@ internal abstract record BootstrapStep
 
     /// <summary>Enough voters are alive: ask each server whether there is a group already, and found it if there is none.</summary>
     /// <param name="Servers">The servers, this one included, in the order of the configuration.</param>
-    internal sealed record Ask(IReadOnlyList<GroupMember> Servers) : BootstrapStep
+    internal sealed record QueryServers(IReadOnlyList<GroupMember> Servers) : BootstrapStep
     {
         /// <summary>The first configuration. Every founder writes the same one, as the first entry of its log.</summary>
         public ServerConfiguration Configuration =>
@@ -55,6 +55,6 @@ internal abstract record BootstrapStep
         }
 
         var voters = alive.Count(static it => !it.Server.IsReadReplica);
-        return voters >= expect && alive.Exists(it => it.Id == local) ? new Ask(alive) : new Wait();
+        return voters >= expect && alive.Exists(it => it.Id == local) ? new QueryServers(alive) : new Wait();
     }
 }

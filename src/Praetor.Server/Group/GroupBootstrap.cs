@@ -62,7 +62,7 @@ internal sealed partial class GroupBootstrap(
         while (!HasLog)
         {
             var step = Next();
-            if (step is BootstrapStep.Ask ask && IsSettled(ask) && await TryFoundAsync(ask, stopping))
+            if (step is BootstrapStep.QueryServers send && IsSettled(send) && await TryFoundAsync(send, stopping))
             {
                 return;
             }
@@ -83,9 +83,9 @@ internal sealed partial class GroupBootstrap(
     }
 
     /// <summary>Whether the servers have been the same for long enough. A server that expects only itself need not wait for others.</summary>
-    private bool IsSettled(BootstrapStep.Ask ask)
+    private bool IsSettled(BootstrapStep.QueryServers send)
     {
-        _unchangedRounds = IsSame(ask, _last) ? _unchangedRounds + 1 : 0;
+        _unchangedRounds = IsSame(send, _last) ? _unchangedRounds + 1 : 0;
         return settings.BootstrapExpect == 1 || _unchangedRounds >= UnchangedRoundsMin;
     }
 
@@ -95,12 +95,12 @@ internal sealed partial class GroupBootstrap(
         BootstrapStep.Next(GroupMember.Of(lan.View.Members, settings.Datacenter), local, settings.BootstrapExpect);
 
     /// <summary>Bootstraps the group unless there is one; true if this server has nothing more to do.</summary>
-    private async ValueTask<bool> TryFoundAsync(BootstrapStep.Ask ask, CancellationToken stopping)
+    private async ValueTask<bool> TryFoundAsync(BootstrapStep.QueryServers send, CancellationToken stopping)
     {
-        var answers = await Task.WhenAll(
-            ask.Servers.Where(it => it.Id != local).Select(it => AskAsync(it, stopping).AsTask())
+        var responses = await Task.WhenAll(
+            send.Servers.Where(it => it.Id != local).Select(it => RequestAsync(it, stopping).AsTask())
         );
-        if (Array.Find(answers, static it => it.HasGroup) is { Member: { } member })
+        if (Array.Find(responses, static it => it.HasGroup) is { Member: { } member })
         {
             LogGroupExists(logger, member.Name);
             return true;
@@ -108,13 +108,13 @@ internal sealed partial class GroupBootstrap(
 
         // A server that did not answer may have a group. One that came or went meanwhile would be missing in, or too many for, the
         // configurations of the others, which have to be the same.
-        if (!answers.All(static it => it.IsKnown) || !IsSame(ask, Next()))
+        if (!responses.All(static it => it.IsKnown) || !IsSame(send, Next()))
         {
             return false;
         }
 
-        LogBootstraps(logger, string.Join(',', ask.Servers.Select(static it => it.Address)));
-        var status = await raft.BootstrapAsync(ask.Configuration, stopping);
+        LogBootstraps(logger, string.Join(',', send.Servers.Select(static it => it.Address)));
+        var status = await raft.BootstrapAsync(send.Configuration, stopping);
         if (status != GroupStatus.Done)
         {
             LogNotBootstrapped(logger, status);
@@ -124,7 +124,7 @@ internal sealed partial class GroupBootstrap(
     }
 
     /// <summary>Asks a server for the members of its group, several times if it does not answer.</summary>
-    private async ValueTask<Answer> AskAsync(GroupMember member, CancellationToken stopping)
+    private async ValueTask<PeersResponse> RequestAsync(GroupMember member, CancellationToken stopping)
     {
         var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
         for (var attempt = 1; ; attempt++)
@@ -132,25 +132,25 @@ internal sealed partial class GroupBootstrap(
             var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, stopping);
             if (result.TryGet(out var peers, out var error))
             {
-                return new Answer(member, IsKnown: true, HasGroup: peers is { Count: > 0 });
+                return new PeersResponse(member, IsKnown: true, HasGroup: peers is { Count: > 0 });
             }
 
             if (attempt == AttemptsMax || HasLog)
             {
                 LogGaveUp(logger, member.Name, error.Text);
-                return new Answer(member, IsKnown: false, HasGroup: false);
+                return new PeersResponse(member, IsKnown: false, HasGroup: false);
             }
 
             var pause = Retries.After(attempt);
-            LogNoAnswer(logger, member.Name, pause, error.Text);
+            LogNoResponse(logger, member.Name, pause, error.Text);
             await Task.Delay(pause, time, stopping);
         }
     }
 
-    private static bool IsSame(BootstrapStep.Ask before, BootstrapStep now) =>
-        now is BootstrapStep.Ask ask && ask.Configuration.Equals(before.Configuration);
+    private static bool IsSame(BootstrapStep.QueryServers before, BootstrapStep now) =>
+        now is BootstrapStep.QueryServers send && send.Configuration.Equals(before.Configuration);
 
-    private sealed record Answer(GroupMember Member, bool IsKnown, bool HasGroup);
+    private sealed record PeersResponse(GroupMember Member, bool IsKnown, bool HasGroup);
 
     [LoggerMessage(EventId = 5401, Level = LogLevel.Information, Message = "Raft data found, disabling bootstrap mode")]
     private static partial void LogHasLog(ILogger logger);
@@ -195,5 +195,5 @@ internal sealed partial class GroupBootstrap(
         Level = LogLevel.Warning,
         Message = "Failed to confirm peer status for server, will retry: server={Server} retry_after={Pause} error={Error}"
     )]
-    private static partial void LogNoAnswer(ILogger logger, string server, TimeSpan pause, string error);
+    private static partial void LogNoResponse(ILogger logger, string server, TimeSpan pause, string error);
 }

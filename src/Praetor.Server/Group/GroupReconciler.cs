@@ -127,7 +127,7 @@ internal sealed partial class GroupReconciler(
         var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, cancellationToken);
         if (!result.TryGet(out var peers, out var error))
         {
-            LogNoAnswer(logger, member.Name, member.Server.Address.Address, error.Text);
+            LogNoResponse(logger, member.Name, member.Server.Address.Address, error.Text);
             return null;
         }
 
@@ -224,7 +224,7 @@ internal sealed partial class GroupReconciler(
         Level = LogLevel.Warning,
         Message = "Server {Name} at {Address} cannot be added to the Raft configuration until it responds, will retry: {Error}"
     )]
-    private static partial void LogNoAnswer(ILogger logger, string name, string address, string error);
+    private static partial void LogNoResponse(ILogger logger, string name, string address, string error);
 
     [LoggerMessage(
         EventId = 5414,

@@ -25,14 +25,14 @@ internal sealed class OperatorHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(OperatorMethods.RaftGetConfiguration, AnsweredBy.LeaderWithoutState, RaftGetConfigurationAsync);
-        table.Add(OperatorMethods.RaftRemovePeerByID, AnsweredBy.Leader, RemoveByIdAsync);
-        table.Add(OperatorMethods.RaftRemovePeerByAddress, AnsweredBy.Leader, RemoveByAddressAsync);
-        table.Add(OperatorMethods.TransferLeader, AnsweredBy.Leader, TransferLeaderAsync);
-        table.Add(OperatorMethods.AutopilotGetConfiguration, AnsweredBy.Leader, GetConfigurationAsync);
-        table.Add(OperatorMethods.AutopilotSetConfiguration, AnsweredBy.Leader, SetConfigurationAsync);
-        table.Add(OperatorMethods.ServerHealth, AnsweredBy.Leader, ServerHealthAsync);
-        table.Add(OperatorMethods.AutopilotState, AnsweredBy.Leader, AutopilotStateAsync);
+        table.Add(OperatorMethods.RaftGetConfiguration, ServedBy.LeaderWithoutState, RaftGetConfigurationAsync);
+        table.Add(OperatorMethods.RaftRemovePeerByID, ServedBy.Leader, RemoveByIdAsync);
+        table.Add(OperatorMethods.RaftRemovePeerByAddress, ServedBy.Leader, RemoveByAddressAsync);
+        table.Add(OperatorMethods.TransferLeader, ServedBy.Leader, TransferLeaderAsync);
+        table.Add(OperatorMethods.AutopilotGetConfiguration, ServedBy.Leader, GetConfigurationAsync);
+        table.Add(OperatorMethods.AutopilotSetConfiguration, ServedBy.Leader, SetConfigurationAsync);
+        table.Add(OperatorMethods.ServerHealth, ServedBy.Leader, ServerHealthAsync);
+        table.Add(OperatorMethods.AutopilotState, ServedBy.Leader, AutopilotStateAsync);
     }
 
     private async ValueTask<RpcResult<RaftConfiguration>> RaftGetConfigurationAsync(
@@ -47,7 +47,7 @@ internal sealed class OperatorHandlers(
         }
 
         var view = raft.View;
-        var answers = await progress.ReadAsync(view.Configuration, cancellationToken);
+        var responses = await progress.ReadAsync(view.Configuration, cancellationToken);
         return new RaftConfiguration
         {
             Servers =
@@ -60,7 +60,7 @@ internal sealed class OperatorHandlers(
                     Leader = server.Id == view.Leader?.Id,
                     ProtocolVersion = RaftProtocol,
                     Voter = server.Suffrage == Suffrage.Voter,
-                    LastIndex = answers.TryGetValue(server.Id, out var now) ? now.LastIndex : LastIndexOf(server.Id),
+                    LastIndex = responses.TryGetValue(server.Id, out var now) ? now.LastIndex : LastIndexOf(server.Id),
                 }),
             ],
         };
@@ -181,10 +181,11 @@ internal sealed class OperatorHandlers(
             : RpcError.NoLeader
         );
 
-    private static RpcError? DenialOfRead(Caller caller) => caller.Rights.Require(AclResource.Operator, AclAccess.Read);
+    private static RpcError? DenialOfRead(Caller caller) =>
+        caller.Permissions.Require(AclResource.Operator, AclAccess.Read);
 
     private static RpcError? DenialOfWrite(Caller caller) =>
-        caller.Rights.Require(AclResource.Operator, AclAccess.Write);
+        caller.Permissions.Require(AclResource.Operator, AclAccess.Write);
 
     private static RpcResult<EmptyReply> Reply(GroupStatus status) =>
         status switch

@@ -19,11 +19,11 @@ internal sealed class StatusHandlers(RaftNode raft, ServerId local, StateQuota q
         Add(StatusMethods.RaftStats, Stats);
         Add(StatusMethods.RaftServerIds, ServerIds);
 
-        void Add<TRequest, TReply>(RpcMethod<TRequest, TReply> method, Func<TReply> answer) =>
+        void Add<TRequest, TReply>(RpcMethod<TRequest, TReply> method, Func<TReply> response) =>
             table.Add(
                 method,
-                AnsweredBy.AnyServer,
-                (_, _, _) => ValueTask.FromResult(RpcResult.Of(answer())),
+                ServedBy.AnyServer,
+                (_, _, _) => ValueTask.FromResult(RpcResult.Of(response())),
                 resolvesToken: false
             );
     }

@@ -17,30 +17,30 @@ namespace Praetor.Server.Intentions;
 /// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log is applied. Pure.
 /// </summary>
 /// <param name="view">The leader's state.</param>
-/// <param name="rights">What the caller may do.</param>
+/// <param name="permissions">What the caller may do.</param>
 /// <param name="now">The time of the change.</param>
-internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTime now)
+internal sealed class IntentionDecision(StateView view, Authorizer permissions, GoTime now)
 {
     /// <summary>The change for the log; null if there is nothing to change; or why the request is refused.</summary>
     /// <param name="op">One of the operations of <see cref="IntentionRequest"/>.</param>
-    /// <param name="asked">The caller's intention.</param>
+    /// <param name="requested">The caller's intention.</param>
     /// <param name="newId">The ID that a created intention gets.</param>
-    public RpcResult<IntentionMutation?> Of(string op, Intention asked, string newId)
+    public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
     {
         var fault =
-            asked.SourcePeer.Length > 0
+            requested.SourcePeer.Length > 0
                 ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
-            : asked.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
-            : asked.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects
+            : requested.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
+            : requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects
                 ? SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records")
-            : NameLength.FaultOf(("SourceName", asked.SourceName), ("DestinationName", asked.DestinationName));
+            : NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
         return op switch
         {
             _ when fault is not null => RpcError.Invalid(fault),
-            IntentionRequest.Create => Create(asked, newId),
-            IntentionRequest.Update => Update(asked),
-            IntentionRequest.Upsert => Upsert(asked),
-            IntentionRequest.Delete => asked.ID.Length > 0 ? DeleteById(asked.ID) : DeleteByName(asked),
+            IntentionRequest.Create => Create(requested, newId),
+            IntentionRequest.Update => Update(requested),
+            IntentionRequest.Upsert => Upsert(requested),
+            IntentionRequest.Delete => requested.ID.Length > 0 ? DeleteById(requested.ID) : DeleteByName(requested),
             _ => RpcError.Invalid($"Invalid Intention operation: {op}"),
         };
     }
@@ -51,62 +51,71 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
         + (rule.Http?.Header?.Count ?? 0)
         + (rule.Jwt?.Providers?.Sum(static it => 1 + (it.VerifyClaims?.Count ?? 0)) ?? 0);
 
-    private RpcResult<IntentionMutation?> Create(Intention asked, string id) =>
+    private RpcResult<IntentionMutation?> Create(Intention requested, string id) =>
         (
-            DenialOf(asked.DestinationName)
+            DenialOf(requested.DestinationName)
             ?? ErrorOf(
-                asked.ID.Length > 0
+                requested.ID.Length > 0
                     ? "ID must be empty when creating a new intention"
-                    : IntentionRules.FaultOfLegacy(asked)
+                    : IntentionRules.FaultOfLegacy(requested)
             )
         )
         ?? RpcResult.Of<IntentionMutation?>(
             new()
             {
-                Destination = new ServiceName { Name = asked.DestinationName },
-                Value = new(LegacySourceOf(asked with { ID = id })),
+                Destination = new ServiceName { Name = requested.DestinationName },
+                Value = new(LegacySourceOf(requested with { ID = id })),
             }
         );
 
-    private RpcResult<IntentionMutation?> Update(Intention asked)
+    private RpcResult<IntentionMutation?> Update(Intention requested)
     {
-        if (!Stored(asked.ID, "modify").TryGet(out var stored, out var error))
+        if (!Stored(requested.ID, "modify").TryGet(out var stored, out var error))
         {
             return error;
         }
 
         var fault =
-            stored.DestinationName != asked.DestinationName
+            stored.DestinationName != requested.DestinationName
                 ? "Cannot modify Destination partition/namespace/name for an intention once it exists."
-                : IntentionRules.FaultOfLegacy(asked);
+                : IntentionRules.FaultOfLegacy(requested);
         return ErrorOf(fault)
             ?? RpcResult.Of<IntentionMutation?>(
-                new() { ID = asked.ID, Value = new(LegacySourceOf(asked with { ID = stored.ID })) }
+                new() { ID = requested.ID, Value = new(LegacySourceOf(requested with { ID = stored.ID })) }
             );
     }
 
-    private RpcResult<IntentionMutation?> Upsert(Intention asked)
+    private RpcResult<IntentionMutation?> Upsert(Intention requested)
     {
-        var entry = EntryOf(asked.DestinationName);
+        var entry = EntryOf(requested.DestinationName);
         var fault =
-            asked.ID.Length > 0 ? "ID must not be specified"
-            : asked.Meta is not { Count: > 0 } meta ? null
+            requested.ID.Length > 0 ? "ID must not be specified"
+            : requested.Meta is not { Count: > 0 } meta ? null
             : entry is null ? "Meta must not be specified"
             : entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any() ? null
             : "Meta must not be specified, or should be unchanged during an update.";
-        return (DenialOf(asked.DestinationName) ?? ErrorOf(fault ?? FaultOfPeer(asked)))
-            ?? RpcResult.Of<IntentionMutation?>(ByName(asked) with { Value = new(IntentionSet.SourceOf(asked)) });
+        return (DenialOf(requested.DestinationName) ?? ErrorOf(fault ?? FaultOfPeer(requested)))
+            ?? RpcResult.Of<IntentionMutation?>(
+                ByName(requested) with
+                {
+                    Value = new(IntentionSet.SourceOf(requested)),
+                }
+            );
     }
 
     private RpcResult<IntentionMutation?> DeleteById(string id) =>
         Stored(id, "delete").Error ?? RpcResult.Of<IntentionMutation?>(new() { ID = id });
 
-    private RpcResult<IntentionMutation?> DeleteByName(Intention asked)
+    private RpcResult<IntentionMutation?> DeleteByName(Intention requested)
     {
-        var ends = new IntentionQueryExact { SourceName = asked.SourceName, DestinationName = asked.DestinationName };
+        var ends = new IntentionQueryExact
+        {
+            SourceName = requested.SourceName,
+            DestinationName = requested.DestinationName,
+        };
         var exists = view.IntentionBetween(null, ends) is not null;
-        return (DenialOf(asked.DestinationName) ?? ErrorOf(exists ? FaultOfPeer(asked) : null))
-            ?? RpcResult.Of<IntentionMutation?>(exists ? ByName(asked) : null);
+        return (DenialOf(requested.DestinationName) ?? ErrorOf(exists ? FaultOfPeer(requested) : null))
+            ?? RpcResult.Of<IntentionMutation?>(exists ? ByName(requested) : null);
     }
 
     /// <summary>The intention with an ID, if the caller may change it.</summary>
@@ -120,14 +129,14 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
     /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
     private RpcError? DenialOf(string destination) =>
         destination.Length > 0
-        && rights.Allows(AclResource.Intention, AclAccess.Write, destination)
-        && rights.Allows(AclResource.Intention, AclAccess.Write, EntryOf(destination)?.Name ?? destination)
+        && permissions.Allows(AclResource.Intention, AclAccess.Write, destination)
+        && permissions.Allows(AclResource.Intention, AclAccess.Write, EntryOf(destination)?.Name ?? destination)
             ? null
             : RpcError.PermissionDenied;
 
     /// <summary>Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer or a group.</summary>
-    private string? FaultOfPeer(Intention asked) =>
-        EntryOf(asked.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == asked.SourceName) switch
+    private string? FaultOfPeer(Intention requested) =>
+        EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
         {
             { Peer: [_, ..] peer } =>
                 $"The peer {GoQuote.Quote(peer)} has a source of the same name. Use config entries instead",
@@ -140,14 +149,21 @@ internal sealed class IntentionDecision(StateView view, Authorizer rights, GoTim
         view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, destination).Value?.As<ServiceIntentions>();
 
     /// <summary>An update keeps the stored time of creation when it is applied.</summary>
-    private IntentionSource LegacySourceOf(Intention asked) =>
-        IntentionSet.SourceOf(asked with { SourceType = IntentionSource.ConsulType, CreatedAt = now, UpdatedAt = now });
+    private IntentionSource LegacySourceOf(Intention requested) =>
+        IntentionSet.SourceOf(
+            requested with
+            {
+                SourceType = IntentionSource.ConsulType,
+                CreatedAt = now,
+                UpdatedAt = now,
+            }
+        );
 
-    private static IntentionMutation ByName(Intention asked) =>
+    private static IntentionMutation ByName(Intention requested) =>
         new()
         {
-            Destination = new ServiceName { Name = asked.DestinationName },
-            Source = new ServiceName { Name = asked.SourceName },
+            Destination = new ServiceName { Name = requested.DestinationName },
+            Source = new ServiceName { Name = requested.SourceName },
         };
 
     private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);

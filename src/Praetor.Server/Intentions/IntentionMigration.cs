@@ -60,7 +60,7 @@ internal sealed class IntentionMigration(
         CancellationToken cancellationToken
     )
     {
-        if (!store.View().HasLegacyIntentions || servers.HasServerWithoutFacts())
+        if (!store.View().HasLegacyIntentions || servers.HasServerWithoutFeatures())
         {
             return null;
         }
@@ -92,7 +92,7 @@ internal sealed class IntentionMigration(
         return kind != ConfigEntryKinds.ServiceIntentions ? null
             : !settings.IsMeshEnabled ? RpcError.Invalid(WellKnownErrors.MeshDisabled)
             : view.IntentionsAreEntries ? null
-            : view.HasLegacyIntentions || servers.HasServerWithoutFacts()
+            : view.HasLegacyIntentions || servers.HasServerWithoutFeatures()
                 ? RpcError.Invalid("Intentions are read only while being upgraded to config entries")
             // A write can reach the first leader before its first round. A second switch changes only indexes.
             : await SwitchAsync(cancellationToken);

@@ -28,11 +28,11 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
     public void AddTo(MethodTable table)
     {
-        table.Add(IntentionMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(IntentionMethods.List, AnsweredBy.UpToDateServer, ListAsync);
-        table.Add(IntentionMethods.Match, AnsweredBy.UpToDateServer, MatchAsync);
-        table.Add(IntentionMethods.Check, AnsweredBy.UpToDateServer, CheckAsync);
-        table.Add(TopologyMethods.GatewayIntentions, AnsweredBy.UpToDateServer, OfGatewayAsync);
+        table.Add(IntentionMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(IntentionMethods.List, ServedBy.UpToDateServer, ListAsync);
+        table.Add(IntentionMethods.Match, ServedBy.UpToDateServer, MatchAsync);
+        table.Add(IntentionMethods.Check, ServedBy.UpToDateServer, CheckAsync);
+        table.Add(TopologyMethods.GatewayIntentions, ServedBy.UpToDateServer, OfGatewayAsync);
     }
 
     private async ValueTask<RpcResult<IndexedIntentions>> GetAsync(
@@ -56,14 +56,14 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
         // Decided on the names alone, so that the answer does not tell whether the intention exists.
         if (
-            request.Exact is { } asked
+            request.Exact is { } requested
             && !CanRead(
-                caller.Rights,
+                caller.Permissions,
                 new Intention
                 {
-                    SourceName = asked.SourceName,
-                    SourcePeer = asked.SourcePeer,
-                    DestinationName = asked.DestinationName,
+                    SourceName = requested.SourceName,
+                    SourcePeer = requested.SourcePeer,
+                    DestinationName = requested.DestinationName,
                 }
             )
         )
@@ -74,7 +74,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         var result = await queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var found = request.Exact is { } ends
                     ? view.IntentionBetween(watch, ends)
@@ -82,7 +82,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
                 return new IndexedIntentions
                 {
                     Index = view.IntentionsIndex,
-                    Intentions = found is null ? null : rights.Readable<Intention>([found], CanRead),
+                    Intentions = found is null ? null : permissions.Readable<Intention>([found], CanRead),
                 };
             },
             cancellationToken
@@ -102,12 +102,12 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             await queries.RunFilteredAsync<Intention, IndexedIntentions>(
                 request,
                 caller,
-                (view, watch, rights, filter) =>
+                (view, watch, permissions, filter) =>
                 {
                     var found = request.Legacy
                         ? view.LegacyIntentions(watch)
                         : new Indexed<IReadOnlyList<Intention>>(view.IntentionsIndex, view.Intentions(watch));
-                    return Readable(found, rights, filter.Apply) with
+                    return Readable(found, permissions, filter.Apply) with
                     {
                         DataOrigin = request.Legacy || view.HasLegacyIntentions ? "legacy" : "config",
                     };
@@ -131,8 +131,8 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             await queries.RunCheckedAsync(
                 request,
                 caller,
-                view => caller.Rights.RequireGatewayRead(view, gateway),
-                (view, watch, rights) =>
+                view => caller.Permissions.RequireGatewayRead(view, gateway),
+                (view, watch, permissions) =>
                 {
                     var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
                     var services = links.Select(static it => it.Service.Name);
@@ -140,7 +140,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
                         links.Count == 0
                             ? new(index, [])
                             : new(Math.Max(index, view.IntentionsIndex), view.IntentionsTo(watch, services)),
-                        rights,
+                        permissions,
                         static all => all
                     );
                 },
@@ -151,13 +151,13 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
     private static IndexedIntentions Readable(
         Indexed<IReadOnlyList<Intention>> found,
-        Authorizer rights,
+        Authorizer permissions,
         Func<IReadOnlyList<Intention>, IReadOnlyList<Intention>> filter
     )
     {
-        var readable = rights.Readable(found.Value, CanRead);
+        var readable = permissions.Readable(found.Value, CanRead);
         var wanted = filter(readable);
-        return IsTooLong(wanted, rights)
+        return IsTooLong(wanted, permissions)
             ? new() { Index = ulong.MaxValue }
             : new()
             {
@@ -179,8 +179,8 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
                 await queries.RunCheckedAsync(
                     request,
                     caller,
-                    view => DenialOf(match, view, caller.Rights),
-                    (view, watch, rights) =>
+                    view => DenialOf(match, view, caller.Permissions),
+                    (view, watch, permissions) =>
                     {
                         List<IReadOnlyList<Intention>> matches = [];
                         var intentions = (match.Entries ?? []).SelectMany(it =>
@@ -192,7 +192,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
                             );
                             return matches[^1];
                         });
-                        return IsTooLong(intentions, rights)
+                        return IsTooLong(intentions, permissions)
                             ? new IndexedIntentionMatches { Index = ulong.MaxValue }
                             : new IndexedIntentionMatches { Index = view.IntentionsIndex, Matches = matches };
                     },
@@ -202,10 +202,12 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     }
 
     /// <summary>Reads all intentions, or stops at the limit. A caller that may do everything has none.</summary>
-    private static bool IsTooLong(IEnumerable<Intention> intentions, Authorizer rights)
+    private static bool IsTooLong(IEnumerable<Intention> intentions, Authorizer permissions)
     {
         var length = 0L;
-        return intentions.Any(it => !rights.AllowsEverything && (length += WireRecords.LengthOf(it)) > ReplyBytesMax);
+        return intentions.Any(it =>
+            !permissions.AllowsEverything && (length += WireRecords.LengthOf(it)) > ReplyBytesMax
+        );
     }
 
     /// <summary>The largest index marks a reply that is too long, and ends a wait.</summary>
@@ -226,7 +228,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             )
         : null;
 
-    private static RpcError? DenialOf(IntentionQueryMatch match, StateView view, Authorizer rights)
+    private static RpcError? DenialOf(IntentionQueryMatch match, StateView view, Authorizer permissions)
     {
         var names = (match.Entries ?? []).Select(static it => it.Name);
         if (match.Type == IntentionQueryMatch.ByDestination)
@@ -240,7 +242,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         }
 
         return names
-            .Select(name => rights.Require(AclResource.Intention, AclAccess.Read, name))
+            .Select(name => permissions.Require(AclResource.Intention, AclAccess.Read, name))
             .FirstOrDefault(static it => it is not null);
     }
 
@@ -257,7 +259,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
         var refusal =
             check.SourceType == IntentionSource.ConsulType
-                ? caller.Rights.Require(AclResource.Service, AclAccess.Read, check.DestinationName)
+                ? caller.Permissions.Require(AclResource.Service, AclAccess.Read, check.DestinationName)
                 : RpcError.Invalid($"unsupported SourceType: {GoQuote.Quote(check.SourceType)}");
         if ((Disabled ?? refusal) is { } error)
         {
@@ -287,10 +289,10 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     }
 
     /// <summary>The right to either end suffices. Rules for local services say nothing about a peer's service of the same name.</summary>
-    private static bool CanRead(Authorizer rights, Intention intention) =>
-        rights.Allows(AclResource.Intention, AclAccess.Read, intention.DestinationName)
+    private static bool CanRead(Authorizer permissions, Intention intention) =>
+        permissions.Allows(AclResource.Intention, AclAccess.Read, intention.DestinationName)
         || (
             intention.SourcePeer.Length == 0
-            && rights.Allows(AclResource.Intention, AclAccess.Read, intention.SourceName)
+            && permissions.Allows(AclResource.Intention, AclAccess.Read, intention.SourceName)
         );
 }

@@ -23,7 +23,7 @@ internal sealed class IntentionWriteHandler(
     TimeProvider time
 )
 {
-    public void AddTo(MethodTable table) => table.Add(IntentionMethods.Apply, AnsweredBy.Leader, ApplyAsync);
+    public void AddTo(MethodTable table) => table.Add(IntentionMethods.Apply, ServedBy.Leader, ApplyAsync);
 
     private async ValueTask<RpcResult<string>> ApplyAsync(
         IntentionRequest request,
@@ -53,7 +53,7 @@ internal sealed class IntentionWriteHandler(
         }
 
         return await turns.RunAsync(
-            caller.Rights,
+            caller.Permissions,
             (view, limits) => WriteAsync(request, caller, view, limits),
             cancellationToken
         );
@@ -66,10 +66,10 @@ internal sealed class IntentionWriteHandler(
         EntryLimits limits
     )
     {
-        var asked = request.Intention?.Value ?? Intention.Empty;
-        var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : asked.ID;
-        var decision = new IntentionDecision(view, caller.Rights, GoTime.From(time.GetUtcNow()));
-        if (!decision.Of(request.Op, asked, id).TryGet(out var mutation, out var refusal))
+        var requested = request.Intention?.Value ?? Intention.Empty;
+        var id = request.Op == IntentionRequest.Create ? ids.NewUuid() : requested.ID;
+        var decision = new IntentionDecision(view, caller.Permissions, GoTime.From(time.GetUtcNow()));
+        if (!decision.Of(request.Op, requested, id).TryGet(out var mutation, out var refusal))
         {
             return refusal;
         }

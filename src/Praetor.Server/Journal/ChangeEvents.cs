@@ -96,7 +96,7 @@ internal static class ChangeEvents
             Kind = entry.Kind == ConfigEntryKinds.ServiceIntentions ? JournalKinds.Intention : JournalKinds.ConfigEntry,
             Action = ActionOf(change),
             Name = $"{entry.Kind}/{entry.Name}",
-            Service = ConfigEntryRights.IsOfService(entry.Kind) ? entry.Name : "",
+            Service = ConfigEntryPermissions.IsOfService(entry.Kind) ? entry.Name : "",
         };
         var whole = WithValues<ConfigEntry>(named, change, static it => new() { Value = it.ToBytes() });
         var mayHoldKeys = entry.Kind is ConfigEntryKinds.InlineCertificate or ConfigEntryKinds.JwtProvider;

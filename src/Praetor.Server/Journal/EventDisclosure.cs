@@ -12,24 +12,24 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>What one caller sees of events. An event needs the rights that reading its object needs now. Pure.</summary>
-internal sealed class EventDisclosure(JournalRequest request, Authorizer rights, AclSettings acl, StateView state)
+internal sealed class EventDisclosure(JournalRequest request, Authorizer permissions, AclSettings acl, StateView state)
 {
-    private readonly bool _readsAcl = rights.Allows(AclResource.Acl, AclAccess.Read, "");
+    private readonly bool _readsAcl = permissions.Allows(AclResource.Acl, AclAccess.Read, "");
 
     public bool CanRead(JournalEvent it) =>
         EventGroups.Of(it.Kind, hasValues: false) switch
         {
             // A caller that does not name the key is listing keys.
-            EventGroup.Keys => rights.Allows(
+            EventGroup.Keys => permissions.Allows(
                 AclResource.Key,
                 acl.EnableKeyListPolicy && request.Name.IsEmpty ? AclAccess.List : AclAccess.Read,
                 it.Name.Span
             ),
-            EventGroup.Catalog => rights.CanReadNode(it.Node)
-                && (it.Service.Length == 0 || rights.CanReadService(it.Service)),
+            EventGroup.Catalog => permissions.CanReadNode(it.Node)
+                && (it.Service.Length == 0 || permissions.CanReadService(it.Service)),
             EventGroup.ConfigEntries => KindAndName(it) is [var kind, var name]
-                && rights.RequireEntryRead(kind, name) is null,
-            EventGroup.Cluster => rights.Allows(AclResource.Operator, AclAccess.Read, ""),
+                && permissions.RequireEntryRead(kind, name) is null,
+            EventGroup.Cluster => permissions.Allows(AclResource.Operator, AclAccess.Read, ""),
             _ => _readsAcl,
         };
 

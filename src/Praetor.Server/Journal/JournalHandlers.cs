@@ -19,10 +19,10 @@ internal sealed class JournalHandlers(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(JournalMethods.List, AnsweredBy.Leader, ListAsync);
-        table.Add(JournalMethods.Purge, AnsweredBy.Leader, PurgeAsync);
-        table.Add(JournalMethods.GetPrefixes, AnsweredBy.Leader, GetPrefixesAsync);
-        table.Add(JournalMethods.SetPrefixes, AnsweredBy.Leader, SetPrefixesAsync);
+        table.Add(JournalMethods.List, ServedBy.Leader, ListAsync);
+        table.Add(JournalMethods.Purge, ServedBy.Leader, PurgeAsync);
+        table.Add(JournalMethods.GetPrefixes, ServedBy.Leader, GetPrefixesAsync);
+        table.Add(JournalMethods.SetPrefixes, ServedBy.Leader, SetPrefixesAsync);
     }
 
     /// <summary>The reply does not say that events were left out: with a chosen prefix, that would spell the names of hidden keys.</summary>
@@ -38,10 +38,10 @@ internal sealed class JournalHandlers(
             },
             caller,
             _ => request.Fault() is { } fault ? RpcError.Invalid(fault) : null,
-            (state, _, rights) =>
+            (state, _, permissions) =>
             {
                 var view = journal.View;
-                var disclosure = new EventDisclosure(request, rights, settings.Acl, state);
+                var disclosure = new EventDisclosure(request, permissions, settings.Acl, state);
                 var page = new JournalQuery(request, view, state).Run(
                     disclosure,
                     time.GetUtcNow(),
@@ -59,8 +59,8 @@ internal sealed class JournalHandlers(
     )
     {
         var denial = request.Recurse
-            ? caller.Rights.RequireTreeWrite(request.Key.Span)
-            : caller.Rights.Require(AclResource.Key, AclAccess.Write, request.Key.Span);
+            ? caller.Permissions.RequireTreeWrite(request.Key.Span)
+            : caller.Permissions.Require(AclResource.Key, AclAccess.Write, request.Key.Span);
         var purge = new JournalEvent
         {
             Kind = JournalKinds.Key,
@@ -81,7 +81,7 @@ internal sealed class JournalHandlers(
                 MinQueryIndex = 0,
             },
             caller,
-            _ => caller.Rights.Require(AclResource.Operator, AclAccess.Read),
+            _ => caller.Permissions.Require(AclResource.Operator, AclAccess.Read),
             (state, _, _) =>
             {
                 var (index, stored) = state.SystemMetadata(null, KeptKeys.MetadataKey);
@@ -100,7 +100,7 @@ internal sealed class JournalHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
         {
             return denial;
         }

@@ -1,7 +1,7 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Model.AgentCommands;
 using Praetor.Model.Journal;
 using Praetor.Model.Operations;
-using Praetor.Model.Orders;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 
@@ -26,19 +26,19 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
     }
 
     /// <summary>Names the caller of an order: the agent writes its effects with another token.</summary>
-    public async ValueTask OrderedAsync(Order order)
+    public async ValueTask OrderedAsync(AgentCommand command)
     {
         if (settings.Journal.IsOn)
         {
-            var isOfNode = order.ServiceID.Length == 0 || order.Action == OrderActions.ForceLeave;
+            var isOfNode = command.ServiceID.Length == 0 || command.Action == AgentCommandActions.ForceLeave;
             var ordered = new JournalEvent
             {
                 Kind = isOfNode ? JournalKinds.Node : JournalKinds.Service,
                 Action = "ordered",
-                Name = isOfNode ? order.Node : order.ServiceID,
-                Node = order.Node,
-                Service = isOfNode ? "" : order.ServiceName,
-                Detail = order.Action,
+                Name = isOfNode ? command.Node : command.ServiceID,
+                Node = command.Node,
+                Service = isOfNode ? "" : command.ServiceName,
+                Detail = command.Action,
             };
             await proposals.ProposeAsync(MessageType.Journal, ordered, CancellationToken.None);
         }

@@ -20,7 +20,7 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
     private const long BytesWithoutLimit = 4 * 1024 * 1024;
     private static readonly TimeSpan TimeMax = TimeSpan.FromMilliseconds(500);
 
-    public void AddTo(MethodTable table) => table.Add(KvMethods.Search, AnsweredBy.UpToDateServer, SearchAsync);
+    public void AddTo(MethodTable table) => table.Add(KvMethods.Search, ServedBy.UpToDateServer, SearchAsync);
 
     private async ValueTask<RpcResult<IndexedDirEntries>> SearchAsync(
         KeySearchRequest request,
@@ -28,7 +28,7 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
         CancellationToken cancellationToken
     )
     {
-        if ((caller.Rights.RequireKeyList([], settings.Acl) ?? FaultOf(request)) is { } refusal)
+        if ((caller.Permissions.RequireKeyList([], settings.Acl) ?? FaultOf(request)) is { } refusal)
         {
             return refusal;
         }
@@ -38,12 +38,12 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
         var result = await queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, entries) = view.KvList(watch, prefix: default);
-                var readable = rights.Readable(
+                var readable = permissions.Readable(
                     entries,
-                    static (rights, entry) => KvHandlers.CanRead(rights, entry.Key)
+                    static (permissions, entry) => KvHandlers.CanRead(permissions, entry.Key)
                 );
                 return new IndexedDirEntries
                 {

@@ -17,10 +17,10 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(KvMethods.Apply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(KvMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(KvMethods.List, AnsweredBy.UpToDateServer, ListAsync);
-        table.Add(KvMethods.ListKeys, AnsweredBy.UpToDateServer, ListKeysAsync);
+        table.Add(KvMethods.Apply, ServedBy.Leader, ApplyAsync);
+        table.Add(KvMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(KvMethods.List, ServedBy.UpToDateServer, ListAsync);
+        table.Add(KvMethods.ListKeys, ServedBy.UpToDateServer, ListKeysAsync);
     }
 
     private async ValueTask<RpcResult<bool>> ApplyAsync(
@@ -35,7 +35,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             return RpcError.Invalid("Must provide key");
         }
 
-        if (DenialOfWrite(caller.Rights, request.Op, key) is { } denial)
+        if (DenialOfWrite(caller.Permissions, request.Op, key) is { } denial)
         {
             return denial;
         }
@@ -61,7 +61,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.Require(AclResource.Key, AclAccess.Read, request.Key.Span) is { } denial
+        caller.Permissions.Require(AclResource.Key, AclAccess.Read, request.Key.Span) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
             : queries.RunAsync(
                 request,
@@ -79,15 +79,18 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.RequireKeyList(request.Key.Span, acl) is { } denial
+        caller.Permissions.RequireKeyList(request.Key.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
             : queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) =>
+                (view, watch, permissions) =>
                 {
                     var (index, entries) = view.KvList(watch, request.Key);
-                    var readable = rights.Readable(entries, static (rights, entry) => CanRead(rights, entry.Key));
+                    var readable = permissions.Readable(
+                        entries,
+                        static (permissions, entry) => CanRead(permissions, entry.Key)
+                    );
                     return new IndexedDirEntries
                     {
                         Index = index,
@@ -103,7 +106,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        caller.Rights.RequireKeyList(request.Prefix.Span, acl) is { } denial
+        caller.Permissions.RequireKeyList(request.Prefix.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial)
         : request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes
             ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(
@@ -114,14 +117,14 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         : queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var isFiltered = false;
                 var (index, keys) = view.KvListKeys(
                     watch,
                     request.Prefix,
                     request.Separator,
-                    rights.AllowsEverything ? null : IsVisible
+                    permissions.AllowsEverything ? null : IsVisible
                 );
                 return new IndexedKeyList
                 {
@@ -132,7 +135,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
 
                 bool IsVisible(ByteString key)
                 {
-                    var isVisible = CanRead(rights, key);
+                    var isVisible = CanRead(permissions, key);
                     isFiltered |= !isVisible;
                     return isVisible;
                 }
@@ -140,11 +143,11 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             cancellationToken
         );
 
-    private static RpcError? DenialOfWrite(Authorizer rights, string op, ByteString key) =>
+    private static RpcError? DenialOfWrite(Authorizer permissions, string op, ByteString key) =>
         op == KvOp.DeleteTree
-            ? rights.RequireTreeWrite(key.Span)
-            : rights.Require(AclResource.Key, AclAccess.Write, key.Span);
+            ? permissions.RequireTreeWrite(key.Span)
+            : permissions.Require(AclResource.Key, AclAccess.Write, key.Span);
 
-    internal static bool CanRead(Authorizer rights, ByteString key) =>
-        rights.Allows(AclResource.Key, AclAccess.Read, key.Span);
+    internal static bool CanRead(Authorizer permissions, ByteString key) =>
+        permissions.Allows(AclResource.Key, AclAccess.Read, key.Span);
 }

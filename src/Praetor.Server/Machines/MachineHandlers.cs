@@ -35,27 +35,25 @@ internal sealed partial class MachineHandlers(
     public void AddTo(MethodTable table)
     {
         table.Add(
-            MachineMethods.Authorities,
-            AnsweredBy.AnyServer,
-            (_, _, _) => ValueTask.FromResult(Authorities()),
+            MachineMethods.CACertificates,
+            ServedBy.AnyServer,
+            (_, _, _) => ValueTask.FromResult(CACertificates()),
             resolvesToken: false
         );
         table.Add(
             MachineMethods.Join,
-            seams.AuthorityKey is null ? AnsweredBy.AnyServer : AnsweredBy.Leader,
+            seams.CAKey is null ? ServedBy.AnyServer : ServedBy.Leader,
             (request, _, _) => JoinAsync(request),
             resolvesToken: false
         );
     }
 
-    private RpcResult<MachineAuthorities> Authorities() =>
-        seams.AuthorityKey is null
-            ? TurnedOff
-            : new MachineAuthorities { Pem = string.Concat(seams.Tls().Authorities) };
+    private RpcResult<MachineCACertificates> CACertificates() =>
+        seams.CAKey is null ? TurnedOff : new MachineCACertificates { Pem = string.Concat(seams.Tls().CACertificates) };
 
     private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request)
     {
-        if (seams.AuthorityKey is not { } authorityKey || seams.Lan.PrimaryKey is not { } gossipKey)
+        if (seams.CAKey is not { } caKey || seams.Lan.PrimaryKey is not { } gossipKey)
         {
             return TurnedOff;
         }
@@ -78,7 +76,7 @@ internal sealed partial class MachineHandlers(
                     GossipKey = gossipKey,
                     Servers = [.. AutoConfigHandlers.ServersIn(seams.Lan)],
                     AgentToken = own.SecretID,
-                    AuthorityKey = request.IsServer ? authorityKey : "",
+                    AuthorityKey = request.IsServer ? caKey : "",
                 }
                 : error;
         }

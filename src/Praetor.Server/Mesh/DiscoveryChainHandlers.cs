@@ -13,7 +13,7 @@ namespace Praetor.Server.Mesh;
 /// <summary><c>DiscoveryChain.Get</c>: the chain that the entries give, with what the rest of the state adds to it.</summary>
 internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettings settings)
 {
-    public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
+    public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, ServedBy.UpToDateServer, GetAsync);
 
     private async ValueTask<RpcResult<DiscoveryChainReply>> GetAsync(
         DiscoveryChainRequest request,
@@ -32,7 +32,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
         var result = await queries.RunCheckedAsync(
             request,
             caller,
-            view => caller.Rights.RequireChainRead(view, request.Name),
+            view => caller.Permissions.RequireChainRead(view, request.Name),
             (view, watch, _) => Read(view, watch, located, out fault),
             cancellationToken
         );

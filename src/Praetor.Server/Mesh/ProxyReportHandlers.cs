@@ -22,24 +22,24 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
     {
         table.Add(
             TopologyMethods.ReportProxies,
-            AnsweredBy.Leader,
-            (report, caller, _) => ValueTask.FromResult(Keep(report, caller.Rights))
+            ServedBy.Leader,
+            (report, caller, _) => ValueTask.FromResult(Keep(report, caller.Permissions))
         );
         table.Add(
             TopologyMethods.ListProxies,
-            AnsweredBy.Leader,
-            (request, caller, _) => ValueTask.FromResult(List(request, caller.Rights))
+            ServedBy.Leader,
+            (request, caller, _) => ValueTask.FromResult(List(request, caller.Permissions))
         );
         table.Add(
             TopologyMethods.ListTraffic,
-            AnsweredBy.Leader,
-            (_, caller, _) => ValueTask.FromResult(ListTraffic(caller.Rights))
+            ServedBy.Leader,
+            (_, caller, _) => ValueTask.FromResult(ListTraffic(caller.Permissions))
         );
     }
 
-    private RpcResult<EmptyReply> Keep(ProxyReport report, Authorizer rights)
+    private RpcResult<EmptyReply> Keep(ProxyReport report, Authorizer permissions)
     {
-        if (rights.RequireNodeWrite(report.Node) is { } denial)
+        if (permissions.RequireNodeWrite(report.Node) is { } denial)
         {
             return denial;
         }
@@ -63,7 +63,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             : RpcError.Invalid("The leader has no room for this report of proxies");
     }
 
-    private RpcResult<ReportedProxies> List(ServiceSpecificRequest request, Authorizer rights) =>
+    private RpcResult<ReportedProxies> List(ServiceSpecificRequest request, Authorizer permissions) =>
         new ReportedProxies
         {
             Proxies =
@@ -71,14 +71,14 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
                 .. from report in _reports.All()
                 from proxy in report.Proxies
                 where request.ServiceName.Length == 0 || proxy.Service == request.ServiceName
-                where rights.CanReadProxy(proxy, report.Agent)
+                where permissions.CanReadProxy(proxy, report.Agent)
                 select proxy,
             ],
         };
 
-    private RpcResult<ReportedTraffic> ListTraffic(Authorizer rights) =>
+    private RpcResult<ReportedTraffic> ListTraffic(Authorizer permissions) =>
         new ReportedTraffic
         {
-            Edges = TrafficSums.Of(_traffic.All().SelectMany(static it => it.Proxies), rights, time.GetUtcNow()),
+            Edges = TrafficSums.Of(_traffic.All().SelectMany(static it => it.Proxies), permissions, time.GetUtcNow()),
         };
 }

@@ -45,8 +45,8 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
 
     /// <summary>The neighbours of the service that the caller may read.</summary>
     /// <param name="kind">That of an ordinary service, an ingress gateway or an api gateway.</param>
-    /// <param name="rights">Those of the caller.</param>
-    public IndexedServiceTopology Neighbours(string kind, Authorizer rights)
+    /// <param name="permissions">Those of the caller.</param>
+    public IndexedServiceTopology Neighbours(string kind, Authorizer permissions)
     {
         var mesh = Read(view.MeshInstances(watch)).ToLookup(static it => it.ProxiedName, NameCase.Comparer);
         var pairs = Pairs(mesh.SelectMany(static it => it));
@@ -60,13 +60,13 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             pairs.Where(it => NameCase.Same(it.From, service)).Select(static it => it.To),
             mesh[service].Any(NeedsNoUpstreams) ? Read(view.ReachableNames(watch)) : [],
             toUpstream,
-            rights
+            permissions
         );
         var downstreams = SideOf(
             pairs.Where(it => targeting.Contains(it.To)).Select(static it => it.From),
             Read(view.NamesOfKind(watch, ServiceKinds.Typical)).Where(name => mesh[name].Any(NeedsNoUpstreams)),
             toDownstream,
-            rights
+            permissions
         );
         foreach (var name in upstreams.Sources.Keys.Where(IsOnlyRouted).ToList())
         {
@@ -132,7 +132,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         IEnumerable<string> declared,
         IEnumerable<string> candidates,
         Func<string, Intention?> decidingOf,
-        Authorizer rights
+        Authorizer permissions
     )
     {
         var side = new Side();
@@ -142,7 +142,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             .Concat(Allowed(candidates, decidingOf).Select(static name => (Name: name, IsDeclared: false)));
         foreach (var (name, isDeclared) in neighbours.DistinctBy(static it => it.Name, NameCase.Comparer))
         {
-            if (!rights.CanReadService(name))
+            if (!permissions.CanReadService(name))
             {
                 side.IsFiltered = true;
                 continue;
@@ -157,7 +157,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             var proxies = Read(view.CheckConnectServiceNodes(watch, name))
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
             List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name)), .. proxies];
-            side.IsFiltered |= instances.RemoveAll(it => !rights.CanRead(it)) > 0;
+            side.IsFiltered |= instances.RemoveAll(it => !permissions.CanRead(it)) > 0;
             side.Instances.AddRange(instances);
         }
 

@@ -23,18 +23,18 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     {
         table.Add(
             TopologyMethods.IntentionUpstreams,
-            AnsweredBy.UpToDateServer,
+            ServedBy.UpToDateServer,
             (request, caller, ended) => UpstreamsAsync(request, caller, areDestinations: false, ended)
         );
         table.Add(
             TopologyMethods.IntentionDestinations,
-            AnsweredBy.UpToDateServer,
+            ServedBy.UpToDateServer,
             (request, caller, ended) => UpstreamsAsync(request, caller, areDestinations: true, ended)
         );
-        table.Add(TopologyMethods.ServiceGateways, AnsweredBy.UpToDateServer, GatewaysAsync);
-        table.Add(TopologyMethods.ServiceTopology, AnsweredBy.UpToDateServer, TopologyAsync);
-        table.Add(TopologyMethods.AssignManualVirtualIPs, AnsweredBy.Leader, AssignAsync);
-        table.Add(TopologyMethods.PeeredUpstreams, AnsweredBy.UpToDateServer, ImportsAsync);
+        table.Add(TopologyMethods.ServiceGateways, ServedBy.UpToDateServer, GatewaysAsync);
+        table.Add(TopologyMethods.ServiceTopology, ServedBy.UpToDateServer, TopologyAsync);
+        table.Add(TopologyMethods.AssignManualVirtualIPs, ServedBy.Leader, AssignAsync);
+        table.Add(TopologyMethods.PeeredUpstreams, ServedBy.UpToDateServer, ImportsAsync);
     }
 
     private ValueTask<RpcResult<IndexedServiceList>> UpstreamsAsync(
@@ -49,7 +49,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
             _ => FaultOfName(request),
             UnchangedReplies.Skip<IndexedServiceList>(
                 request,
-                (view, watch, rights) =>
+                (view, watch, permissions) =>
                 {
                     var (index, names) = new Topology(
                         view,
@@ -57,7 +57,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
                         request.ServiceName,
                         settings.Acl.AllowsWithoutIntention
                     ).AllowedUpstreams(areDestinations);
-                    var readable = rights.Readable(names, static (it, name) => it.CanReadService(name));
+                    var readable = permissions.Readable(names, static (it, name) => it.CanReadService(name));
                     return new IndexedServiceList
                     {
                         Index = index,
@@ -77,8 +77,8 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync(
             request,
             caller,
-            view => FaultOfName(request) ?? caller.Rights.RequireDefaultsRead(view, request.ServiceName),
-            (view, watch, rights) =>
+            view => FaultOfName(request) ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName),
+            (view, watch, permissions) =>
             {
                 var (index, instances) = request.ServiceKind switch
                 {
@@ -86,7 +86,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
                     ServiceKinds.IngressGateway => new GatewayLinks(view, watch).IngressInstances(request.ServiceName),
                     _ => new(0, []),
                 };
-                var readable = rights.Readable(instances, CatalogRights.CanRead);
+                var readable = permissions.Readable(instances, CatalogPermissions.CanRead);
                 return new IndexedCheckServiceNodes
                 {
                     Index = index,
@@ -115,12 +115,12 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
                         ? null
                         : RpcError.Invalid($"unsupported kind {GoQuote.Quote(request.ServiceKind)}")
                 )
-                ?? caller.Rights.RequireDefaultsRead(view, request.ServiceName)
-                ?? caller.Rights.RequireGatewayRead(view, request.ServiceName),
-            (view, watch, rights) =>
+                ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName)
+                ?? caller.Permissions.RequireGatewayRead(view, request.ServiceName),
+            (view, watch, permissions) =>
                 new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention).Neighbours(
                     request.ServiceKind,
-                    rights
+                    permissions
                 ),
             cancellationToken
         );
@@ -134,7 +134,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync(
             request,
             caller,
-            _ => caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write) ? null : RpcError.PermissionDenied,
+            _ => caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write) ? null : RpcError.PermissionDenied,
             static (view, watch, _) =>
             {
                 var (index, names) = view.ImportedMeshNames(watch);
@@ -154,7 +154,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     {
         var addresses = request.ManualVIPs ?? [];
         var fault =
-            caller.Rights.Require(AclResource.Mesh, AclAccess.Write)
+            caller.Permissions.Require(AclResource.Mesh, AclAccess.Write)
             ?? (
                 addresses.Count > ManualAddressesMax
                     ? RpcError.Invalid(

@@ -21,17 +21,17 @@ internal static class TrafficSums
             _ => false,
         };
 
-    public static List<EdgeTraffic> Of(IEnumerable<ProxyStatus> proxies, Authorizer rights, DateTimeOffset now) =>
+    public static List<EdgeTraffic> Of(IEnumerable<ProxyStatus> proxies, Authorizer permissions, DateTimeOffset now) =>
         [
             .. from proxy in proxies
-            where rights.CanReadService(proxy.Service)
+            where permissions.CanReadService(proxy.Service)
             from count in proxy.Traffic ?? []
             where count.IsValid()
             group count by (
                 Source: count.IsInbound ? count.Service : proxy.Service,
                 Destination: count.IsInbound ? proxy.Service : count.Service
             ) into edge
-            where rights.CanReadTraffic(edge.Key)
+            where permissions.CanReadTraffic(edge.Key)
             select Sum(edge, now) with
             {
                 Source = edge.Key.Source,

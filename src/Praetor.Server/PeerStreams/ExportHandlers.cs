@@ -17,14 +17,14 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
     {
         table.Add(
             TopologyMethods.ExportedPeeredServices,
-            AnsweredBy.UpToDateServer,
+            ServedBy.UpToDateServer,
             (request, caller, ended) =>
                 queries.RunCheckedAsync(
                     request,
                     caller,
                     // For mesh gateways, whose tokens may write their own service.
                     _ =>
-                        caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write)
+                        caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write)
                             ? null
                             : RpcError.PermissionDenied,
                     ByPeer,
@@ -33,26 +33,26 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
         );
         table.Add(
             TopologyMethods.ExportedServicesForPeer,
-            AnsweredBy.UpToDateServer,
+            ServedBy.UpToDateServer,
             (request, caller, ended) =>
                 queries.RunCheckedAsync(
                     request,
                     caller,
                     _ => request.PeerName.Length == 0 ? RpcError.Invalid("must provide PeerName") : null,
-                    (view, watch, rights) => OfPeer(view, watch, rights, request.PeerName),
+                    (view, watch, permissions) => OfPeer(view, watch, permissions, request.PeerName),
                     ended
                 )
         );
     }
 
-    private IndexedExportedServices ByPeer(StateView view, WatchSet? watch, Authorizer rights)
+    private IndexedExportedServices ByPeer(StateView view, WatchSet? watch, Authorizer permissions)
     {
         var (exports, (index, peerings)) = (new Exports(view, watch, settings.Datacenter), view.Peerings(watch));
         var lists = (
             from peering in peerings
             where peering.IsActive
             let all = exports.To(peering.Name).All
-            select (peering.Name, all.Count, Readable: Readable(all, rights))
+            select (peering.Name, all.Count, Readable: Readable(all, permissions))
         ).ToList();
         return new IndexedExportedServices
         {
@@ -66,14 +66,14 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
         };
     }
 
-    private IndexedServiceList OfPeer(StateView view, WatchSet? watch, Authorizer rights, string peer)
+    private IndexedServiceList OfPeer(StateView view, WatchSet? watch, Authorizer permissions, string peer)
     {
         var (exports, (index, peering)) = (
             new Exports(view, watch, settings.Datacenter),
             view.PeeringByName(watch, peer)
         );
         var all = peering is { IsActive: true } ? exports.To(peer).All : [];
-        var readable = Readable(all, rights);
+        var readable = Readable(all, permissions);
         return new IndexedServiceList
         {
             Index = Math.Max(index, exports.Index),
@@ -82,12 +82,14 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
         };
     }
 
-    private static List<ServiceName> Readable(IReadOnlyList<string> names, Authorizer rights)
+    private static List<ServiceName> Readable(IReadOnlyList<string> names, Authorizer permissions)
     {
-        var seesAll = rights.Require(AclResource.Mesh, AclAccess.Write) is null;
+        var seesAll = permissions.Require(AclResource.Mesh, AclAccess.Write) is null;
         return
         [
-            .. from name in names where seesAll || rights.CanReadService(name) select new ServiceName { Name = name },
+            .. from name in names
+            where seesAll || permissions.CanReadService(name)
+            select new ServiceName { Name = name },
         ];
     }
 }

@@ -172,7 +172,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
                 var blocks = root.Split(PemStart).Skip(1).Select(static it => PemStart + it);
                 foreach (var block in blocks.DefaultIfEmpty(root))
                 {
-                    parts.Certificates.FactsOf(block);
+                    parts.Certificates.DetailsOf(block);
                 }
             }
 

@@ -154,7 +154,8 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         var reason = $"a dialing cluster was rejected: {refusal.Text}";
         parts.Note(
             peering,
-            (facts, now) => facts.IsConnected || !peering.IsActive ? facts : facts.Ended(reason, isError: false, now),
+            (status, now) =>
+                status.IsConnected || !peering.IsActive ? status : status.Ended(reason, isError: false, now),
             term
         );
         if (_refusals.IsDue(out _))

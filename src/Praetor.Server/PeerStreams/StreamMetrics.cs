@@ -13,15 +13,15 @@ internal static class StreamMetrics
             "peering.healthy",
             "1 if the peering is healthy, and 0 otherwise. A peering is unhealthy until its stream first connects. "
                 + "It is also unhealthy if the stream stays down, or an update stays rejected, for more than two minutes",
-            facts => facts.IsHealthyAt(parts.Time.GetUtcNow()) ? 1 : 0
+            status => status.IsHealthyAt(parts.Time.GetUtcNow()) ? 1 : 0
         );
         Add(
             "peering.exported_services",
             "Number of services that are exported to the peer",
-            static facts => facts.Exported.Count
+            static status => status.Exported.Count
         );
 
-        void Add(string name, string description, Func<StreamFacts, double> value) =>
+        void Add(string name, string description, Func<PeerStreamStatus, double> value) =>
             meter.CreateObservableGauge(
                 name,
                 () => raft.View.IsLeader ? Measure(parts.Store.View(), parts.Statuses, value) : [],
@@ -33,7 +33,7 @@ internal static class StreamMetrics
     private static IEnumerable<Measurement<double>> Measure(
         StateView view,
         StreamStatuses statuses,
-        Func<StreamFacts, double> value
+        Func<PeerStreamStatus, double> value
     ) =>
         from peering in view.Peerings(null).Value
         where peering.IsActive

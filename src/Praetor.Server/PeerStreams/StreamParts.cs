@@ -35,10 +35,14 @@ internal sealed record StreamParts
     /// <param name="peering">Whose status.</param>
     /// <param name="change">Gets the status and the time.</param>
     /// <param name="term">The leader's term in which the stream began.</param>
-    public void Note(Peering peering, Func<StreamFacts, DateTimeOffset, StreamFacts> change, CancellationToken term)
+    public void Note(
+        Peering peering,
+        Func<PeerStreamStatus, DateTimeOffset, PeerStreamStatus> change,
+        CancellationToken term
+    )
     {
         var now = Time.GetUtcNow();
-        Statuses.Change(peering.Id, facts => term.IsCancellationRequested ? null : change(facts, now));
+        Statuses.Change(peering.Id, status => term.IsCancellationRequested ? null : change(status, now));
     }
 
     /// <summary>Shows and logs that a stream has ended, or could not be opened.</summary>
@@ -49,7 +53,8 @@ internal sealed record StreamParts
     {
         Note(
             peering,
-            (facts, now) => outcome.IsError ? facts.Ended(outcome.Reason, outcome.IsFailing, now) : StreamFacts.None,
+            (status, now) =>
+                outcome.IsError ? status.Ended(outcome.Reason, outcome.IsFailing, now) : PeerStreamStatus.None,
             term
         );
         var level = outcome.IsError && !term.IsCancellationRequested ? LogLevel.Warning : LogLevel.Information;

@@ -56,14 +56,14 @@ internal sealed partial class StreamSession
         switch (message)
         {
             case PeerRequest request:
-                return _subscribed.Contains(request.Url) ? NoteAnswer(request) : Subscribe(request);
+                return _subscribed.Contains(request.Url) ? NoteResponse(request) : Subscribe(request);
             case PeerResponse { Nonce.Length: > EchoLengthMax } or PeerResponse { Url.Length: > EchoLengthMax }:
                 return StreamOutcome.Of(CallCode.InvalidArgument, "the nonce or the type of a response is too long");
             case PeerResponse response:
-                return await AnswerAsync(response, cancellationToken);
+                return await RespondAsync(response, cancellationToken);
             case PeerHeartbeat:
                 Volatile.Write(ref _lastHeartbeat, _parts.Time.GetTimestamp());
-                Note(static (facts, now) => facts with { LastHeartbeat = now, LastReceive = now });
+                Note(static (status, now) => status with { LastHeartbeat = now, LastReceive = now });
                 await RetryRootsAsync(cancellationToken);
                 return null;
             case PeerTerminated when OutcomeInState(null) is null:
@@ -102,16 +102,16 @@ internal sealed partial class StreamSession
         return null;
     }
 
-    private StreamOutcome? NoteAnswer(PeerRequest answer)
+    private StreamOutcome? NoteResponse(PeerRequest reply)
     {
         Note(
-            (facts, now) =>
-                facts with
+            (status, now) =>
+                status with
                 {
-                    RefusedByPeerSince = answer.Error is null ? null : facts.RefusedByPeerSince ?? now,
+                    RefusedByPeerSince = reply.Error is null ? null : status.RefusedByPeerSince ?? now,
                 }
         );
-        if (answer.Error is { } error && Refusals.IsDue(out _))
+        if (reply.Error is { } error && Refusals.IsDue(out _))
         {
             _parts.Logger.LogRefusedByPeer(_peering.Name, StreamOutcome.Printable(error.Text));
         }
@@ -119,7 +119,7 @@ internal sealed partial class StreamSession
         return null;
     }
 
-    private async ValueTask<StreamOutcome?> AnswerAsync(PeerResponse response, CancellationToken cancellationToken)
+    private async ValueTask<StreamOutcome?> RespondAsync(PeerResponse response, CancellationToken cancellationToken)
     {
         var refusal = FaultOf(response) is { } fault ? new CallStatus(CallCode.InvalidArgument, fault) : null;
         if (refusal is null && await _importer.ImportAsync(response, cancellationToken) is { } error)
@@ -168,8 +168,13 @@ internal sealed partial class StreamSession
         var names = refusal is null ? (response.Resource as NamesResource)?.Names : null;
         var id = StreamOutcome.Printable(response.Id);
         Note(
-            (facts, now) =>
-                (names is null ? facts : facts.Listed(names)).Answered(response.Url, id, refusal?.Text, now) with
+            (status, now) =>
+                (names is null ? status : status.Listed(names)).RecordResponse(
+                    response.Url,
+                    id,
+                    refusal?.Text,
+                    now
+                ) with
                 {
                     LastReceive = now,
                 }

@@ -21,7 +21,7 @@ internal sealed partial class StreamSession
     private const int UnsentMax = 4 * SizeLimits.Peers.Names;
 
     // So many answers are sent between two resources.
-    private const int AnswersAtOnce = 256;
+    private const int RespondsAtOnce = 256;
 
     // Consul's times.
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15);
@@ -193,7 +193,7 @@ internal sealed partial class StreamSession
 
     private async ValueTask SendPostedAsync(ExportFeed feed, CancellationToken cancellationToken)
     {
-        for (var count = 0; count < AnswersAtOnce && !IsOver && _outbox.Reader.TryRead(out var work); count++)
+        for (var count = 0; count < RespondsAtOnce && !IsOver && _outbox.Reader.TryRead(out var work); count++)
         {
             work.Change?.Invoke(feed);
             if (work.Message is { } message)
@@ -231,8 +231,8 @@ internal sealed partial class StreamSession
         {
             const string Reason = "an import is blocked on a write to the Raft log. Check the disks of the servers";
             Note(
-                static (facts, now) =>
-                    facts.IsConnected ? facts.Ended(Reason, isError: true, now) with { IsConnected = true } : facts
+                static (status, now) =>
+                    status.IsConnected ? status.Ended(Reason, isError: true, now) with { IsConnected = true } : status
             );
         }
 
@@ -269,21 +269,22 @@ internal sealed partial class StreamSession
     private void NoteConnected()
     {
         WasConnected = true;
-        Note(static (facts, _) => facts.Connected());
+        Note(static (status, _) => status.Connected());
         _parts.Logger.LogConnected(_peering.Name);
     }
 
     private void NoteSent(PeerResponse response) =>
         Note(
-            (facts, now) =>
-                facts with
+            (status, now) =>
+                status with
                 {
                     LastSend = now,
-                    Exported = (response.Resource as NamesResource)?.Names ?? facts.Exported,
+                    Exported = (response.Resource as NamesResource)?.Names ?? status.Exported,
                 }
         );
 
-    private void Note(Func<StreamFacts, DateTimeOffset, StreamFacts> change) => _parts.Note(_peering, change, _term);
+    private void Note(Func<PeerStreamStatus, DateTimeOffset, PeerStreamStatus> change) =>
+        _parts.Note(_peering, change, _term);
 
     /// <summary>What the writer is asked for: a message to send, or a change of its feed.</summary>
     private readonly record struct Work(PeerMessage? Message, Action<ExportFeed>? Change);

@@ -8,13 +8,13 @@ internal sealed class StreamStatuses
 {
     // Guards _byPeering, which has at most one entry for each peering of the state.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, StreamFacts> _byPeering = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, PeerStreamStatus> _byPeering = new(StringComparer.Ordinal);
 
-    public StreamFacts Of(string peering)
+    public PeerStreamStatus Of(string peering)
     {
         lock (_gate)
         {
-            return _byPeering.GetValueOrDefault(peering, StreamFacts.None);
+            return _byPeering.GetValueOrDefault(peering, PeerStreamStatus.None);
         }
     }
 
@@ -24,35 +24,35 @@ internal sealed class StreamStatuses
     /// <param name="peering">The caller's own copy, which is changed and returned.</param>
     public Peering Show(Peering peering)
     {
-        var facts = Of(peering.Id);
+        var status = Of(peering.Id);
         if (peering is { DeletedAt: null, State: not PeeringState.Terminated })
         {
             peering.State =
-                facts.IsFailing ? PeeringState.Failing
-                : facts.IsConnected ? PeeringState.Active
+                status.IsFailing ? PeeringState.Failing
+                : status.IsConnected ? PeeringState.Active
                 : peering.State;
         }
 
         peering.StreamStatus = new StreamStatus
         {
-            ImportedServices = { facts.Imported },
-            ExportedServices = { facts.Exported },
-            LastHeartbeat = facts.LastHeartbeat?.ToTimestamp(),
-            LastReceive = facts.LastReceive?.ToTimestamp(),
-            LastSend = facts.LastSend?.ToTimestamp(),
-            Failure = facts.Trouble.Text,
-            FailingSince = facts.Trouble.Since?.ToTimestamp(),
+            ImportedServices = { status.Imported },
+            ExportedServices = { status.Exported },
+            LastHeartbeat = status.LastHeartbeat?.ToTimestamp(),
+            LastReceive = status.LastReceive?.ToTimestamp(),
+            LastSend = status.LastSend?.ToTimestamp(),
+            Failure = status.Trouble.Text,
+            FailingSince = status.Trouble.Since?.ToTimestamp(),
         };
         return peering;
     }
 
     /// <param name="peering">Its ID.</param>
     /// <param name="change">Runs under the lock, and must only compute. Null changes nothing.</param>
-    public void Change(string peering, Func<StreamFacts, StreamFacts?> change)
+    public void Change(string peering, Func<PeerStreamStatus, PeerStreamStatus?> change)
     {
         lock (_gate)
         {
-            if (change(_byPeering.GetValueOrDefault(peering, StreamFacts.None)) is { } changed)
+            if (change(_byPeering.GetValueOrDefault(peering, PeerStreamStatus.None)) is { } changed)
             {
                 _byPeering[peering] = changed;
             }

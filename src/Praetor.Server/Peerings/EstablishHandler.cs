@@ -25,7 +25,7 @@ internal sealed class EstablishHandler(
     ServerSeams seams
 )
 {
-    public void AddTo(MethodTable table) => table.Add(PeeringMethods.Establish, AnsweredBy.Leader, EstablishAsync);
+    public void AddTo(MethodTable table) => table.Add(PeeringMethods.Establish, ServedBy.Leader, EstablishAsync);
 
     private async ValueTask<RpcResult<EmptyReply>> EstablishAsync(
         EstablishPeeringRequest request,
@@ -116,7 +116,7 @@ internal sealed class EstablishHandler(
     {
         try
         {
-            seams.Certificates.FactsOf(root);
+            seams.Certificates.DetailsOf(root);
             return null;
         }
         catch (CryptographicException unusable)

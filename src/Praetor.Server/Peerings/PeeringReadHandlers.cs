@@ -19,10 +19,10 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
     public void AddTo(MethodTable table)
     {
         // Only the leader knows the state of the streams.
-        table.Add(PeeringMethods.Read, AnsweredBy.Leader, ReadAsync);
-        table.Add(PeeringMethods.List, AnsweredBy.Leader, ListAsync);
-        table.Add(PeeringMethods.ReadTrustBundle, AnsweredBy.UpToDateServer, ReadBundleAsync);
-        table.Add(PeeringMethods.TrustBundlesOfService, AnsweredBy.UpToDateServer, ListBundlesAsync);
+        table.Add(PeeringMethods.Read, ServedBy.Leader, ReadAsync);
+        table.Add(PeeringMethods.List, ServedBy.Leader, ListAsync);
+        table.Add(PeeringMethods.ReadTrustBundle, ServedBy.UpToDateServer, ReadBundleAsync);
+        table.Add(PeeringMethods.TrustBundlesOfService, ServedBy.UpToDateServer, ListBundlesAsync);
     }
 
     private ValueTask<RpcResult<IndexedPeering>> ReadAsync(
@@ -71,8 +71,8 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             caller,
             _ =>
                 !settings.IsPeeringEnabled ? PeeringRules.Disabled
-                : caller.Rights.AllowsAny(AclResource.Service, AclAccess.Write) ? null
-                : caller.Rights.Denial(AclResource.Service, AclAccess.Write, "any service"),
+                : caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write) ? null
+                : caller.Permissions.Denial(AclResource.Service, AclAccess.Write, "any service"),
             (view, watch, _) =>
             {
                 var (index, bundle) = view.TrustBundle(watch, request.Name);
@@ -96,7 +96,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             _ =>
                 !settings.IsPeeringEnabled
                     ? PeeringRules.Disabled
-                    : caller.Rights.Require(AclResource.Service, AclAccess.Write, request.ServiceName)
+                    : caller.Permissions.Require(AclResource.Service, AclAccess.Write, request.ServiceName)
                         ?? FaultOf(request),
             (view, watch, _) => BundlesOf(view, watch, request),
             cancellationToken

@@ -23,7 +23,7 @@ internal static class PeeringRules
 
     /// <summary>Null if peering is turned on, and the caller has the right.</summary>
     public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
-        settings.IsPeeringEnabled ? caller.Rights.Require(AclResource.Peering, access) : Disabled;
+        settings.IsPeeringEnabled ? caller.Permissions.Require(AclResource.Peering, access) : Disabled;
 
     /// <summary>The same for a write, which is decided on the state: a new leader holds it until it has applied its log.</summary>
     public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals) =>

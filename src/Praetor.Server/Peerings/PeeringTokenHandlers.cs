@@ -28,8 +28,8 @@ internal sealed partial class PeeringTokenHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(PeeringMethods.GenerateToken, AnsweredBy.Leader, GenerateAsync);
-        table.Add(PeeringMethods.ExchangeSecret, AnsweredBy.Leader, ExchangeAsync, resolvesToken: false);
+        table.Add(PeeringMethods.GenerateToken, ServedBy.Leader, GenerateAsync);
+        table.Add(PeeringMethods.ExchangeSecret, ServedBy.Leader, ExchangeAsync, resolvesToken: false);
     }
 
     private async ValueTask<RpcResult<PeeringTokenReply>> GenerateAsync(

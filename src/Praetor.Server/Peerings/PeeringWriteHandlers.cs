@@ -21,8 +21,8 @@ internal sealed class PeeringWriteHandlers(
 {
     public void AddTo(MethodTable table)
     {
-        table.Add(PeeringMethods.Write, AnsweredBy.Leader, WriteAsync);
-        table.Add(PeeringMethods.Delete, AnsweredBy.Leader, DeleteAsync);
+        table.Add(PeeringMethods.Write, ServedBy.Leader, WriteAsync);
+        table.Add(PeeringMethods.Delete, ServedBy.Leader, DeleteAsync);
     }
 
     private async ValueTask<RpcResult<EmptyReply>> WriteAsync(

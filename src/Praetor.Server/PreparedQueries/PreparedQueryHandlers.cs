@@ -31,9 +31,9 @@ internal sealed class PreparedQueryHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(PreparedQueryMethods.Apply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(PreparedQueryMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(PreparedQueryMethods.List, AnsweredBy.UpToDateServer, ListAsync);
+        table.Add(PreparedQueryMethods.Apply, ServedBy.Leader, ApplyAsync);
+        table.Add(PreparedQueryMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(PreparedQueryMethods.List, ServedBy.UpToDateServer, ListAsync);
     }
 
     private async ValueTask<RpcResult<string>> ApplyAsync(
@@ -42,7 +42,7 @@ internal sealed class PreparedQueryHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.AllowsAny(AclResource.Query, AclAccess.Write))
+        if (caller.Permissions.AllowsAny(AclResource.Query, AclAccess.Write))
         {
             return await ProposeAsync(request, caller, cancellationToken);
         }
@@ -65,7 +65,7 @@ internal sealed class PreparedQueryHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (!Decide(request, caller.Rights).TryGet(out var decided, out var refusal))
+        if (!Decide(request, caller.Permissions).TryGet(out var decided, out var refusal))
         {
             return refusal;
         }
@@ -80,7 +80,7 @@ internal sealed class PreparedQueryHandlers(
     }
 
     /// <summary>The request as it goes into the log.</summary>
-    private RpcResult<PreparedQueryRequest> Decide(PreparedQueryRequest request, Authorizer rights)
+    private RpcResult<PreparedQueryRequest> Decide(PreparedQueryRequest request, Authorizer permissions)
     {
         var query = request.Query;
         if (request.Op == PreparedQueryOp.Create)
@@ -92,7 +92,7 @@ internal sealed class PreparedQueryHandlers(
 
             query = query with { ID = ids.NewUuid() };
         }
-        else if (FaultOfChange(query.ID, rights) is { } refusal)
+        else if (FaultOfChange(query.ID, permissions) is { } refusal)
         {
             return refusal;
         }
@@ -107,13 +107,13 @@ internal sealed class PreparedQueryHandlers(
             return RpcError.Invalid($"Unknown prepared query operation: {request.Op}");
         }
 
-        return rights.RequireWrite(query) is { } denial ? denial
+        return permissions.RequireWrite(query) is { } denial ? denial
             : QueryRules.FaultOf(query) is { } fault ? RpcError.Invalid($"Invalid prepared query: {fault}")
             : query.Service.SamenessGroup.Length > 0 && servers.ConsulServer(inAnyDatacenter: false) is { } consul
                 ? RpcError.Invalid(
                     $"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul"
                 )
-            : DenialOfQuery(query, rights) is { } excess ? excess
+            : DenialOfQuery(query, permissions) is { } excess ? excess
             : GoPattern.IsTooLarge(query.Template.Regexp)
                 ? RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large")
             : !QueryTemplate.TryRead(query, out _, out var unread) && unread == QueryTemplate.TooLarge
@@ -122,9 +122,9 @@ internal sealed class PreparedQueryHandlers(
     }
 
     /// <summary>A query without a name needs only a session. It must not reach the log if it will fail there, nor fill the state.</summary>
-    private RpcError? DenialOfQuery(PreparedQuery query, Authorizer rights)
+    private RpcError? DenialOfQuery(PreparedQuery query, Authorizer permissions)
     {
-        if (rights.AllowsAny(AclResource.Query, AclAccess.Write))
+        if (permissions.AllowsAny(AclResource.Query, AclAccess.Write))
         {
             return null;
         }
@@ -137,18 +137,18 @@ internal sealed class PreparedQueryHandlers(
 
         var sizes = view.PreparedQueries(null)
             .Value.Where(it => NameCase.Same(it.Session, session.ID) && !NameCase.Same(it.ID, query.ID))
-            .Where(it => rights.CanRead(it))
+            .Where(it => permissions.CanRead(it))
             .Append(query)
             .Select(static it => (long)WireRecords.Encode(it).Length);
-        return sizes.Sum() > BytesWithoutRightMax ? rights.Denial(AclResource.Query, AclAccess.Write) : null;
+        return sizes.Sum() > BytesWithoutRightMax ? permissions.Denial(AclResource.Query, AclAccess.Write) : null;
     }
 
     /// <summary>Why the query with the ID cannot be changed or deleted; null if it can.</summary>
-    private RpcError? FaultOfChange(string id, Authorizer rights) =>
+    private RpcError? FaultOfChange(string id, Authorizer permissions) =>
         QueryRules.FaultOfId(id) is { } fault ? RpcError.Invalid($"Prepared Query lookup failed: {fault}")
         : store.View().PreparedQuery(null, id).Value is not { } present
             ? RpcError.Invalid($"Cannot modify non-existent prepared query: '{id}'")
-        : rights.RequireWrite(present);
+        : permissions.RequireWrite(present);
 
     private async ValueTask<RpcResult<IndexedPreparedQueries>> GetAsync(
         PreparedQuerySpecificRequest request,
@@ -165,18 +165,18 @@ internal sealed class PreparedQueryHandlers(
         var result = await queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, query) = view.PreparedQuery(watch, request.QueryID);
                 refusal =
                     query is null ? RpcError.QueryNotFound
-                    : !rights.CanRead(query) ? RpcError.PermissionDenied
+                    : !permissions.CanRead(query) ? RpcError.PermissionDenied
                     : null;
                 return new IndexedPreparedQueries
                 {
                     // An error is not waited for.
                     Index = refusal is null ? index : ulong.MaxValue,
-                    Queries = query is null ? [] : [query.For(rights)],
+                    Queries = query is null ? [] : [query.For(permissions)],
                 };
             },
             cancellationToken
@@ -192,16 +192,16 @@ internal sealed class PreparedQueryHandlers(
         queries.RunAsync(
             request,
             caller,
-            static (view, watch, rights) =>
+            static (view, watch, permissions) =>
             {
                 var (index, all) = view.PreparedQueries(watch);
-                var readable = rights.Readable(all, CatalogRights.CanList);
+                var readable = permissions.Readable(all, CatalogPermissions.CanList);
                 return new IndexedPreparedQueries
                 {
                     Index = index,
-                    Queries = [.. readable.Select(query => query.For(rights))],
+                    Queries = [.. readable.Select(query => query.For(permissions))],
                     // No rule could show a query without a name, so leaving it out is not reported.
-                    ResultsFilteredByAcls = all.Any(query => !rights.CanRead(query)),
+                    ResultsFilteredByAcls = all.Any(query => !permissions.CanRead(query)),
                 };
             },
             cancellationToken

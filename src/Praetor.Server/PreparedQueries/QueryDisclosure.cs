@@ -7,6 +7,6 @@ namespace Praetor.Server.PreparedQueries;
 internal static class QueryDisclosure
 {
     /// <summary>The query, without the secret of its token unless the caller may see the secrets of tokens.</summary>
-    public static PreparedQuery For(this PreparedQuery query, Authorizer rights) =>
-        query.Token.Length == 0 || rights.CanSeeTokens() ? query : query with { Token = QueryRules.HiddenToken };
+    public static PreparedQuery For(this PreparedQuery query, Authorizer permissions) =>
+        query.Token.Length == 0 || permissions.CanSeeTokens() ? query : query with { Token = QueryRules.HiddenToken };
 }

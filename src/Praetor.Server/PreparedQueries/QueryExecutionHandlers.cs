@@ -19,9 +19,9 @@ internal sealed class QueryExecutionHandlers(
     public void AddTo(MethodTable table)
     {
         // Not on a follower: the failover depends on the server's own view of other datacenters.
-        table.Add(PreparedQueryMethods.Execute, AnsweredBy.Leader, ExecuteAsync);
-        table.Add(PreparedQueryMethods.ExecuteRemote, AnsweredBy.UpToDateServer, ExecuteRemoteAsync);
-        table.Add(PreparedQueryMethods.Explain, AnsweredBy.UpToDateServer, ExplainAsync);
+        table.Add(PreparedQueryMethods.Execute, ServedBy.Leader, ExecuteAsync);
+        table.Add(PreparedQueryMethods.ExecuteRemote, ServedBy.UpToDateServer, ExecuteRemoteAsync);
+        table.Add(PreparedQueryMethods.Explain, ServedBy.UpToDateServer, ExplainAsync);
     }
 
     private async ValueTask<RpcResult<PreparedQueryExecuteResponse>> ExecuteAsync(
@@ -46,27 +46,32 @@ internal sealed class QueryExecutionHandlers(
         if (
             !read.TryGet(out var meta, out var error)
             || !named.TryGet(out var query, out error)
-            || !(await RightsForAsync(query, caller, cancellationToken)).TryGet(out var rights, out error)
+            || !(await PermissionsForAsync(query, caller, cancellationToken)).TryGet(out var permissions, out error)
         )
         {
             return error;
         }
 
-        var found = lookup.NearestFirst(state, lookup.Execute(state, query, request.Connect, rights), query, request);
+        var found = lookup.NearestFirst(
+            state,
+            lookup.Execute(state, query, request.Connect, permissions),
+            query,
+            request
+        );
         var reply = Limited(found, request.Limit) with
         {
             Index = Math.Max(found.Index, meta.Index),
             KnownLeader = meta.KnownLeader,
             LastContact = meta.LastContact,
             ConsistencyLevel = meta.ConsistencyLevel,
-            ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Rights.IsAnonymous,
+            ResultsFilteredByAcls = found.ResultsFilteredByAcls && !caller.Permissions.IsAnonymous,
         };
         return reply.Nodes is { Count: > 0 } || query.Service.SamenessGroup.Length > 0
             ? reply
             : await failover.RunAsync(reply, query, request, caller.Token, ExecuteForPeer, cancellationToken);
 
         PreparedQueryExecuteResponse ExecuteForPeer(PreparedQuery imported) =>
-            Limited(lookup.Execute(state, imported, request.Connect, rights), request.Limit) with
+            Limited(lookup.Execute(state, imported, request.Connect, permissions), request.Limit) with
             {
                 Index = meta.Index,
             };
@@ -77,11 +82,15 @@ internal sealed class QueryExecutionHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        (await RightsForAsync(request.Query, caller, cancellationToken)).TryGet(out var rights, out var refusal)
+        (await PermissionsForAsync(request.Query, caller, cancellationToken)).TryGet(
+            out var permissions,
+            out var refusal
+        )
             ? await ReadAsync(
                 request,
                 caller,
-                (view, _, _) => Limited(lookup.Execute(view, request.Query, request.Connect, rights), request.Limit),
+                (view, _, _) =>
+                    Limited(lookup.Execute(view, request.Query, request.Connect, permissions), request.Limit),
                 cancellationToken
             )
             : refusal;
@@ -96,15 +105,15 @@ internal sealed class QueryExecutionHandlers(
         var result = await ReadAsync(
             request,
             caller,
-            (view, _, rights) =>
+            (view, _, permissions) =>
             {
                 if (!lookup.Find(view, request).TryGet(out var query, out refusal))
                 {
                     return new PreparedQueryExplainResponse();
                 }
 
-                refusal = rights.CanRead(query) ? null : RpcError.PermissionDenied;
-                return new PreparedQueryExplainResponse { Query = query.For(rights) };
+                refusal = permissions.CanRead(query) ? null : RpcError.PermissionDenied;
+                return new PreparedQueryExplainResponse { Query = query.For(permissions) };
             },
             cancellationToken
         );
@@ -123,11 +132,11 @@ internal sealed class QueryExecutionHandlers(
         queries.RunAsync(request with { MinQueryIndex = 0 }, caller, query, cancellationToken);
 
     /// <summary>A query with a token of its own has the rights of that token, and not those of its caller.</summary>
-    private ValueTask<RpcResult<Authorizer>> RightsForAsync(
+    private ValueTask<RpcResult<Authorizer>> PermissionsForAsync(
         PreparedQuery query,
         Caller caller,
         CancellationToken cancellationToken
-    ) => query.Token.Length > 0 ? tokens.ResolveAsync(query.Token, cancellationToken) : new(caller.Rights);
+    ) => query.Token.Length > 0 ? tokens.ResolveAsync(query.Token, cancellationToken) : new(caller.Permissions);
 
     private static PreparedQueryExecuteResponse Limited(PreparedQueryExecuteResponse found, int limit) =>
         limit > 0 && found.Nodes?.Count > limit ? found with { Nodes = [.. found.Nodes.Take(limit)] } : found;

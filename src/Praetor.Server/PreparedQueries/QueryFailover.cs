@@ -55,13 +55,13 @@ internal sealed partial class QueryFailover(
                 last = executeForPeer(query with { Service = query.Service with { Peer = target.Peer } });
             }
             else if (
-                (await AskAsync(target.Datacenter, query, request, token, cancellationToken)).TryGet(
-                    out var answer,
+                (await RequestAsync(target.Datacenter, query, request, token, cancellationToken)).TryGet(
+                    out var response,
                     out var error
                 )
             )
             {
-                last = answer;
+                last = response;
             }
             else
             {
@@ -88,7 +88,7 @@ internal sealed partial class QueryFailover(
         };
     }
 
-    private ValueTask<RpcResult<PreparedQueryExecuteResponse>> AskAsync(
+    private ValueTask<RpcResult<PreparedQueryExecuteResponse>> RequestAsync(
         string datacenter,
         PreparedQuery query,
         PreparedQueryExecuteRequest request,

@@ -61,18 +61,23 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <param name="view">The state.</param>
     /// <param name="query">The query, not a template.</param>
     /// <param name="connect">Whether instances for mesh traffic are wanted, whatever the query says.</param>
-    /// <param name="rights">What may be read.</param>
-    public PreparedQueryExecuteResponse Execute(StateView view, PreparedQuery query, bool connect, Authorizer rights) =>
+    /// <param name="permissions">What may be read.</param>
+    public PreparedQueryExecuteResponse Execute(
+        StateView view,
+        PreparedQuery query,
+        bool connect,
+        Authorizer permissions
+    ) =>
         query.Service.SamenessGroup.Length > 0
-            ? ExecuteInGroup(view, query, connect, rights)
-            : ExecuteInCluster(view, query, connect, rights);
+            ? ExecuteInGroup(view, query, connect, permissions)
+            : ExecuteInCluster(view, query, connect, permissions);
 
     /// <summary>The answer of the first member that has instances, or else of the last. A group that does not exist has none.</summary>
     private PreparedQueryExecuteResponse ExecuteInGroup(
         StateView view,
         PreparedQuery query,
         bool connect,
-        Authorizer rights
+        Authorizer permissions
     )
     {
         var found = new PreparedQueryExecuteResponse
@@ -92,7 +97,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
                     Service = query.Service with { Peer = peer },
                 },
                 connect,
-                rights
+                permissions
             ) with
             {
                 Failovers = failovers,
@@ -106,7 +111,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
         StateView view,
         PreparedQuery query,
         bool connect,
-        Authorizer rights
+        Authorizer permissions
     )
     {
         var service = query.Service;
@@ -114,7 +119,7 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             connect || service.Connect
                 ? view.CheckConnectServiceNodes(null, service.Service, service.Peer)
                 : view.CheckServiceNodes(null, service.Service, service.Peer);
-        var readable = rights.Readable(instances, CatalogRights.CanRead);
+        var readable = permissions.Readable(instances, CatalogPermissions.CanRead);
 
         // A failover executes the query for each of its peers, most of which have no instance.
         CheckServiceNode[] wanted = readable.Count == 0 ? [] : [.. readable.Where(ConditionOf(service))];

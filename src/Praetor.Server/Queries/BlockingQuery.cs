@@ -12,8 +12,8 @@ namespace Praetor.Server.Queries;
 /// <summary>Reads the state and fills in the reply. Runs again each time something that it read has changed.</summary>
 /// <param name="view">One version of the state.</param>
 /// <param name="watch">Notes what the query reads, so that a change of it wakes the query; null if the query does not wait.</param>
-/// <param name="rights">What the caller may read at this moment.</param>
-internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer rights);
+/// <param name="permissions">What the caller may read at this moment.</param>
+internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer permissions);
 
 /// <summary>
 /// Answers reads: at once, or when the index has passed the one that the client has. A waiting query watches only the keys and
@@ -57,9 +57,9 @@ internal sealed partial class BlockingQuery(
     )
         where TReply : QueryMeta
     {
-        metrics.Asked();
+        metrics.RecordQuery();
         return options.MinQueryIndex > 0 ? WaitAndServeAsync(options, caller, query, cancellationToken)
-            : caller.IsStateConfirmed ? new(Serve(options, caller.Rights, query, null))
+            : caller.IsStateConfirmed ? new(Serve(options, caller.Permissions, query, null))
             : ServeAsync(options, caller, query, null, cancellationToken);
     }
 
@@ -153,7 +153,7 @@ internal sealed partial class BlockingQuery(
         where TReply : QueryMeta =>
         options.RequireConsistent
             ? ServeConsistentAsync(options, caller, query, watch, cancellationToken)
-            : new(Serve(options, caller.Rights, query, watch));
+            : new(Serve(options, caller.Permissions, query, watch));
 
     private async ValueTask<RpcResult<TReply>> ServeConsistentAsync<TReply>(
         QueryOptions options,
@@ -170,12 +170,12 @@ internal sealed partial class BlockingQuery(
             confirmed = await raft.ReadIndexAsync(cancellationToken);
         }
 
-        return confirmed.IsConfirmed ? Serve(options, caller.Rights, query, watch) : RpcError.NoLeader;
+        return confirmed.IsConfirmed ? Serve(options, caller.Permissions, query, watch) : RpcError.NoLeader;
     }
 
     private RpcResult<TReply> Serve<TReply>(
         QueryOptions options,
-        Authorizer rights,
+        Authorizer permissions,
         StateQuery<TReply> query,
         WatchSet? watch
     )
@@ -187,14 +187,14 @@ internal sealed partial class BlockingQuery(
         }
 
         var view = store.View();
-        var reply = query(view, watch, rights);
+        var reply = query(view, watch, permissions);
         return (TReply)(
             reply with
             {
                 // A client that gets 0 would ask again at once, without end.
                 Index = Math.Max(reply.Index, 1),
                 // An anonymous client is not told that there is more.
-                ResultsFilteredByAcls = reply.ResultsFilteredByAcls && !rights.IsAnonymous,
+                ResultsFilteredByAcls = reply.ResultsFilteredByAcls && !permissions.IsAnonymous,
                 // A leader has confirmed a consistent read, also if an election has begun since.
                 KnownLeader = options.RequireConsistent || raft.KnowsLeader,
                 LastContact = options.AllowStale ? GoDuration.From(raft.StateAge) : GoDuration.Zero,

@@ -23,8 +23,10 @@ internal static class CheckedQuery
         var result = await queries.RunAsync(
             options,
             caller,
-            (view, watch, rights) =>
-                (denial = denialOf(view)) is null ? query(view, watch, rights) : new TReply { Index = ulong.MaxValue },
+            (view, watch, permissions) =>
+                (denial = denialOf(view)) is null
+                    ? query(view, watch, permissions)
+                    : new TReply { Index = ulong.MaxValue },
             cancellationToken
         );
         return denial ?? result;

@@ -14,7 +14,7 @@ namespace Praetor.Server.Queries;
 internal delegate TReply FilteredStateQuery<TRecord, TReply>(
     StateView view,
     WatchSet? watch,
-    Authorizer rights,
+    Authorizer permissions,
     RecordFilter<TRecord> filter
 )
     where TRecord : IFilterRecord<TRecord>;
@@ -42,7 +42,7 @@ internal static class FilteredQuery
             ? queries.RunAsync(
                 options,
                 caller,
-                (view, watch, rights) => query(view, watch, rights, filter),
+                (view, watch, permissions) => query(view, watch, permissions, filter),
                 cancellationToken
             )
             : RunWithFilterAsync(queries, options, caller, query, filter, cancellationToken);
@@ -63,10 +63,10 @@ internal static class FilteredQuery
         var result = await queries.RunAsync(
             options,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 filter.ResetBudget();
-                return query(view, watch, rights, filter);
+                return query(view, watch, permissions, filter);
             },
             cancellationToken
         );

@@ -11,7 +11,7 @@ internal sealed class LookupMetrics(Meter meter)
     private readonly Counts _proxies = new(meter, "connect");
 
     /// <summary>Counts an answer. Errors are not counted.</summary>
-    public RpcResult<IndexedServiceNodes> Answered(
+    public RpcResult<IndexedServiceNodes> RecordResponse(
         ServiceSpecificRequest request,
         RpcResult<IndexedServiceNodes> result
     )

@@ -31,7 +31,7 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
             + "this includes applying the log up to the read index"
     );
 
-    public void Asked() => _queries.Add(1);
+    public void RecordQuery() => _queries.Add(1);
 
     public void Began() => _waiting.Add(1);
 

@@ -13,9 +13,9 @@ internal static class UnchangedReplies
     {
         // The hash of the reply that the client has. Keeping the reply itself would cost too much memory when thousands of queries wait.
         byte[] known = [];
-        return (view, watch, rights) =>
+        return (view, watch, permissions) =>
         {
-            var reply = query(view, watch, rights);
+            var reply = query(view, watch, permissions);
 
             // A query that does not wait, or whose wait has timed out, returns the real index.
             if (watch is null)

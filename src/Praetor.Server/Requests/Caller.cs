@@ -8,10 +8,10 @@ namespace Praetor.Server.Requests;
 /// </summary>
 /// <param name="Method">The method that was called, for logs.</param>
 /// <param name="Token">The secret of the token; empty for the anonymous token.</param>
-/// <param name="Rights">
-/// What the token allowed when the request arrived. A query that waits runs again when that changes, see <see cref="CallerRights"/>.
+/// <param name="Permissions">
+/// What the token allowed when the request arrived. A query that waits runs again when that changes, see <see cref="CallerPermissions"/>.
 /// </param>
 /// <param name="IsStateConfirmed">
 /// Whether this follower has applied everything that was committed when the request arrived, see <see cref="FollowerReads"/>.
 /// </param>
-internal readonly record struct Caller(string Method, string Token, Authorizer Rights, bool IsStateConfirmed);
+internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed);

@@ -55,7 +55,7 @@ internal sealed partial class FollowerReads(
     public void AddTo(MethodTable table) =>
         table.Add(
             StatusMethods.ReadIndex,
-            AnsweredBy.AnyServer,
+            ServedBy.AnyServer,
             async (_, _, cancellationToken) =>
                 await raft.ReadIndexAsync(cancellationToken) is { IsConfirmed: true } read
                     ? read.Index.Value
@@ -66,7 +66,7 @@ internal sealed partial class FollowerReads(
     /// <summary>Waits until this server has applied everything that was committed before the call. False if the leader must answer the read.</summary>
     public ValueTask<bool> TryConfirmAsync(CancellationToken cancellationToken)
     {
-        if (!HasRightsInState || LeaderToAsk(raft.View) is null)
+        if (!HasPermissionsInState || LeaderToQuery(raft.View) is null)
         {
             return ValueTask.FromResult(false);
         }
@@ -85,14 +85,14 @@ internal sealed partial class FollowerReads(
             while (await _waiting.Reader.WaitToReadAsync(stopping))
             {
                 TakeWaiting(reads);
-                Answer(reads, await ConfirmAsync(stopping));
+                Respond(reads, await ConfirmAsync(stopping));
             }
         }
         finally
         {
             _waiting.Writer.TryComplete();
             TakeWaiting(reads);
-            Answer(reads, isConfirmed: false);
+            Respond(reads, isConfirmed: false);
         }
     }
 
@@ -100,10 +100,10 @@ internal sealed partial class FollowerReads(
     /// In a secondary datacenter, rights may come from each server's own cache of the primary's answers. When the primary is down, a follower
     /// that has not cached a token would filter out everything that the leader shows.
     /// </summary>
-    private bool HasRightsInState => !settings.Acl.Enabled || settings.IsPrimary;
+    private bool HasPermissionsInState => !settings.Acl.Enabled || settings.IsPrimary;
 
     /// <summary>Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.</summary>
-    private ServerAddress? LeaderToAsk(RaftView view) =>
+    private ServerAddress? LeaderToQuery(RaftView view) =>
         time.GetTimestamp() >= Volatile.Read(ref _pausedUntil)
         && view is { IsLeader: false, Leader: { } leader }
         && directory.Find(leader) is { IsAlive: true, Server.IsPraetor: true } known
@@ -118,7 +118,7 @@ internal sealed partial class FollowerReads(
         }
     }
 
-    private static void Answer(List<TaskCompletionSource<bool>> reads, bool isConfirmed)
+    private static void Respond(List<TaskCompletionSource<bool>> reads, bool isConfirmed)
     {
         foreach (var read in reads)
         {
@@ -131,7 +131,7 @@ internal sealed partial class FollowerReads(
     private async ValueTask<bool> ConfirmAsync(CancellationToken stopping)
     {
         var view = raft.View;
-        if (LeaderToAsk(view) is not { } leader)
+        if (LeaderToQuery(view) is not { } leader)
         {
             return false;
         }

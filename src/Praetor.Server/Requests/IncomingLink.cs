@@ -42,7 +42,7 @@ internal sealed class IncomingLink(
     {
         var began = metrics.Now;
         var result = await inner.CallAsync(method, request, cancellationToken);
-        metrics.Answered(
+        metrics.RecordResponse(
             method.Name,
             origin,
             request is QueryOptions,

@@ -12,13 +12,13 @@ internal delegate ValueTask<RpcResult<TReply>> ServerMethod<TRequest, TReply>(
 
 /// <summary>A method as this server answers it.</summary>
 /// <param name="Method">The method.</param>
-/// <param name="AnsweredBy">Which server may run it.</param>
+/// <param name="ServedBy">Which server may run it.</param>
 /// <param name="Run">The code.</param>
 /// <param name="ResolvesToken">False for a method that needs no rights, or checks the token itself: its caller has none.</param>
 /// <param name="Redirect">Names another datacenter in a request that this one must not answer.</param>
 internal sealed record MethodEntry<TRequest, TReply>(
     RpcMethod<TRequest, TReply> Method,
-    AnsweredBy AnsweredBy,
+    ServedBy ServedBy,
     ServerMethod<TRequest, TReply> Run,
     bool ResolvesToken,
     Func<TRequest, TRequest>? Redirect
@@ -31,7 +31,7 @@ internal sealed class MethodTable(MethodMetrics metrics)
 
     public void Add<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
-        AnsweredBy answeredBy,
+        ServedBy servedBy,
         ServerMethod<TRequest, TReply> run,
         bool resolvesToken = true,
         Func<TRequest, TRequest>? redirect = null
@@ -40,7 +40,7 @@ internal sealed class MethodTable(MethodMetrics metrics)
         Invariant.Check(!_entries.ContainsKey(method), "A method is answered in one place.");
         _entries[method] = new MethodEntry<TRequest, TReply>(
             method,
-            answeredBy,
+            servedBy,
             metrics.Measure(method, run),
             resolvesToken,
             redirect

@@ -42,8 +42,8 @@ internal sealed class RequestForwarding(
         CancellationToken cancellationToken
     )
     {
-        var asked = raft.View;
-        if (asked is not { IsLeader: false, Leader: { } leader })
+        var requested = raft.View;
+        if (requested is not { IsLeader: false, Leader: { } leader })
         {
             return RpcError.NoLeader;
         }
@@ -64,7 +64,7 @@ internal sealed class RequestForwarding(
         string? FaultOfServer() =>
             raft.View switch
             {
-                { Leader: not null } view => view.Term != asked.Term ? WellKnownErrors.LeadershipLost : null,
+                { Leader: not null } view => view.Term != requested.Term ? WellKnownErrors.LeadershipLost : null,
                 var view when HasFailed(leader) || view.LastContact > settings.RpcHoldTimeout => WatchedCalls.Lost(
                     address
                 ),
@@ -90,11 +90,11 @@ internal sealed class RequestForwarding(
         }
 
         metrics.SentTo(name);
-        return await FirstAnswerAsync(known.Where(static it => it.IsAlive))
-            ?? await FirstAnswerAsync(await FailedThatAnswerAsync(name, cancellationToken))
+        return await FirstResponseAsync(known.Where(static it => it.IsAlive))
+            ?? await FirstResponseAsync(await FailedThatRespondAsync(name, cancellationToken))
             ?? Unreachable;
 
-        async ValueTask<RpcResult<TReply>?> FirstAnswerAsync(IEnumerable<KnownServer> servers)
+        async ValueTask<RpcResult<TReply>?> FirstResponseAsync(IEnumerable<KnownServer> servers)
         {
             foreach (var it in servers)
             {
@@ -122,14 +122,17 @@ internal sealed class RequestForwarding(
         chosen.IsAlive
         && !directory.ServersOf(name).Any(it => it.IsAlive && it.Server.Address == chosen.Server.Address);
 
-    private async Task<IEnumerable<KnownServer>> FailedThatAnswerAsync(string name, CancellationToken cancellationToken)
+    private async Task<IEnumerable<KnownServer>> FailedThatRespondAsync(
+        string name,
+        CancellationToken cancellationToken
+    )
     {
         var failed = directory.ServersOf(name).Where(static it => !it.IsAlive).ToList();
-        var answers = await Task.WhenAll(failed.Select(it => AnswersAsync(it.Server.Address, cancellationToken)));
-        return failed.Where((_, at) => answers[at]);
+        var responses = await Task.WhenAll(failed.Select(it => RespondsAsync(it.Server.Address, cancellationToken)));
+        return failed.Where((_, at) => responses[at]);
     }
 
-    private async Task<bool> AnswersAsync(ServerAddress server, CancellationToken cancellationToken)
+    private async Task<bool> RespondsAsync(ServerAddress server, CancellationToken cancellationToken)
     {
         var result = await CallDeadline.RunAsync(
             ended => remote.CallAsync(server, StatusMethods.Ping, new EmptyRequest(), ended),

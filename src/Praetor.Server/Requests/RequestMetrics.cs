@@ -32,7 +32,7 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
     /// <summary>Whether calls are measured: they cost a series for each method, and more time than all other metrics of a request.</summary>
     public bool MeasuresCalls => _calls.Enabled;
 
-    /// <summary>The time, for <see cref="Answered"/>.</summary>
+    /// <summary>The time, for <see cref="RecordResponse"/>.</summary>
     public long Now => time.GetTimestamp();
 
     /// <param name="method">The method that was called.</param>
@@ -41,7 +41,7 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
     /// <param name="isLeader">Whether this server leads.</param>
     /// <param name="isError">Whether the answer is an error.</param>
     /// <param name="began">When it arrived.</param>
-    public void Answered(string method, string origin, bool isRead, bool isLeader, bool isError, long began) =>
+    public void RecordResponse(string method, string origin, bool isRead, bool isLeader, bool isError, long began) =>
         _calls.Record(
             time.GetElapsedTime(began).TotalSeconds,
             KeyValuePair.Create<string, object?>("method", method),

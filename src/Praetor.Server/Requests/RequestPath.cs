@@ -21,7 +21,7 @@ namespace Praetor.Server.Requests;
 /// </remarks>
 internal sealed class RequestPath(
     MethodTable methods,
-    CallerRights rights,
+    CallerPermissions permissions,
     RaftNode raft,
     RequestForwarding forwarding,
     FollowerReads followerReads,
@@ -49,25 +49,25 @@ internal sealed class RequestPath(
             return forwarding.ToDatacenterAsync(
                 datacenter,
                 method,
-                rights.WithoutLocalToken(request),
+                permissions.WithoutLocalToken(request),
                 cancellationToken
             );
         }
 
         // Most answers are there at once; they cost no state machine.
-        var answer = AnswerAsync(entry, request, cancellationToken);
-        if (!answer.IsCompletedSuccessfully)
+        var response = ServeAsync(entry, request, cancellationToken);
+        if (!response.IsCompletedSuccessfully)
         {
-            return HoldAsync(answer, entry, request, cancellationToken);
+            return HoldAsync(response, entry, request, cancellationToken);
         }
 
-        var result = answer.Result;
+        var result = response.Result;
         return IsLeaderless(result)
             ? HoldAsync(ValueTask.FromResult(result), entry, request, cancellationToken)
             : ValueTask.FromResult(result);
     }
 
-    private ValueTask<RpcResult<TReply>> AnswerAsync<TRequest, TReply>(
+    private ValueTask<RpcResult<TReply>> ServeAsync<TRequest, TReply>(
         MethodEntry<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
@@ -75,8 +75,8 @@ internal sealed class RequestPath(
     {
         // 2. The server.
         if (
-            method.AnsweredBy != AnsweredBy.AnyServer
-            && !(request is QueryOptions { AllowStale: true } && HasStaleAnswer(method.AnsweredBy))
+            method.ServedBy != ServedBy.AnyServer
+            && !(request is QueryOptions { AllowStale: true } && HasStaleResponse(method.ServedBy))
             && !raft.ServesNewest
         )
         {
@@ -84,7 +84,7 @@ internal sealed class RequestPath(
             {
                 // A blocking query stays with the leader, which confirms it again each time it wakes.
                 return
-                    method.AnsweredBy == AnsweredBy.UpToDateServer
+                    method.ServedBy == ServedBy.UpToDateServer
                     && request is QueryOptions { RequireConsistent: true, MinQueryIndex: 0 }
                     ? ReadAsFollowerAsync(method, request, cancellationToken)
                     : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
@@ -99,7 +99,7 @@ internal sealed class RequestPath(
         }
 
         // 3. The caller, and 4. the method.
-        return rights.RunAsync(method, request, isStateConfirmed: false, cancellationToken);
+        return permissions.RunAsync(method, request, isStateConfirmed: false, cancellationToken);
     }
 
     /// <summary>
@@ -112,14 +112,15 @@ internal sealed class RequestPath(
         CancellationToken cancellationToken
     ) =>
         await followerReads.TryConfirmAsync(cancellationToken)
-        && await rights.RunAsync(method, request, isStateConfirmed: true, cancellationToken) is { Error: null } result
+        && await permissions.RunAsync(method, request, isStateConfirmed: true, cancellationToken)
+            is { Error: null } result
             ? result
             : await forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
 
-    private bool HasStaleAnswer(AnsweredBy by) => by == AnsweredBy.LeaderWithoutState || raft.HasCaughtUp;
+    private bool HasStaleResponse(ServedBy by) => by == ServedBy.LeaderWithoutState || raft.HasCaughtUp;
 
     private async ValueTask<RpcResult<TReply>> HoldAsync<TRequest, TReply>(
-        ValueTask<RpcResult<TReply>> answer,
+        ValueTask<RpcResult<TReply>> response,
         MethodEntry<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
@@ -127,11 +128,11 @@ internal sealed class RequestPath(
     {
         var hold = new RequestHold(request, time, jitter, settings.RpcHoldTimeout);
         var began = raft.Term;
-        var result = await answer;
+        var result = await response;
         if (IsLeaderless(result) && raft.View is { Leader: not null } view && view.Term != began)
         {
             // The leader hung, perhaps for longer than a request is held. Its successor is asked in any case.
-            result = await AnswerAsync(method, hold.Again(request), cancellationToken);
+            result = await ServeAsync(method, hold.Again(request), cancellationToken);
         }
 
         Term? restartedIn = null;
@@ -139,7 +140,7 @@ internal sealed class RequestPath(
         {
             await Task.Delay(pause, time, cancellationToken);
             var term = raft.Term;
-            result = await AnswerAsync(method, hold.Again(request), cancellationToken);
+            result = await ServeAsync(method, hold.Again(request), cancellationToken);
             // Once for each leader: a query must end if the same leader fails it slowly again and again.
             if (term != restartedIn && hold.TryRestart())
             {

@@ -38,11 +38,11 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     }
 
     /// <summary>
-    /// Whether a server of this datacenter is too old for the <see cref="ServerFacts"/>. It would ignore them and get another state, or,
+    /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. It would ignore them and get another state, or,
     /// before 1.9, stop at their log entries.
     /// </summary>
-    public bool HasServerWithoutFacts() =>
-        LogReaders().Any(static known => known.Server.Version is { } version && version < ServerFacts.KnownSince);
+    public bool HasServerWithoutFeatures() =>
+        LogReaders().Any(static known => known.Server.Version is { } version && version < FeatureFlags.KnownSince);
 
     /// <summary>The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.</summary>
     public string? ConsulServer(bool inAnyDatacenter) =>

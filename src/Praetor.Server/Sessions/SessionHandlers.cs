@@ -32,11 +32,11 @@ internal sealed class SessionHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(SessionMethods.Apply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(SessionMethods.Get, AnsweredBy.UpToDateServer, GetAsync);
-        table.Add(SessionMethods.List, AnsweredBy.UpToDateServer, ListAsync);
-        table.Add(SessionMethods.NodeSessions, AnsweredBy.UpToDateServer, NodeSessionsAsync);
-        table.Add(SessionMethods.Renew, AnsweredBy.Leader, RenewAsync);
+        table.Add(SessionMethods.Apply, ServedBy.Leader, ApplyAsync);
+        table.Add(SessionMethods.Get, ServedBy.UpToDateServer, GetAsync);
+        table.Add(SessionMethods.List, ServedBy.UpToDateServer, ListAsync);
+        table.Add(SessionMethods.NodeSessions, ServedBy.UpToDateServer, NodeSessionsAsync);
+        table.Add(SessionMethods.Renew, ServedBy.Leader, RenewAsync);
     }
 
     private async ValueTask<RpcResult<string>> ApplyAsync(
@@ -145,7 +145,7 @@ internal sealed class SessionHandlers(
         // Not filtered: a client that gets "not found" would take its session for expired.
         var reader = caller with
         {
-            Rights = Authorizer.ManageAll,
+            Permissions = Authorizer.ManageAll,
         };
         var read = request with { MinQueryIndex = 0, AllowStale = false };
 
@@ -190,10 +190,10 @@ internal sealed class SessionHandlers(
         queries.RunAsync(
             request,
             caller,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var (index, sessions) = query(view, watch);
-                var readable = rights.Readable(sessions, CatalogRights.CanRead);
+                var readable = permissions.Readable(sessions, CatalogPermissions.CanRead);
                 return new IndexedSessions
                 {
                     Index = index,
@@ -205,7 +205,7 @@ internal sealed class SessionHandlers(
         );
 
     private RpcError? DenialOfWrite(Caller caller, Session session) =>
-        caller.Rights.RequireWriteOnNode(store.View(), AclResource.Session, session.Node);
+        caller.Permissions.RequireWriteOnNode(store.View(), AclResource.Session, session.Node);
 
     private static string? FaultOfSize(Session session)
     {

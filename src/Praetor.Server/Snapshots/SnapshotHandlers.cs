@@ -101,7 +101,7 @@ internal sealed class SnapshotHandlers(
             return await others.RestoreAsync(request, archive, cancellationToken);
         }
 
-        if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var rights, out var refusal))
+        if (!(await AuthorizeAsync(request, cancellationToken)).TryGet(out var permissions, out var refusal))
         {
             return refusal;
         }
@@ -122,7 +122,7 @@ internal sealed class SnapshotHandlers(
             }
 
             // From here on it is finished whether the client waits or not.
-            return await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, rights);
+            return await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, permissions);
         }
         catch (SnapshotArchiveException damaged)
         {
@@ -160,13 +160,13 @@ internal sealed class SnapshotHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var rights, out var unknown))
+        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var permissions, out var unknown))
         {
             return unknown;
         }
 
         // The state holds the secrets of all tokens: who may read it may do everything.
-        return rights.Require(AclResource.Acl, AclAccess.Write) is { } denial ? denial : rights;
+        return permissions.Require(AclResource.Acl, AclAccess.Write) is { } denial ? denial : permissions;
     }
 
     /// <summary>

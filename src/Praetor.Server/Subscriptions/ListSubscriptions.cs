@@ -16,7 +16,7 @@ namespace Praetor.Server.Subscriptions;
 /// rights, turns and restores are handled as for any read. Changes in quick succession can become one event.
 /// </summary>
 internal sealed class ListSubscriptions(
-    CallerRights callers,
+    CallerPermissions callers,
     BlockingQuery queries,
     long memoryBytes,
     CancellationToken stopping
@@ -34,12 +34,12 @@ internal sealed class ListSubscriptions(
 
     private readonly MethodEntry<ConfigEntryQuery, IndexedConfigEntries> _entries = new(
         ConfigEntryMethods.List,
-        AnsweredBy.AnyServer,
+        ServedBy.AnyServer,
         (request, caller, ended) =>
             queries.RunAsync(
                 request,
                 caller,
-                (view, watch, rights) =>
+                (view, watch, permissions) =>
                 {
                     var (index, named) = view.ConfigEntry(watch, request.Kind, request.Name);
                     var entries =
@@ -49,7 +49,7 @@ internal sealed class ListSubscriptions(
                     return new IndexedConfigEntries
                     {
                         Index = index,
-                        Entries = rights.Readable(entries, ConfigEntryRights.CanRead),
+                        Entries = permissions.Readable(entries, ConfigEntryPermissions.CanRead),
                     };
                 },
                 ended
@@ -60,12 +60,12 @@ internal sealed class ListSubscriptions(
 
     private readonly MethodEntry<DCSpecificRequest, IndexedServiceList> _names = new(
         CatalogMethods.ServiceList,
-        AnsweredBy.AnyServer,
+        ServedBy.AnyServer,
         (request, caller, ended) =>
             queries.RunAsync(
                 request,
                 caller,
-                static (view, watch, rights) =>
+                static (view, watch, permissions) =>
                 {
                     var (index, names) = view.NamesOfKind(watch, ServiceKinds.Typical);
                     return new IndexedServiceList
@@ -74,7 +74,7 @@ internal sealed class ListSubscriptions(
                         Services =
                         [
                             .. names
-                                .Where(rights.CanReadService)
+                                .Where(permissions.CanReadService)
                                 .Select(static name => new ServiceName { Name = name }),
                         ],
                     };

@@ -101,7 +101,7 @@ internal sealed partial class ServiceSubscriptions(
         [EnumeratorCancellation] CancellationToken cancellationToken
     )
     {
-        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var rights, out var refusal))
+        if (!(await tokens.ResolveAsync(request.Token, cancellationToken)).TryGet(out var permissions, out var refusal))
         {
             yield return new SubscriptionEnd(new CallStatus(CallCode.Unknown, refusal.Text));
             yield break;
@@ -118,7 +118,7 @@ internal sealed partial class ServiceSubscriptions(
 
             while (cursor.TakeInstance() is { } instance)
             {
-                if (rights.CanRead(instance))
+                if (permissions.CanRead(instance))
                 {
                     yield return new InstancesChanged(index, [new InstanceChange(instance, IsGone: false)]);
                 }
@@ -131,12 +131,12 @@ internal sealed partial class ServiceSubscriptions(
             }
         }
 
-        using var watch = tokens.Watch(request.Token, rights);
+        using var watch = tokens.Watch(request.Token, permissions);
         while (true)
         {
             // Declared in the loop's condition, the variable would keep the last event while the next one is awaited.
-            var next = await NextAsync(cursor, version, rights, watch, cancellationToken);
-            if (next is null || !await tokens.StillHasAsync(request.Token, rights, cancellationToken))
+            var next = await NextAsync(cursor, version, permissions, watch, cancellationToken);
+            if (next is null || !await tokens.StillHasAsync(request.Token, permissions, cancellationToken))
             {
                 break;
             }
@@ -172,7 +172,7 @@ internal sealed partial class ServiceSubscriptions(
     private async ValueTask<InstancesChanged?> NextAsync(
         FeedCursor cursor,
         StateVersion known,
-        Authorizer rights,
+        Authorizer permissions,
         TokenWatch watch,
         CancellationToken cancellationToken
     ) =>
@@ -180,7 +180,7 @@ internal sealed partial class ServiceSubscriptions(
         && await AfterAsync(position, watch, cancellationToken) is { } next
         && cursor.TryMoveTo(next)
         && position.NextChanges is { Count: > 0 } changes
-            ? new InstancesChanged(next.Index, known.Includes(next.Version) ? [] : Readable(changes, rights))
+            ? new InstancesChanged(next.Index, known.Includes(next.Version) ? [] : Readable(changes, permissions))
             {
                 IsBatch = changes.Count > 1,
             }
@@ -208,8 +208,10 @@ internal sealed partial class ServiceSubscriptions(
         }
     }
 
-    private static IReadOnlyList<InstanceChange> Readable(IReadOnlyList<InstanceChange> changes, Authorizer rights) =>
-        rights.Readable(changes, static (it, change) => it.CanRead(change.Instance));
+    private static IReadOnlyList<InstanceChange> Readable(
+        IReadOnlyList<InstanceChange> changes,
+        Authorizer permissions
+    ) => permissions.Readable(changes, static (it, change) => it.CanRead(change.Instance));
 
     private static async IAsyncEnumerable<SubscriptionEvent> EndAsync(CallStatus status)
     {

@@ -29,8 +29,8 @@ internal sealed class TxnHandlers(
 
     public void AddTo(MethodTable table)
     {
-        table.Add(TxnMethods.Apply, AnsweredBy.Leader, ApplyAsync);
-        table.Add(TxnMethods.Read, AnsweredBy.UpToDateServer, ReadAsync);
+        table.Add(TxnMethods.Apply, ServedBy.Leader, ApplyAsync);
+        table.Add(TxnMethods.Read, ServedBy.UpToDateServer, ReadAsync);
     }
 
     private async ValueTask<RpcResult<TxnResponse>> ApplyAsync(
@@ -53,7 +53,7 @@ internal sealed class TxnHandlers(
             return RpcError.NoLeader;
         }
 
-        var (operations, errors) = Prepare(request.Ops ?? [], caller.Rights);
+        var (operations, errors) = Prepare(request.Ops ?? [], caller.Permissions);
         if (errors.Count > 0)
         {
             return new TxnResponse { Errors = errors };
@@ -62,7 +62,7 @@ internal sealed class TxnHandlers(
         using var hold = await locks.LockAsync(
             operations.SelectMany(RecordsOf),
             caller,
-            () => DenialOf(operations, caller.Rights)
+            () => DenialOf(operations, caller.Permissions)
         );
         return hold.Denial ?? await ProposeAsync(request, operations, caller);
     }
@@ -78,8 +78,8 @@ internal sealed class TxnHandlers(
             _ => [],
         };
 
-    private RpcError? DenialOf(IReadOnlyList<TxnOp> operations, Authorizer rights) =>
-        Prepare(operations, rights).Errors is [var first, ..] ? RpcError.Of(first.What) : null;
+    private RpcError? DenialOf(IReadOnlyList<TxnOp> operations, Authorizer permissions) =>
+        Prepare(operations, permissions).Errors is [var first, ..] ? RpcError.Of(first.What) : null;
 
     private async ValueTask<RpcResult<TxnResponse>> ProposeAsync(
         TxnRequest request,
@@ -88,7 +88,10 @@ internal sealed class TxnHandlers(
     )
     {
         var view = store.View();
-        if (new TxnRepeats(operations, view, new TxnKeys(view, caller.Rights), caller.Rights).Excess() is { } excess)
+        if (
+            new TxnRepeats(operations, view, new TxnKeys(view, caller.Permissions), caller.Permissions).Excess() is
+            { } excess
+        )
         {
             return new TxnResponse { Errors = [excess] };
         }
@@ -103,7 +106,7 @@ internal sealed class TxnHandlers(
         return result.TryGet(out var response, out var error)
             ? response with
             {
-                Results = TxnRights.Readable(response.Results, caller.Rights),
+                Results = TxnPermissions.Readable(response.Results, caller.Permissions),
             }
             : error;
     }
@@ -143,7 +146,7 @@ internal sealed class TxnHandlers(
         CancellationToken cancellationToken
     )
     {
-        var (operations, errors) = Prepare(request.Ops ?? [], caller.Rights);
+        var (operations, errors) = Prepare(request.Ops ?? [], caller.Permissions);
         return errors.Count > 0
             ? ValueTask.FromResult<RpcResult<TxnReadResponse>>(new TxnReadResponse { Errors = errors })
             // A transaction does not wait for changes.
@@ -153,21 +156,21 @@ internal sealed class TxnHandlers(
                     MinQueryIndex = 0,
                 },
                 caller,
-                (view, _, rights) => Read(operations, view, rights),
+                (view, _, permissions) => Read(operations, view, permissions),
                 cancellationToken
             );
     }
 
-    private static TxnReadResponse Read(IReadOnlyList<TxnOp> operations, StateView view, Authorizer rights)
+    private static TxnReadResponse Read(IReadOnlyList<TxnOp> operations, StateView view, Authorizer permissions)
     {
-        var keys = new TxnKeys(view, rights);
-        if (new TxnRepeats(operations, view, keys, rights).Excess() is { } excess)
+        var keys = new TxnKeys(view, permissions);
+        if (new TxnRepeats(operations, view, keys, permissions).Excess() is { } excess)
         {
             return new TxnReadResponse { Errors = [excess] };
         }
 
         var response = view.Txn(operations, keys.Tree);
-        var readable = TxnRights.Readable(response.Results, rights);
+        var readable = TxnPermissions.Readable(response.Results, permissions);
         return new TxnReadResponse
         {
             Results = readable,
@@ -183,7 +186,7 @@ internal sealed class TxnHandlers(
     /// </summary>
     private (IReadOnlyList<TxnOp> Operations, IReadOnlyList<TxnError> Errors) Prepare(
         IReadOnlyList<TxnOp> operations,
-        Authorizer rights
+        Authorizer permissions
     )
     {
         if (operations.Count > OperationsMax)
@@ -194,7 +197,7 @@ internal sealed class TxnHandlers(
             return ([], [new TxnError { OpIndex = OperationsMax, What = excess }]);
         }
 
-        var needs = new TxnRights(rights, store.View(), settings.Acl);
+        var needs = new TxnPermissions(permissions, store.View(), settings.Acl);
         var prepared = new List<TxnOp>(operations.Count);
         var errors = new List<TxnError>();
         for (var i = 0; i < operations.Count; i++)

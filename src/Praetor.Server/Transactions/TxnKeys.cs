@@ -6,7 +6,7 @@ using Praetor.State;
 namespace Praetor.Server.Transactions;
 
 /// <summary>The keys that one transaction reads. Each prefix is listed once, without the keys that the caller may not read.</summary>
-internal sealed class TxnKeys(StateView view, Authorizer rights)
+internal sealed class TxnKeys(StateView view, Authorizer permissions)
 {
     private readonly SortedList<ByteString, IReadOnlyList<DirEntry>> _trees = [];
 
@@ -19,7 +19,7 @@ internal sealed class TxnKeys(StateView view, Authorizer rights)
         if (!_trees.TryGetValue(prefix, out var readable))
         {
             var all = view.KvList(null, prefix).Value;
-            _trees[prefix] = readable = rights.Readable(all, CanRead);
+            _trees[prefix] = readable = permissions.Readable(all, CanRead);
             HasHidden |= readable.Count < all.Count;
         }
 
@@ -28,8 +28,8 @@ internal sealed class TxnKeys(StateView view, Authorizer rights)
 
     /// <summary>The entry of a key; null if there is none that the caller may read.</summary>
     public DirEntry? Find(ByteString key) =>
-        view.KvGet(null, key).Value is { } entry && CanRead(rights, entry) ? entry : null;
+        view.KvGet(null, key).Value is { } entry && CanRead(permissions, entry) ? entry : null;
 
-    private static bool CanRead(Authorizer rights, DirEntry entry) =>
-        rights.Allows(AclResource.Key, AclAccess.Read, entry.Key.Span);
+    private static bool CanRead(Authorizer permissions, DirEntry entry) =>
+        permissions.Allows(AclResource.Key, AclAccess.Read, entry.Key.Span);
 }

@@ -17,8 +17,8 @@ namespace Praetor.Server.Transactions;
 /// <param name="operations">The transaction.</param>
 /// <param name="view">The state before it.</param>
 /// <param name="keys">The keys that the caller may read.</param>
-/// <param name="rights">The records of the catalog count only if these rights allow reading them.</param>
-internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view, TxnKeys keys, Authorizer rights)
+/// <param name="permissions">The records of the catalog count only if these rights allow reading them.</param>
+internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view, TxnKeys keys, Authorizer permissions)
 {
     // The longest transaction of an agent may read a value of 8 KiB in each operation.
     private const long FreeBytes = 1024 * 1024;
@@ -131,7 +131,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
                 continue;
             }
 
-            var stored = reads[0].Stored is { } record ? TxnRights.Readable([record], rights) : null;
+            var stored = reads[0].Stored is { } record ? TxnPermissions.Readable([record], permissions) : null;
             _bytesLeft -= (reads.Count - 2L) * Math.Max(LongestOf(stored ?? []), writtenMax.Value);
             if (_bytesLeft < 0)
             {
@@ -147,7 +147,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
         uses.Select(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas ? it.Sent.Check : null)
             .Select(check => check is null ? null : view.FindService(check.Node, check.ServiceID))
             .Distinct<NodeService?>(ReferenceEqualityComparer.Instance)
-            .Where(service => service is not null && rights.CanRead(service))
+            .Where(service => service is not null && permissions.CanRead(service))
             .Select(static service => new TxnResult { Service = service });
 
     private static int LongestOf(IEnumerable<TxnResult> records) =>

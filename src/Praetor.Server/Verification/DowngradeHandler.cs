@@ -18,7 +18,7 @@ internal static class DowngradeHandler
     public static void AddTo(MethodTable table, BlockingQuery queries) =>
         table.Add(
             VerificationMethods.DowngradeReport,
-            AnsweredBy.UpToDateServer,
+            ServedBy.UpToDateServer,
             (request, caller, cancellationToken) =>
                 queries.RunCheckedAsync(
                     request with
@@ -26,7 +26,7 @@ internal static class DowngradeHandler
                         MinQueryIndex = 0,
                     },
                     caller,
-                    _ => caller.Rights.Require(AclResource.Acl, AclAccess.Write),
+                    _ => caller.Permissions.Require(AclResource.Acl, AclAccess.Write),
                     static (view, _, _) => new DowngradeReport { Obstacles = [.. ObstaclesIn(view)] },
                     cancellationToken
                 )

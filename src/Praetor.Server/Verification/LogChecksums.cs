@@ -17,10 +17,10 @@ internal static class LogChecksums
     public static void AddTo(MethodTable table, RaftNode raft) =>
         table.Add(
             VerificationMethods.LogChecksum,
-            AnsweredBy.AnyServer,
+            ServedBy.AnyServer,
             (range, caller, _) =>
                 ValueTask.FromResult(
-                    caller.Rights.Require(AclResource.Operator, AclAccess.Write)
+                    caller.Permissions.Require(AclResource.Operator, AclAccess.Write)
                         ?? FaultOfRange(range)
                         ?? RpcResult.Of(Read(raft, range))
                 )

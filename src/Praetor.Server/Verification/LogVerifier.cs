@@ -24,7 +24,7 @@ internal sealed partial class LogVerifier(
 )
 {
     // A follower that takes longer is skipped until the next round.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(10);
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<LogVerifier>();
 
@@ -76,7 +76,7 @@ internal sealed partial class LogVerifier(
         Report(settings.NodeName, range, own, own.Checksum);
         foreach (var follower in followers.ToArray())
         {
-            if ((await AskAsync(follower, range, term)).TryGet(out var reply, out var error))
+            if ((await RequestAsync(follower, range, term)).TryGet(out var reply, out var error))
             {
                 Report(follower.Name, range, reply, own.Checksum);
             }
@@ -88,7 +88,7 @@ internal sealed partial class LogVerifier(
         }
     }
 
-    private ValueTask<RpcResult<LogChecksumReply>> AskAsync(
+    private ValueTask<RpcResult<LogChecksumReply>> RequestAsync(
         ServerMember follower,
         LogChecksumRequest range,
         CancellationToken term
@@ -97,7 +97,7 @@ internal sealed partial class LogVerifier(
         var request = range with { Token = store.View().ServerSecret };
         return CallDeadline.RunAsync(
             ended => seams.Remote.CallAsync(follower.Address, VerificationMethods.LogChecksum, request, ended),
-            AnswerTimeMax,
+            ResponseTimeMax,
             seams.Time,
             term
         );

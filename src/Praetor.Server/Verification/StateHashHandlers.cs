@@ -25,12 +25,12 @@ internal sealed class StateHashHandlers(
 )
 {
     // A million keys take a second to hash. A server that lags more than this is reported as one that does not answer.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(30);
 
     public void AddTo(MethodTable table)
     {
-        table.Add(VerificationMethods.CompareStates, AnsweredBy.Leader, CompareAsync);
-        table.Add(VerificationMethods.StateHash, AnsweredBy.AnyServer, HashAsync);
+        table.Add(VerificationMethods.CompareStates, ServedBy.Leader, CompareAsync);
+        table.Add(VerificationMethods.StateHash, ServedBy.AnyServer, HashAsync);
     }
 
     private async ValueTask<RpcResult<StateComparison>> CompareAsync(
@@ -39,7 +39,7 @@ internal sealed class StateHashHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
         {
             return denial;
         }
@@ -60,7 +60,9 @@ internal sealed class StateHashHandlers(
             return error;
         }
 
-        var states = await Task.WhenAll(servers.Select(it => AskAsync(it, index, request.Token, cancellationToken)));
+        var states = await Task.WhenAll(
+            servers.Select(it => RequestAsync(it, index, request.Token, cancellationToken))
+        );
         return new StateComparison { Index = index, Servers = states };
     }
 
@@ -70,7 +72,7 @@ internal sealed class StateHashHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (caller.Rights.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
         {
             return denial;
         }
@@ -80,7 +82,7 @@ internal sealed class StateHashHandlers(
             : RpcError.Invalid("this server has restored a snapshot that is newer than the requested index");
     }
 
-    private async Task<ServerState> AskAsync(
+    private async Task<ServerState> RequestAsync(
         RaftServer server,
         ulong index,
         string token,
@@ -95,7 +97,7 @@ internal sealed class StateHashHandlers(
                 server.Id == local
                     ? await hashes.WaitAsync(index, ended) ?? ""
                     : await remote.CallAsync(address, VerificationMethods.StateHash, request, ended),
-            AnswerTimeMax,
+            ResponseTimeMax,
             time,
             cancellationToken
         );

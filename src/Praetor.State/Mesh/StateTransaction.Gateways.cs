@@ -36,7 +36,7 @@ public sealed partial class StateTransaction
     /// </summary>
     private void TerminatingGatewayWritten(ConfigEntry? before, ConfigEntry gateway)
     {
-        if (!IsFact(ServerFacts.GatewayVirtualIPs))
+        if (!IsFeatureEnabled(FeatureFlags.GatewayVirtualIPs))
         {
             return;
         }

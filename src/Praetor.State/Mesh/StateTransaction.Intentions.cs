@@ -26,7 +26,7 @@ public sealed partial class StateTransaction
         Schema.Intentions.RemovePrefix(_store, []);
         IndexTable.Set(_store, IndexTable.Intentions, Index);
         IndexTable.Set(_store, IndexTable.ConfigEntries, Index);
-        SetSystemMetadata(new SystemMetadataEntry { Key = ServerFacts.IntentionFormat, Value = "config-entry" });
+        SetSystemMetadata(new SystemMetadataEntry { Key = FeatureFlags.IntentionFormat, Value = "config-entry" });
     }
 
     /// <summary>Adds, replaces or deletes one source of an entry. The operation is one of <see cref="IntentionRequest"/>.</summary>

@@ -64,7 +64,7 @@ public sealed partial class StateTransaction
     /// <summary>The service with the virtual addresses that belong to it, instead of those that it came with.</summary>
     private NodeService WithVirtualAddresses(string node, NodeService service)
     {
-        if (!IsFact(ServerFacts.VirtualIPs))
+        if (!IsFeatureEnabled(FeatureFlags.VirtualIPs))
         {
             return service;
         }
@@ -74,7 +74,7 @@ public sealed partial class StateTransaction
             return WithAddressesOf(service, [(VirtualAddressTag, name)], service.Port);
         }
 
-        if (service.Kind != ServiceKinds.TerminatingGateway || !IsFact(ServerFacts.GatewayVirtualIPs))
+        if (service.Kind != ServiceKinds.TerminatingGateway || !IsFeatureEnabled(FeatureFlags.GatewayVirtualIPs))
         {
             return service;
         }
@@ -135,7 +135,7 @@ public sealed partial class StateTransaction
         {
             ReleaseVirtualIP("", entry.Name);
         }
-        else if (IsFact(ServerFacts.VirtualIPs))
+        else if (IsFeatureEnabled(FeatureFlags.VirtualIPs))
         {
             EnsureVirtualIP("", entry.Name);
         }
@@ -240,5 +240,5 @@ public sealed partial class StateTransaction
         }
     }
 
-    private bool IsFact(string key) => Schema.Metadata.Find(_store, Keys.Of(key))?.Value == "true";
+    private bool IsFeatureEnabled(string key) => Schema.Metadata.Find(_store, Keys.Of(key))?.Value == "true";
 }

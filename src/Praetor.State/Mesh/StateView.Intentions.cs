@@ -28,7 +28,7 @@ public sealed partial class StateView
     );
 
     /// <summary>Whether a leader has noted that intentions are configuration entries.</summary>
-    public bool IntentionsAreEntries => SystemMetadata(null, ServerFacts.IntentionFormat).Value is not null;
+    public bool IntentionsAreEntries => SystemMetadata(null, FeatureFlags.IntentionFormat).Value is not null;
 
     /// <summary>Whether there are intentions from before they were configuration entries, which no leader has converted yet.</summary>
     public bool HasLegacyIntentions => Schema.Intentions.Count(_view) > 0 && !IntentionsAreEntries;

@@ -17,7 +17,7 @@ public sealed partial class StateView
     }
 
     /// <summary>The secret that gives servers all rights among themselves; empty until a leader with access control has written it.</summary>
-    public string ServerSecret => SystemMetadata(null, ServerFacts.ManagementSecret).Value?.Value ?? "";
+    public string ServerSecret => SystemMetadata(null, FeatureFlags.ManagementSecret).Value?.Value ?? "";
 
     /// <summary>An entry of the system metadata; null if it does not exist.</summary>
     public Indexed<SystemMetadataEntry?> SystemMetadata(WatchSet? watch, string key)

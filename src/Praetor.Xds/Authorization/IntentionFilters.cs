@@ -10,23 +10,23 @@ using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 namespace Praetor.Xds.Authorization;
 
 /// <summary>The filter that enforces the intentions of a service on whole connections.</summary>
-internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) : Part<Filter>
+internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) : Derived<Filter>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>The policies have a bound of their own, at which they deny. Failing here would leave the old ones in force.</summary>
     public override long BytesMax => ProxyBytesMax;
 
-    protected override Filter? Render(Snapshot snapshot)
+    protected override Filter? Render(RenderContext context)
     {
-        var (intentions, roots) = (snapshot.Require(new IntentionsQuery(Service)), snapshot.Require(new RootsQuery()));
+        var (intentions, roots) = (context.Require(new IntentionsQuery(Service)), context.Require(new RootsQuery()));
         if (intentions is null || roots is null)
         {
             return null;
         }
 
-        var rules = new RbacRules(snapshot, Subject, issuers: null).Of(intentions, new(roots.TrustDomain, Peers));
-        snapshot.Budget.Charge(rules.CalculateSize());
+        var rules = new RbacRules(context, Subject, issuers: null).Of(intentions, new(roots.TrustDomain, Peers));
+        context.Budget.Charge(rules.CalculateSize());
         return ListenerStyle.FilterOf(
             "envoy.filters.network.rbac",
             new NetworkRbac { Rules = rules, StatPrefix = "connect_authz" }
@@ -35,27 +35,27 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
 }
 
 /// <summary>The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.</summary>
-internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Part<IReadOnlyList<HttpFilter>>
+internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Derived<IReadOnlyList<HttpFilter>>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <inheritdoc cref="ConnectionIntentions.BytesMax"/>
     public override long BytesMax => ProxyBytesMax;
 
-    protected override IReadOnlyList<HttpFilter>? Render(Snapshot snapshot)
+    protected override IReadOnlyList<HttpFilter>? Render(RenderContext context)
     {
-        var (intentions, roots) = (snapshot.Require(new IntentionsQuery(Service)), snapshot.Require(new RootsQuery()));
+        var (intentions, roots) = (context.Require(new IntentionsQuery(Service)), context.Require(new RootsQuery()));
         if (intentions is null || roots is null)
         {
             return null;
         }
 
-        var providers = JwtProviders.Usable(snapshot, JwtProviders.NamedBy(intentions));
+        var providers = JwtProviders.Usable(context, JwtProviders.NamedBy(intentions));
         var issuers = JwtProviders.IssuersOf(providers);
-        var rules = new RbacRules(snapshot, Subject, issuers).Of(intentions, new(roots.TrustDomain, Peers));
+        var rules = new RbacRules(context, Subject, issuers).Of(intentions, new(roots.TrustDomain, Peers));
         var rbac = ListenerStyle.HttpFilterOf(RbacRules.HttpFilterName, new HttpRbac { Rules = rules });
         HttpFilter[] filters = providers.Count > 0 ? [JwtProviders.FilterOf(providers), rbac] : [rbac];
-        snapshot.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
+        context.Budget.Charge(filters.Sum(static filter => filter.CalculateSize()));
         return filters;
     }
 

@@ -20,7 +20,7 @@ namespace Praetor.Xds.Authorization;
 internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
 
 /// <summary>Translates all <c>jwt-provider</c> entries. One that Envoy would refuse is left out, and what requires it is denied.</summary>
-internal sealed record JwtProviders : Part<KnownProviders>
+internal sealed record JwtProviders : Derived<KnownProviders>
 {
     public const string FilterName = "envoy.filters.http.jwt_authn";
 
@@ -44,10 +44,10 @@ internal sealed record JwtProviders : Part<KnownProviders>
 
     /// <summary>Those of the named providers that are usable, in the order of the names.</summary>
     public static List<(string Name, Authn.JwtProvider Provider)> Usable(
-        Snapshot snapshot,
+        RenderContext context,
         IReadOnlyList<string> names
     ) =>
-        names.Count > 0 && snapshot.Read(new JwtProviders())?.ByName is { } known
+        names.Count > 0 && context.Read(new JwtProviders())?.ByName is { } known
             ? [.. names.Where(known.ContainsKey).Select(name => (name, known[name]))]
             : [];
 
@@ -94,15 +94,15 @@ internal sealed record JwtProviders : Part<KnownProviders>
         return ListenerStyle.HttpFilterOf(FilterName, filter);
     }
 
-    protected override KnownProviders? Render(Snapshot snapshot)
+    protected override KnownProviders? Render(RenderContext context)
     {
-        if (snapshot.Read(new EntriesQuery(ConfigEntryKinds.JwtProvider)) is not { } entries)
+        if (context.Read(new EntriesQuery(ConfigEntryKinds.JwtProvider)) is not { } entries)
         {
             return null;
         }
 
         var byName = new Dictionary<string, Authn.JwtProvider>(StringComparer.Ordinal);
-        var clusters = new ResourceSet(snapshot.Budget);
+        var clusters = new ResourceSet(context.Budget);
         foreach (var entry in entries.Select(static it => it.As<JwtProvider>()))
         {
             try
@@ -117,7 +117,7 @@ internal sealed record JwtProviders : Part<KnownProviders>
             }
             catch (RenderException fault)
             {
-                snapshot.Note($"the jwt-provider {GoQuote.Quote(entry.Name)} is not used: {fault.Message}");
+                context.Note($"the jwt-provider {GoQuote.Quote(entry.Name)} is not used: {fault.Message}");
             }
         }
 

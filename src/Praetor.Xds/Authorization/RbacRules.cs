@@ -20,10 +20,10 @@ namespace Praetor.Xds.Authorization;
 /// <item>A source whose intention cannot be expressed is denied, with a note.</item>
 /// </list>
 /// </remarks>
-/// <param name="snapshot">For the default and for notes.</param>
+/// <param name="context">For the default and for notes.</param>
 /// <param name="subject">Names the intentions in notes.</param>
 /// <param name="issuers">The issuer of each usable JWT provider by name; null for a listener that does not see requests.</param>
-internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDictionary<string, string>? issuers)
+internal sealed class RbacRules(RenderContext context, string subject, IReadOnlyDictionary<string, string>? issuers)
 {
     public const string HttpFilterName = "envoy.filters.http.rbac";
 
@@ -33,7 +33,7 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
     private const long BytesMax = 2 * 1024 * 1024;
 
     private readonly RenderBudget _budget = new(BytesMax);
-    private readonly bool _allowsByDefault = snapshot.Site.AllowsByDefault;
+    private readonly bool _allowsByDefault = context.AgentSettings.AllowsByDefault;
 
     /// <param name="intentions">In the order in which they decide.</param>
     /// <param name="callers">Recognizes their sources.</param>
@@ -166,7 +166,7 @@ internal sealed class RbacRules(Snapshot snapshot, string subject, IReadOnlyDict
         }
         catch (RenderException fault)
         {
-            snapshot.Note($"{subject}: the source {GoQuote.Quote(intention.SourceName)} is denied: {fault.Message}");
+            context.Note($"{subject}: the source {GoQuote.Quote(intention.SourceName)} is denied: {fault.Message}");
             return Denied(caller);
         }
     }

@@ -102,7 +102,7 @@ internal sealed class DeltaSession
 
     private DeltaResponse? Next(ResourceSet resources, ResourceType type, bool removes)
     {
-        if (Of(type)?.TakeDue(resources[type], removes, resources.IsAnsweredWhenEmpty(type), NextNonce) is not { } due)
+        if (Of(type)?.TakeDue(resources[type], removes, resources.IsSentWhenEmpty(type), NextNonce) is not { } due)
         {
             return null;
         }

@@ -13,10 +13,10 @@ internal sealed class KeptProxies(TimeProvider time)
 
     // Guards the field below.
     private readonly Lock _gate = new();
-    private readonly Dictionary<string, (FactLease Lease, ITimer Timer)> _kept = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (NodeLease Lease, ITimer Timer)> _kept = new(StringComparer.Ordinal);
 
     /// <summary>Takes the lease, instead of an earlier one of the proxy.</summary>
-    public void Keep(string id, FactLease lease)
+    public void Keep(string id, NodeLease lease)
     {
         var timer = time.CreateTimer(_ => Replace(id, null, lease), null, KeepTime, Timeout.InfiniteTimeSpan);
         Replace(id, (lease, timer), expected: null);
@@ -25,7 +25,7 @@ internal sealed class KeptProxies(TimeProvider time)
     /// <summary>Releases the leases of all disconnected proxies.</summary>
     public void Clear()
     {
-        List<(string Id, FactLease Lease)> all;
+        List<(string Id, NodeLease Lease)> all;
         lock (_gate)
         {
             all = [.. _kept.Select(static it => (it.Key, it.Value.Lease))];
@@ -34,9 +34,9 @@ internal sealed class KeptProxies(TimeProvider time)
         all.ForEach(it => Replace(it.Id, null, it.Lease));
     }
 
-    private void Replace(string id, (FactLease, ITimer)? next, FactLease? expected)
+    private void Replace(string id, (NodeLease, ITimer)? next, NodeLease? expected)
     {
-        (FactLease? Lease, ITimer? Timer) old;
+        (NodeLease? Lease, ITimer? Timer) old;
         lock (_gate)
         {
             old = _kept.GetValueOrDefault(id);

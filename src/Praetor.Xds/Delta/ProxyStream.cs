@@ -130,7 +130,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         // A token that can be no proxy's gets nothing, so nothing is kept for it.
-        if (ServedProxy.MayServeAny(token.Rights))
+        if (ServedProxy.MayServeAny(token.Permissions))
         {
             _session.Receive(request);
         }
@@ -193,7 +193,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
                     await server.PaceAsync(aborted);
                 }
 
-                await proxy.CheckRightsAsync(aborted);
+                await proxy.CheckPermissionsAsync(aborted);
                 response.ControlPlane = proxy.IsBuiltIn ? new() { Identifier = ProxyTraffic.ControlPlane } : null;
 
                 // The port times only the replies in its budget, and these are outside of it.

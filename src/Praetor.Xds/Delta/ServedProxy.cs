@@ -34,11 +34,11 @@ internal sealed class ServedProxy : IDisposable
     private readonly string _node;
     private readonly string _build;
     private readonly Version? _envoyVersion;
-    private readonly FactLease _registrations;
+    private readonly NodeLease _registrations;
     private ProxyRegistration? _registration;
     private TokenLease? _reader;
-    private FactLease? _resources;
-    private FactLease? _overdue;
+    private NodeLease? _resources;
+    private NodeLease? _overdue;
     private SessionLimit.Session? _session;
     private IReadOnlyList<CallCount>? _traffic;
     private (string Service, string Kind) _described = ("", "");
@@ -68,14 +68,14 @@ internal sealed class ServedProxy : IDisposable
             throw StreamEnds.TooOld(version);
         }
 
-        if (_node.Length > 0 && !MayServeAny(caller.Rights))
+        if (_node.Length > 0 && !MayServeAny(caller.Permissions))
         {
-            throw StreamEnds.Denied(caller.Rights.Denial(AclResource.Service, AclAccess.Write));
+            throw StreamEnds.Denied(caller.Permissions.Denial(AclResource.Service, AclAccess.Write));
         }
 
         _build = $"{node.UserAgent} {version}".Trim();
         _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
-        _registrations = server.Facts.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Rights, wake);
+        _registrations = server.Graph.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Permissions, wake);
     }
 
     /// <summary>The ID of its service.</summary>
@@ -90,7 +90,8 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
     public bool IsWaiting { get; private set; }
 
-    public static bool MayServeAny(Authorizer rights) => rights.AllowsAny(AclResource.Service, AclAccess.Write);
+    public static bool MayServeAny(Authorizer permissions) =>
+        permissions.AllowsAny(AclResource.Service, AclAccess.Write);
 
     /// <summary>What the proxy should have now; null while it waits.</summary>
     /// <param name="waited">For how long it has been waiting.</param>
@@ -103,7 +104,7 @@ internal sealed class ServedProxy : IDisposable
     {
         if (_caller.HasChanged || _reader?.HasChanged == true)
         {
-            await CheckRightsAsync(aborted);
+            await CheckPermissionsAsync(aborted);
         }
 
         if (_session?.IsDrained == true)
@@ -137,7 +138,7 @@ internal sealed class ServedProxy : IDisposable
 
     /// <summary>Called before each response: the watch of a token is a moment late.</summary>
     /// <exception cref="RpcException">A token has other rights than the resources were made with.</exception>
-    public async ValueTask CheckRightsAsync(CancellationToken aborted)
+    public async ValueTask CheckPermissionsAsync(CancellationToken aborted)
     {
         var callerHolds = await _caller.HoldsAsync(aborted);
         if (callerHolds && (_reader is null || await _reader.HoldsAsync(aborted)))
@@ -148,7 +149,7 @@ internal sealed class ServedProxy : IDisposable
         _isRegistered = false;
         throw _node.Length == 0 && (await _server.Tokens.ResolveAsync(_caller.Secret, aborted)).Error is { } error
             ? StreamEnds.Unresolved(error)
-            : StreamEnds.RightsChanged;
+            : StreamEnds.PermissionsChanged;
     }
 
     /// <summary>The proxy has accepted all of these resources.</summary>
@@ -184,7 +185,12 @@ internal sealed class ServedProxy : IDisposable
     {
         if (_isRegistered && _node.Length == 0 && _reader is { } reader && _registration is { } registration)
         {
-            var kept = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, static () => { });
+            var kept = _server.Graph.Follow(
+                ResourcesOf(registration),
+                reader.Secret,
+                reader.Permissions,
+                static () => { }
+            );
             _server.Kept.Keep(Id, kept);
         }
 
@@ -216,7 +222,7 @@ internal sealed class ServedProxy : IDisposable
         using var oldOverdue = _overdue;
         (_registration, _reader, _overdue, _wasComplete) = (registration, reader, null, false);
         _described = (registration.Identity, registration.Service.Kind);
-        _resources = _server.Facts.Follow(ResourcesOf(registration), reader.Secret, reader.Rights, _wake);
+        _resources = _server.Graph.Follow(ResourcesOf(registration), reader.Secret, reader.Permissions, _wake);
 
         // Before the old resources are released, so that the queries which both need go on.
         _resources.Read();
@@ -227,17 +233,17 @@ internal sealed class ServedProxy : IDisposable
     /// The resources without what is late. The owner of any service that the proxy reaches could keep it waiting for ever,
     /// by changing subsets faster than they are looked up.
     /// </summary>
-    private FactState? ReadOverdue(bool isOverdue)
+    private NodeState? ReadOverdue(bool isOverdue)
     {
         if (isOverdue && _reader is { } reader && _registration is { } proxy)
         {
-            _overdue ??= _server.Facts.Follow(
+            _overdue ??= _server.Graph.Follow(
                 ResourcesOf(proxy) with
                 {
                     IsOverdue = true,
                 },
                 reader.Secret,
-                reader.Rights,
+                reader.Permissions,
                 _wake
             );
             return _overdue.Read();
@@ -258,7 +264,7 @@ internal sealed class ServedProxy : IDisposable
             throw StreamEnds.NoProxy;
         }
 
-        if (_caller.Rights.RequireServiceWrite(registration.Identity) is { } denial)
+        if (_caller.Permissions.RequireServiceWrite(registration.Identity) is { } denial)
         {
             _isRegistered = false;
             throw StreamEnds.Denied(denial);

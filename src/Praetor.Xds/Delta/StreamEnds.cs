@@ -11,7 +11,7 @@ internal static class StreamEnds
     public static RpcException NoProxy =>
         Of(StatusCode.Internal, "failed to watch proxy service: service must be a sidecar proxy or gateway");
 
-    public static RpcException RightsChanged =>
+    public static RpcException PermissionsChanged =>
         Of(StatusCode.Aborted, "xDS stream terminated due to an irrecoverable error, please try again");
 
     public static RpcException TooManyStreams =>

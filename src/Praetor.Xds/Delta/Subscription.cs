@@ -24,8 +24,8 @@ internal sealed class Subscription
     // Are sent even if the proxy has their version. Only names that have a version, so that they are counted.
     private readonly HashSet<string> _again = new(StringComparer.Ordinal);
 
-    private Unanswered? _pending;
-    private bool _isAnswered;
+    private Pending? _pending;
+    private bool _hasResponse;
     private bool _isPaused;
 
     // The proxy's resources have changed since the pending response, so its rejection says nothing about them.
@@ -56,9 +56,9 @@ internal sealed class Subscription
 
     public void Receive(DeltaRequest request)
     {
-        if (_pending is { } answered && answered.Nonce == request.ResponseNonce)
+        if (_pending is { } responded && responded.Nonce == request.ResponseNonce)
         {
-            Conclude(answered, request.Rejection);
+            Conclude(responded, request.Rejection);
         }
 
         if (_wantsAll)
@@ -114,12 +114,12 @@ internal sealed class Subscription
     /// <summary>What is sent now, which is then pending; null for nothing.</summary>
     /// <param name="resources">What the proxy should have.</param>
     /// <param name="removes">Whether the proxy is told of those that are gone.</param>
-    /// <param name="isAnsweredWhenEmpty">Whether the first request is answered although there is no resource at all.</param>
+    /// <param name="isSentWhenEmpty">Whether the first request is answered although there is no resource at all.</param>
     /// <param name="nextNonce">Called if there is a response.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,
         bool removes,
-        bool isAnsweredWhenEmpty,
+        bool isSentWhenEmpty,
         Func<string> nextNonce
     )
     {
@@ -132,7 +132,7 @@ internal sealed class Subscription
         _settled = (resources, removes);
         var changed = resources.Values.Where(IsDue).ToList();
         var removed = removes ? _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name)).ToList() : [];
-        if (changed.Count + removed.Count == 0 && (_isAnswered || (resources.Count == 0 && !isAnsweredWhenEmpty)))
+        if (changed.Count + removed.Count == 0 && (_hasResponse || (resources.Count == 0 && !isSentWhenEmpty)))
         {
             // What was rejected may have been taken back.
             Rejection = null;
@@ -140,9 +140,9 @@ internal sealed class Subscription
         }
 
         _again.Clear();
-        (_isAnswered, _isPendingOutdated) = (true, false);
+        (_hasResponse, _isPendingOutdated) = (true, false);
         changed.ForEach(resource => SetVersion(resource.Name, resource.Version));
-        _pending = new Unanswered(nextNonce(), changed.ConvertAll(static it => it.Name), removed);
+        _pending = new Pending(nextNonce(), changed.ConvertAll(static it => it.Name), removed);
         return new Update(_pending.Nonce, changed, removed);
     }
 
@@ -155,12 +155,12 @@ internal sealed class Subscription
 
     private bool Wants(string name) => _wantsAll || _wanted.Contains(name);
 
-    private void Conclude(Unanswered update, Rejection? rejection)
+    private void Conclude(Pending update, Rejection? rejection)
     {
         _pending = null;
 
         // Envoy may quote the resource, with the key of its certificate.
-        Rejection = rejection is null ? null : FactState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);
+        Rejection = rejection is null ? null : NodeState.Shorten(rejection.Message.Split("-----BEGIN", 2)[0]);
         if (rejection is not null)
         {
             (_isPaused, _settled) = (!_isPendingOutdated, null);
@@ -200,5 +200,5 @@ internal sealed class Subscription
 
     private static long BytesOf(string text) => BytesPerName + (2L * text.Length);
 
-    private sealed record Unanswered(string Nonce, List<string> Changed, List<string> Removed);
+    private sealed record Pending(string Nonce, List<string> Changed, List<string> Removed);
 }

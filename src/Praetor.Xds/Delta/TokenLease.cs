@@ -11,17 +11,17 @@ internal sealed class TokenLease : IDisposable
     private readonly TokenWatch _watch;
     private readonly CancellationTokenRegistration _waking;
 
-    private TokenLease(TokenResolver tokens, string secret, Authorizer rights, Action wake)
+    private TokenLease(TokenResolver tokens, string secret, Authorizer permissions, Action wake)
     {
         // Without access control all secrets are one, and their proxies share everything.
-        (_tokens, Secret, Rights) = (tokens, tokens.IsEnabled ? secret : "", rights);
-        _watch = tokens.Watch(secret, rights);
+        (_tokens, Secret, Permissions) = (tokens, tokens.IsEnabled ? secret : "", permissions);
+        _watch = tokens.Watch(secret, permissions);
         _waking = _watch.Changed.Register(wake);
     }
 
     public string Secret { get; }
 
-    public Authorizer Rights { get; }
+    public Authorizer Permissions { get; }
 
     /// <summary>Up to a quarter of a second late; see <see cref="HoldsAsync"/>.</summary>
     public bool HasChanged => _watch.Changed.IsCancellationRequested;
@@ -32,13 +32,13 @@ internal sealed class TokenLease : IDisposable
         Action wake,
         CancellationToken cancellationToken
     ) =>
-        (await tokens.ResolveAsync(secret, cancellationToken)).TryGet(out var rights, out var error)
-            ? new TokenLease(tokens, secret, rights, wake)
+        (await tokens.ResolveAsync(secret, cancellationToken)).TryGet(out var permissions, out var error)
+            ? new TokenLease(tokens, secret, permissions, wake)
             : error;
 
     /// <summary>Whether the token has its rights at this moment.</summary>
     public async ValueTask<bool> HoldsAsync(CancellationToken cancellationToken) =>
-        !HasChanged && await _tokens.StillHasAsync(Secret, Rights, cancellationToken);
+        !HasChanged && await _tokens.StillHasAsync(Secret, Permissions, cancellationToken);
 
     public void Dispose()
     {

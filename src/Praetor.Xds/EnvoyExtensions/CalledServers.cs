@@ -96,11 +96,11 @@ internal static class CalledServers
     private static string UpstreamClusterOf(IEnumerable<XdsResource> clusters, string service) =>
         clusters
             .Where(it =>
-                it.Traffic is { Target.Length: > 0 } traffic
+                it.TrafficKey is { Target.Length: > 0 } traffic
                 && (traffic.Target == service || traffic.Upstream == service)
                 && !it.Name.StartsWith(UpstreamClusters.MemberPrefix, StringComparison.Ordinal)
             )
-            .MinBy(it => (it.Traffic?.Target == service ? 0 : 2) + (it.Traffic?.Upstream == service ? 0 : 1))
+            .MinBy(it => (it.TrafficKey?.Target == service ? 0 : 2) + (it.TrafficKey?.Upstream == service ? 0 : 1))
             ?.Name
         ?? throw new RenderException($"no upstream definition found for service {GoQuote.Quote(service)}");
 }

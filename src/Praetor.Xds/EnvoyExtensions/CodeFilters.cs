@@ -22,7 +22,7 @@ internal static class CodeFilters
                 FilterPlace.Empty,
                 () => new Lua { InlineCode = lua.Script }
             ),
-        }.Apply(it => lua.ProxyType == ServiceKinds.ApiGateway || it.Traffic?.Direction == lua.Listener);
+        }.Apply(it => lua.ProxyType == ServiceKinds.ApiGateway || it.TrafficKey?.Direction == lua.Listener);
 
     public static void Add(ResourceDraft draft, WasmArguments wasm)
     {

@@ -19,11 +19,16 @@ internal static class ExtensionPass
     private const long BytesMax = 32 * 1024 * 1024;
 
     /// <summary>The changed resources. A required extension may be what authorizes requests, so the result is a refusal if one fails.</summary>
-    /// <param name="snapshot">For notes.</param>
+    /// <param name="context">For notes.</param>
     /// <param name="proxy">A sidecar or a gateway.</param>
     /// <param name="envoy">The proxy's version; null if it is no Envoy, for which every constraint holds.</param>
     /// <param name="resources">They are shared, and stay as they are.</param>
-    public static ResourceSet Apply(Snapshot snapshot, ProxyRegistration proxy, Version? envoy, ResourceSet resources)
+    public static ResourceSet Apply(
+        RenderContext context,
+        ProxyRegistration proxy,
+        Version? envoy,
+        ResourceSet resources
+    )
     {
         if (proxy.Service.Proxy.EnvoyExtensions is not { Count: > 0 } || resources.Refusal is not null)
         {
@@ -31,7 +36,7 @@ internal static class ExtensionPass
         }
 
         var budget = new RenderBudget(BytesMax);
-        foreach (var decoded in snapshot.Require(new DecodedExtensions(proxy)) ?? [])
+        foreach (var decoded in context.Require(new DecodedExtensions(proxy)) ?? [])
         {
             var name = GoQuote.Quote(decoded.Extension.Name);
             try
@@ -40,7 +45,7 @@ internal static class ExtensionPass
                 {
                     budget.Charge(resources.IndexBytes);
                     var draft = new ResourceDraft(resources, budget, decoded.Extension.Required);
-                    Change(snapshot, draft, decoded);
+                    Change(context, draft, decoded);
                     resources = draft.Finish();
                 }
             }
@@ -54,24 +59,24 @@ internal static class ExtensionPass
 
                 return new ResourceSet(budget)
                 {
-                    Refusal = FactState.Shorten(
+                    Refusal = NodeState.Shorten(
                         $"failed to patch xDS resources in the {name} extension: 1 error occurred:\n\t* {fault.Message}\n\n"
                     ),
                 };
             }
             catch (RenderException fault)
             {
-                snapshot.Note($"the extension {name} is left out: {fault.Message.ReplaceLineEndings(" ")}");
+                context.Note($"the extension {name} is left out: {fault.Message.ReplaceLineEndings(" ")}");
             }
         }
 
-        snapshot.Budget.Spend(Math.Min(budget.Spent, BytesMax));
+        context.Budget.Spend(Math.Min(budget.Spent, BytesMax));
         return resources;
     }
 
     /// <summary>The upstreams that the proxy's <c>ext-authz</c> extensions call. These extensions fail without the clusters of the upstreams.</summary>
-    public static HashSet<string> AuthorizationServices(Snapshot snapshot, ProxyRegistration proxy) =>
-        (snapshot.Require(new DecodedExtensions(proxy)) ?? [])
+    public static HashSet<string> AuthorizationServices(RenderContext context, ProxyRegistration proxy) =>
+        (context.Require(new DecodedExtensions(proxy)) ?? [])
             .Select(static it => (it.Arguments as ExtAuthzArguments)?.Config)
             .Select(static it => (it?.GrpcService?.Target ?? it?.HttpService?.Target)?.Service.Name)
             .OfType<string>()
@@ -84,7 +89,7 @@ internal static class ExtensionPass
         && VersionConstraints.Hold(decoded.Extension.ConsulVersion, Version.Parse(Release.ConsulVersion))
         && (envoy is null || VersionConstraints.Hold(decoded.Extension.EnvoyVersion, envoy));
 
-    private static void Change(Snapshot snapshot, ResourceDraft draft, DecodedExtension decoded)
+    private static void Change(RenderContext context, ResourceDraft draft, DecodedExtension decoded)
     {
         switch (decoded.Arguments)
         {
@@ -104,7 +109,7 @@ internal static class ExtensionPass
                 FaultInjection.Add(draft, faults);
                 break;
             case PropertyOverrideArguments overrides:
-                PropertyOverride.Apply(snapshot, draft, overrides.Patches ?? []);
+                PropertyOverride.Apply(context, draft, overrides.Patches ?? []);
                 break;
             case LambdaArguments:
                 throw new RenderException(
@@ -119,16 +124,16 @@ internal static class ExtensionPass
     private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
 
     /// <summary>A part of its own, so that a megabyte of arguments is not decoded again for each change of an intention.</summary>
-    private sealed record DecodedExtensions(ProxyRegistration Proxy) : Part<IReadOnlyList<DecodedExtension>>
+    private sealed record DecodedExtensions(ProxyRegistration Proxy) : Derived<IReadOnlyList<DecodedExtension>>
     {
         public override string Subject => $"the extensions of {GoQuote.Quote(Proxy.Service.ID)}";
 
-        protected override IReadOnlyList<DecodedExtension>? Render(Snapshot snapshot) =>
+        protected override IReadOnlyList<DecodedExtension>? Render(RenderContext context) =>
             [
                 .. (Proxy.Service.Proxy.EnvoyExtensions ?? []).Select(static it => new DecodedExtension(
                     it,
                     EnvoyExtensionRules.ArgumentsOf(it, out var fault),
-                    FactState.Shorten(fault ?? "")
+                    NodeState.Shorten(fault ?? "")
                 )),
             ];
     }

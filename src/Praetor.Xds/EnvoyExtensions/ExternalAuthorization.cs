@@ -28,7 +28,7 @@ internal static class ExternalAuthorization
         );
 
         // Only a gRPC service can decide about connections. Upstreams may have any protocol, but the own service must not go unchecked.
-        var skipsTcp = config.GrpcService is null && arguments.ListenerType == Traffic.Outbound.Direction;
+        var skipsTcp = config.GrpcService is null && arguments.ListenerType == TrafficKey.Outbound.Direction;
         new ListenerChange(draft)
         {
             Http = ListenerChange.AddsHttp(

@@ -52,7 +52,7 @@ internal sealed class ListenerChange(ResourceDraft draft)
 
     /// <summary>Changes the listeners of a sidecar that have a direction; empty is <c>inbound</c>.</summary>
     public void Apply(string direction) =>
-        Apply(it => it.Traffic?.Direction == (direction.Length > 0 ? direction : Traffic.Inbound.Direction));
+        Apply(it => it.TrafficKey?.Direction == (direction.Length > 0 ? direction : TrafficKey.Inbound.Direction));
 
     public void Apply(Func<XdsResource, bool> selects)
     {
@@ -60,7 +60,10 @@ internal sealed class ListenerChange(ResourceDraft draft)
         {
             try
             {
-                draft.Change<Listener>(resource, listener => Change(listener, resource.Traffic == Traffic.Inbound));
+                draft.Change<Listener>(
+                    resource,
+                    listener => Change(listener, resource.TrafficKey == TrafficKey.Inbound)
+                );
             }
             catch (RenderException fault)
             {

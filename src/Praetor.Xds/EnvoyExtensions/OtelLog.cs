@@ -14,7 +14,7 @@ internal static class OtelLog
 {
     public static void Add(ResourceDraft draft, OtelLogArguments arguments)
     {
-        var direction = arguments.ListenerType.Length > 0 ? arguments.ListenerType : Traffic.Inbound.Direction;
+        var direction = arguments.ListenerType.Length > 0 ? arguments.ListenerType : TrafficKey.Inbound.Direction;
         var log = new Lazy<AccessLog>(() => LogOf(draft, arguments.Config, direction));
         new ListenerChange(draft)
         {

@@ -25,14 +25,14 @@ internal sealed class PropertyOverride
         _upstreams = draft
             .Before[ResourceType.Cluster]
             .Values.Concat(draft.Before[ResourceType.Listener].Values)
-            .Select(static it => it.Traffic?.Upstream ?? "")
+            .Select(static it => it.TrafficKey?.Upstream ?? "")
             .ToHashSet(StringComparer.Ordinal);
     }
 
-    /// <param name="snapshot">For notes.</param>
+    /// <param name="context">For notes.</param>
     /// <param name="draft">Gets the changed resources.</param>
     /// <param name="patches">Valid ones, so each begins with one of <see cref="PatchableFields"/>.</param>
-    public static void Apply(Snapshot snapshot, ResourceDraft draft, IReadOnlyList<ResourcePatch> patches)
+    public static void Apply(RenderContext context, ResourceDraft draft, IReadOnlyList<ResourcePatch> patches)
     {
         var pass = new PropertyOverride(draft, patches);
         pass.Patch<Cluster>(ResourceType.Cluster, "cluster");
@@ -45,7 +45,7 @@ internal sealed class PropertyOverride
             )
         )
         {
-            snapshot.Note("a patch has no effect: inbound traffic has no resources for routes and load assignments");
+            context.Note("a patch has no effect: inbound traffic has no resources for routes and load assignments");
         }
     }
 
@@ -84,7 +84,7 @@ internal sealed class PropertyOverride
     /// <summary>A cluster belongs to the service at which it ends if that is an upstream too, and else to the upstream that leads to it.</summary>
     private List<ResourcePatch> PatchesOf(string typeName, XdsResource resource)
     {
-        if (resource.Traffic is not { } traffic)
+        if (resource.TrafficKey is not { } traffic)
         {
             return [];
         }
@@ -112,12 +112,12 @@ internal sealed class PropertyOverride
         /// <summary>The shared one, its copy and the patches have the usual bound each.</summary>
         public override long BytesMax => 3 * Plain.BytesMax;
 
-        protected override XdsResource? Render(Snapshot snapshot) =>
-            snapshot
+        protected override XdsResource? Render(RenderContext context) =>
+            context
                 .Read(Plain)
                 ?.Changed<ClusterLoadAssignment>(
-                    value => FieldPatch.Apply(value, Patches, snapshot.Budget),
-                    snapshot.Budget
+                    value => FieldPatch.Apply(value, Patches, context.Budget),
+                    context.Budget
                 );
     }
 }

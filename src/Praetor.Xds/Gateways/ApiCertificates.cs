@@ -13,7 +13,11 @@ namespace Praetor.Xds.Gateways;
 /// One certificate serves all clients. Of several inline ones, each serves the names that it is the first to have. Only the proxy knows the names
 /// in files, so those certificates serve all other clients; without any, the gateway's leaf does.
 /// </remarks>
-internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IReadOnlyList<ApiGatewayListener> listeners)
+internal sealed class ApiCertificates(
+    RenderContext context,
+    Frontend frontend,
+    IReadOnlyList<ApiGatewayListener> listeners
+)
 {
     private readonly ApiGatewayTls _settings = listeners
         .Select(static it => it.Tls)
@@ -29,10 +33,10 @@ internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IRea
             .ToList();
         var byKind = named.ToLookup(static it => it.Kind == ConfigEntryKinds.FileSystemCertificate);
         var inline = byKind[false]
-            .Select(it => EntriesQuery.One<InlineCertificate>(snapshot, it.Kind, it.Name))
+            .Select(it => EntriesQuery.One<InlineCertificate>(context, it.Kind, it.Name))
             .ToList();
         var files = byKind[true]
-            .Select(it => EntriesQuery.One<FileSystemCertificate>(snapshot, it.Kind, it.Name))
+            .Select(it => EntriesQuery.One<FileSystemCertificate>(context, it.Kind, it.Name))
             .ToList();
         if (inline.Contains(null) || files.Contains(null))
         {
@@ -57,7 +61,7 @@ internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IRea
                 is not { Count: > 0 } names
             )
             {
-                snapshot.Note(
+                context.Note(
                     $"the certificate {GoQuote.Quote(certificate.Name)} is not served, because earlier certificates cover all of its host names"
                 );
                 continue;
@@ -98,7 +102,7 @@ internal sealed class ApiCertificates(Snapshot snapshot, Frontend frontend, IRea
     }
 
     private CommonTlsContext ContextOfLeaf() =>
-        MeshIdentity.Of(snapshot, frontend.Gateway.Name)?.ContextOf(Parameters())
+        MeshIdentity.Of(context, frontend.Gateway.Name)?.ContextOf(Parameters())
         ?? throw new RenderException("the gateway has no leaf certificate");
 
     private TlsParameters Parameters() =>

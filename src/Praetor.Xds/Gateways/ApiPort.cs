@@ -10,23 +10,23 @@ internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListe
 /// <summary>The listeners of an api gateway that have one port, with the routes that the controller has bound to them, sorted by name.</summary>
 internal sealed record ApiPort(List<ApiGatewayListener> Listeners, List<string> TcpRoutes, List<BoundRoute> HttpRoutes)
 {
-    public static List<ApiPort> AllOf(Snapshot snapshot, string gateway)
+    public static List<ApiPort> AllOf(RenderContext context, string gateway)
     {
-        var entry = EntriesQuery.One<ApiGateway>(snapshot, ConfigEntryKinds.ApiGateway, gateway);
-        var bound = EntriesQuery.One<BoundApiGateway>(snapshot, ConfigEntryKinds.BoundApiGateway, gateway);
+        var entry = EntriesQuery.One<ApiGateway>(context, ConfigEntryKinds.ApiGateway, gateway);
+        var bound = EntriesQuery.One<BoundApiGateway>(context, ConfigEntryKinds.BoundApiGateway, gateway);
         var byName = (bound?.Listeners ?? []).ToLookup(static it => it.Name, StringComparer.Ordinal);
-        return [.. (entry?.Listeners ?? []).GroupBy(static it => it.Port).Select(it => Of(snapshot, [.. it], byName))];
+        return [.. (entry?.Listeners ?? []).GroupBy(static it => it.Port).Select(it => Of(context, [.. it], byName))];
     }
 
     private static ApiPort Of(
-        Snapshot snapshot,
+        RenderContext context,
         List<ApiGatewayListener> listeners,
         ILookup<string, BoundListener> bound
     )
     {
         var http =
             from named in RoutesOf(ConfigEntryKinds.HttpRoute)
-            let route = EntriesQuery.One<HttpRoute>(snapshot, ConfigEntryKinds.HttpRoute, named.Key)
+            let route = EntriesQuery.One<HttpRoute>(context, ConfigEntryKinds.HttpRoute, named.Key)
             where route is not null
             select new BoundRoute(route, [.. named]);
         return new(listeners, [.. RoutesOf(ConfigEntryKinds.TcpRoute).Select(static it => it.Key)], [.. http]);

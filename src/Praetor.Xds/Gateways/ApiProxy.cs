@@ -12,16 +12,16 @@ namespace Praetor.Xds.Gateways;
 /// Puts together the resources of an api gateway from its entry, and from the routes that the controller has bound to it. Listeners with one port
 /// have the same protocol and host name, and become one listener of Envoy. A port without a route is closed.
 /// </summary>
-internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
+internal sealed class ApiProxy(RenderContext context, Frontend frontend)
 {
     private readonly ListenerStyle _style = frontend.Gateway.Style;
 
-    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var ports = ApiPort.AllOf(snapshot, proxy.Identity);
-        var frontend = new Frontend(snapshot, proxy);
-        frontend.Resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
-        var api = new ApiProxy(snapshot, frontend);
+        var ports = ApiPort.AllOf(context, proxy.Identity);
+        var frontend = new Frontend(context, proxy);
+        frontend.Resources.Add(context.Read(new JwtProviders())?.Clusters);
+        var api = new ApiProxy(context, frontend);
         foreach (var (listeners, tcpRoutes, httpRoutes) in ports)
         {
             frontend.Listen(
@@ -45,22 +45,22 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
 
         return
             names is [var name]
-            && EntriesQuery.One<TcpRoute>(snapshot, ConfigEntryKinds.TcpRoute, name)?.Services is [var service, ..]
+            && EntriesQuery.One<TcpRoute>(context, ConfigEntryKinds.TcpRoute, name)?.Services is [var service, ..]
             && frontend.Reach(service.Name) is { } backend
             ? PortOf(
                 service.Name,
                 listeners,
                 $"upstream.{backend.Chain.StatName()}",
-                statPrefix => _style.Tcp(snapshot, statPrefix, backend.Cluster)
+                statPrefix => _style.Tcp(context, statPrefix, backend.Cluster)
             )
             : null;
     }
 
     private FrontPort? Http(List<ApiGatewayListener> listeners, List<BoundRoute> routes)
     {
-        var policies = new JwtPolicies(snapshot, routes);
-        var configuration = new ApiRoutes(snapshot, frontend, policies).Of(routes, listeners[0].Port);
-        if (configuration.VirtualHosts.Count == 0 || MeshIdentity.MeshOf(snapshot) is not { } mesh)
+        var policies = new JwtPolicies(context, routes);
+        var configuration = new ApiRoutes(context, frontend, policies).Of(routes, listeners[0].Port);
+        if (configuration.VirtualHosts.Count == 0 || MeshIdentity.MeshOf(context) is not { } mesh)
         {
             return null;
         }
@@ -75,7 +75,7 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
 
         Filter FilterOf(string statPrefix)
         {
-            var manager = _style.Http(snapshot, statPrefix, protocol, filters);
+            var manager = _style.Http(context, statPrefix, protocol, filters);
             ListenerStyle.Normalize(manager, mesh);
             manager.MaxRequestHeadersKb = headersMax;
             return _style.WithRoutesNamed(manager, configuration.Name);
@@ -93,11 +93,11 @@ internal sealed class ApiProxy(Snapshot snapshot, Frontend frontend)
         Func<string, Filter> filterOf
     )
     {
-        var secured = new ApiCertificates(snapshot, frontend, listeners).Chains();
+        var secured = new ApiCertificates(context, frontend, listeners).Chains();
         foreach (var (certificate, chain) in secured)
         {
             chain.Filters.Add(filterOf($"ingress_upstream_{certificate}"));
-            snapshot.Budget.Charge(chain.CalculateSize());
+            context.Budget.Charge(chain.CalculateSize());
         }
 
         return secured.Count > 0

@@ -16,7 +16,7 @@ namespace Praetor.Xds.Gateways;
 /// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead to the same service without
 /// asking for a token.
 /// </remarks>
-internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicies policies)
+internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPolicies policies)
 {
     private static readonly HttpRouteMatch AllRequests = new()
     {
@@ -34,7 +34,7 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
         var hosts = new List<VirtualHost>();
         foreach (var shared in byHost)
         {
-            snapshot.Budget.Charge(shared.Sum(static it => it.Bytes));
+            context.Budget.Charge(shared.Sum(static it => it.Bytes));
             var (host, listener, _, _) = shared.First();
             var hash = Crc32.HashToUInt32(Encoding.UTF8.GetBytes(host));
             hosts.Add(
@@ -72,12 +72,12 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
                 $"rule {index} of the http-route {GoQuote.Quote(bound.Entry.Name)}"
             );
             var requirements = JwtPolicies.Of(bound, rule);
-            var served = snapshot.Attempt(
+            var served = context.Attempt(
                 $"{subject} answers 500",
                 () =>
                 {
                     var budget = frontend.RouteBudgetOf((rule.Services ?? []).Select(static it => it.Name));
-                    var made = ApiRule.RouteOf(snapshot, frontend, rule, subject, budget);
+                    var made = ApiRule.RouteOf(context, frontend, rule, subject, budget);
                     budget.Charge(hosts * Math.Max(1, rule.Matches?.Count ?? 0) * made.CalculateSize());
                     policies.Guard(made, requirements);
                     return EnvoyRules.Checked(made);
@@ -87,14 +87,14 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
             {
                 var consequence =
                     requirements.Count > 0 ? "returns 500 for all requests that match no earlier route" : "is left out";
-                var condition = snapshot.Attempt($"a match of {subject} {consequence}", () => ConditionOf(match));
+                var condition = context.Attempt($"a match of {subject} {consequence}", () => ConditionOf(match));
                 if (condition is not null || requirements.Count > 0)
                 {
                     var route =
                         (condition is null ? null : served?.Clone())
                         ?? new Route { DirectResponse = new() { Status = 500 } };
                     route.Match = condition ?? ConditionOf(AllRequests);
-                    snapshot.Budget.Charge(route.CalculateSize());
+                    context.Budget.Charge(route.CalculateSize());
                     routes.Add((match, route));
                 }
             }
@@ -132,7 +132,7 @@ internal sealed class ApiRoutes(Snapshot snapshot, Frontend frontend, JwtPolicie
                 }),
             ],
         };
-        return EnvoyRules.Checked(ChainRoutes.MatchOf(http, snapshot.Budget));
+        return EnvoyRules.Checked(ChainRoutes.MatchOf(http, context.Budget));
 
         static string ValueOf(NamedValueMatch condition, string kind) => condition.Match == kind ? condition.Value : "";
     }

@@ -19,7 +19,7 @@ internal static class ApiRule
     /// <summary>The route for all requests. With one service, its filters win over the rule's; with several, only their changes of headers count.</summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
     public static Route RouteOf(
-        Snapshot snapshot,
+        RenderContext context,
         Frontend frontend,
         HttpRouteRule rule,
         string subject,
@@ -37,7 +37,7 @@ internal static class ApiRule
             )
         )
         {
-            snapshot.Note($"{subject} has several services, so their own rewrites, retries and timeouts are ignored");
+            context.Note($"{subject} has several services, so their own rewrites, retries and timeouts are ignored");
         }
 
         budget.ThrowIfUsedUp();

@@ -22,7 +22,7 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
 /// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
 /// </summary>
-internal sealed record BackendPart(UpstreamClusters Clusters) : Part<Backend>
+internal sealed record BackendPart(UpstreamClusters Clusters) : Derived<Backend>
 {
     public override string Subject => Clusters.Subject;
 
@@ -33,9 +33,9 @@ internal sealed record BackendPart(UpstreamClusters Clusters) : Part<Backend>
     public override long BytesMax => 2 * base.BytesMax;
 
     /// <summary>Adds the clusters of a service to a gateway's resources. Null if the gateway cannot reach the service.</summary>
-    public Backend? AddTo(ResourceSet resources, Snapshot snapshot)
+    public Backend? AddTo(ResourceSet resources, RenderContext context)
     {
-        var (latest, backend) = (snapshot.Read(Clusters), snapshot.Read(this));
+        var (latest, backend) = (context.Read(Clusters), context.Read(this));
 
         // The latest come first, so that a service whose routes are faulty still gets a renewed leaf.
         resources.Add(latest);
@@ -43,10 +43,10 @@ internal sealed record BackendPart(UpstreamClusters Clusters) : Part<Backend>
         return backend;
     }
 
-    protected override Backend? Render(Snapshot snapshot)
+    protected override Backend? Render(RenderContext context)
     {
         if (
-            (ChainNames.Read(snapshot, Clusters.Upstream, Clusters.IsExported), snapshot.Read(Clusters))
+            (ChainNames.Read(context, Clusters.Upstream, Clusters.IsExported), context.Read(Clusters))
             is not
             ({ } chain, { } clusters)
         )
@@ -61,13 +61,13 @@ internal sealed record BackendPart(UpstreamClusters Clusters) : Part<Backend>
         }
 
         // The gateway encodes them, and must know their size before.
-        var routes = ChainRoutes.Of(chain, snapshot.Budget);
+        var routes = ChainRoutes.Of(chain, context.Budget);
         foreach (var header in Clusters.IsExported ? ExportedHeaders.Protect(routes) : [])
         {
-            snapshot.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");
+            context.Note($"{Subject}: a mesh gateway does not change the request header {GoQuote.Quote(header)}");
         }
 
-        snapshot.Budget.Charge(routes.Sum(static it => (long)it.CalculateSize()));
+        context.Budget.Charge(routes.Sum(static it => (long)it.CalculateSize()));
         return new Backend(chain, clusters, routes.ConvertAll(EnvoyRules.Checked));
     }
 }

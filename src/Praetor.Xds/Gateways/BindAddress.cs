@@ -15,9 +15,9 @@ internal sealed record BindAddress(string Name, string Host, int Port)
     private static readonly string[] Prefixes = ["envoy_gateway_", "envoy_mesh_gateway_"];
 
     /// <summary>Each address once, under the first of its names.</summary>
-    public static List<BindAddress> AllOf(Snapshot snapshot, NodeService service)
+    public static List<BindAddress> AllOf(RenderContext context, NodeService service)
     {
-        var settings = new FreeSettings(service.Proxy.Config, snapshot);
+        var settings = new FreeSettings(service.Proxy.Config, context);
         List<BindAddress> all = IsSet("no_default_bind")
             ? []
             : [new("default", service.Address.Length > 0 ? service.Address : "0.0.0.0", service.Port)];
@@ -52,7 +52,7 @@ internal sealed record BindAddress(string Name, string Host, int Port)
             var isUsable = Basics.IPOf(address.Host) is not null && address.Port is >= 0 and <= ushort.MaxValue;
             if (!isUsable)
             {
-                snapshot.Note(
+                context.Note(
                     $"the bind address {GoQuote.Quote(address.Name)} is left out: it is not an IP address and port"
                 );
             }

@@ -25,23 +25,19 @@ internal sealed record FrontPort(
 }
 
 /// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
-internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
+internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
 {
     private readonly Dictionary<string, RenderBudget> _routeBudgets = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Backend?> _backends = new(StringComparer.Ordinal);
     private readonly List<string> _hosts =
     [
-        .. BindAddress.AllOf(snapshot, proxy.Service).Select(static it => it.Host).Distinct(StringComparer.Ordinal),
+        .. BindAddress.AllOf(context, proxy.Service).Select(static it => it.Host).Distinct(StringComparer.Ordinal),
     ];
 
-    public Gateway Gateway { get; } = Gateway.Of(snapshot, proxy);
+    public Gateway Gateway { get; } = Gateway.Of(context, proxy);
 
     public ResourceSet Resources { get; } =
-        new(snapshot.Budget)
-        {
-            AnsweredWhenEmpty = [ResourceType.Cluster, ResourceType.Listener],
-            HasAllListeners = true,
-        };
+        new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener], HasAllListeners = true };
 
     /// <summary>Adds the clusters of a service, with the limits of the first call for it. Null if the gateway cannot reach the service.</summary>
     public Backend? Reach(string service, UpstreamLimits? limits = null, PassiveHealthCheck? check = null)
@@ -58,14 +54,14 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
             Chain = chain,
             Limits = limits,
             HealthCheck = check,
-            RenamedServices = snapshot.RenamedServices,
+            RenamedServices = context.RenamedServices,
         };
         var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
         {
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        return _backends[service] = new BackendPart(part).AddTo(Resources, snapshot);
+        return _backends[service] = new BackendPart(part).AddTo(Resources, context);
     }
 
     /// <summary>
@@ -77,7 +73,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
         var key = string.Join('\0', services);
         if (!_routeBudgets.TryGetValue(key, out var budget))
         {
-            _routeBudgets[key] = budget = new RenderBudget(SizeLimits.Proxies.GatewayRouteBytes, snapshot.Budget);
+            _routeBudgets[key] = budget = new RenderBudget(SizeLimits.Proxies.GatewayRouteBytes, context.Budget);
         }
 
         return budget;
@@ -85,7 +81,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
 
     /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>
     public void Listen(int port, Func<FrontPort?> render) =>
-        snapshot.Attempt(
+        context.Attempt(
             string.Create(CultureInfo.InvariantCulture, $"the port {port} is closed"),
             () => render() is { Chains.Count: > 0 } front ? Add(port, front) : null
         );
@@ -128,7 +124,7 @@ internal sealed class Frontend(Snapshot snapshot, ProxyRegistration proxy)
         foreach (var host in _hosts)
         {
             var listener = Gateway.Style.NewListener(
-                snapshot,
+                context,
                 front.Name,
                 Basics.AddressOf(host, port),
                 TrafficDirection.Outbound

@@ -25,9 +25,9 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// <summary>Decides which instances of an upstream are near.</summary>
     public Place Place { get; init; } = Place.Unknown;
 
-    public static Gateway Of(Snapshot snapshot, ProxyRegistration proxy)
+    public static Gateway Of(RenderContext context, ProxyRegistration proxy)
     {
-        var settings = new FreeSettings(proxy.Service.Proxy.Config, snapshot);
+        var settings = new FreeSettings(proxy.Service.Proxy.Config, context);
         return new(proxy.Identity, ListenerStyle.Of(proxy.Service.Proxy, settings))
         {
             ConnectTimeout = settings.Milliseconds("connect_timeout_ms") ?? default,
@@ -49,8 +49,8 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     }
 
     /// <summary>The same, unless an instance has a host name: a load assignment cannot hold one, so the cluster is then that of one host.</summary>
-    public Cluster Reaching(Snapshot snapshot, LoadAssignment instances, ResourceSet resources) =>
-        snapshot.Read(new InstanceSurvey(instances))?.Named is { } endpoint
+    public Cluster Reaching(RenderContext context, LoadAssignment instances, ResourceSet resources) =>
+        context.Read(new InstanceSurvey(instances))?.Named is { } endpoint
             ? OfEndpoint(instances.Cluster, endpoint)
             : Discovered(instances, resources);
 

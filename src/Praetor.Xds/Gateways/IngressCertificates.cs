@@ -8,10 +8,10 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>How an ingress gateway accepts TLS. Field by field, a service's settings win over its listener's, and those over the gateway's.</summary>
-/// <param name="snapshot">For the leaf.</param>
+/// <param name="context">For the leaf.</param>
 /// <param name="gateway">The name of its service.</param>
 /// <param name="entry">Its config entry.</param>
-internal sealed class IngressCertificates(Snapshot snapshot, string gateway, IngressGateway entry)
+internal sealed class IngressCertificates(RenderContext context, string gateway, IngressGateway entry)
 {
     // As in Consul.
     private static readonly GoDuration SdsTimeout = GoDuration.FromSeconds(5);
@@ -33,7 +33,7 @@ internal sealed class IngressCertificates(Snapshot snapshot, string gateway, Ing
         }
 
         // Clusters show the leaf without DNS names, so that a new host changes none of them.
-        var (identity, leaf) = (MeshIdentity.Of(snapshot, gateway), snapshot.Read(_leaf ??= LeafForHosts()));
+        var (identity, leaf) = (MeshIdentity.Of(context, gateway), context.Read(_leaf ??= LeafForHosts()));
         return identity is null || leaf is null
             ? throw new RenderException("it has no certificate")
             : Accepting((identity with { Leaf = leaf }).ContextOf(ParametersOf(listener)), listener);
@@ -76,9 +76,11 @@ internal sealed class IngressCertificates(Snapshot snapshot, string gateway, Ing
     /// <summary>For the names under which DNS finds ingress gateways, and for all hosts of the entry.</summary>
     private ServiceLeafQuery LeafForHosts()
     {
-        var site = snapshot.Site;
-        var names = site
-            .Domains.SelectMany(domain => (string[])[$"*.ingress.{domain}", $"*.ingress.{site.Datacenter}.{domain}"])
+        var agentSettings = context.AgentSettings;
+        var names = agentSettings
+            .Domains.SelectMany(domain =>
+                (string[])[$"*.ingress.{domain}", $"*.ingress.{agentSettings.Datacenter}.{domain}"]
+            )
             .Concat(
                 from listener in entry.Listeners ?? []
                 from service in listener.Services ?? []

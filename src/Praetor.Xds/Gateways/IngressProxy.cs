@@ -13,7 +13,7 @@ namespace Praetor.Xds.Gateways;
 
 /// <summary>Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.</summary>
 internal sealed class IngressProxy(
-    Snapshot snapshot,
+    RenderContext context,
     Frontend frontend,
     IngressGateway entry,
     ILookup<string, IngressService> listings
@@ -22,18 +22,18 @@ internal sealed class IngressProxy(
     private const string Wildcard = "*";
 
     private readonly ListenerStyle _style = frontend.Gateway.Style;
-    private readonly IngressCertificates _certificates = new(snapshot, frontend.Gateway.Name, entry);
+    private readonly IngressCertificates _certificates = new(context, frontend.Gateway.Name, entry);
 
-    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var entry = EntriesQuery.One<IngressGateway>(snapshot, ConfigEntryKinds.IngressGateway, proxy.Identity);
+        var entry = EntriesQuery.One<IngressGateway>(context, ConfigEntryKinds.IngressGateway, proxy.Identity);
         var listed = (entry?.Listeners ?? [])
             .SelectMany(static it => it.Services ?? [])
             .ToLookup(static it => it.Name, StringComparer.Ordinal);
-        var frontend = new Frontend(snapshot, proxy);
+        var frontend = new Frontend(context, proxy);
         if (entry is not null)
         {
-            var ingress = new IngressProxy(snapshot, frontend, entry, listed);
+            var ingress = new IngressProxy(context, frontend, entry, listed);
             foreach (var listener in entry.Listeners ?? [])
             {
                 frontend.Listen(
@@ -55,7 +55,7 @@ internal sealed class IngressProxy(
 
         var chain = new FilterChain
         {
-            Filters = { _style.Tcp(snapshot, $"upstream.{backend.Chain.StatName()}", backend.Cluster) },
+            Filters = { _style.Tcp(context, $"upstream.{backend.Chain.StatName()}", backend.Cluster) },
             TransportSocket = _certificates.Of(listener),
         };
         return new FrontPort(service.Name, [chain], []);
@@ -74,7 +74,7 @@ internal sealed class IngressProxy(
         foreach (var service in ServicesOf(listener))
         {
             var leftOut = $"the service {GoQuote.Quote(service.Name)} is left out of the port {port}";
-            if (snapshot.Attempt(leftOut, () => HostOf(service)) is not { } host)
+            if (context.Attempt(leftOut, () => HostOf(service)) is not { } host)
             {
                 continue;
             }
@@ -94,7 +94,7 @@ internal sealed class IngressProxy(
             ];
             if (names.Count == 0)
             {
-                snapshot.Note($"{leftOut}: it has a certificate, and no host name of its own");
+                context.Note($"{leftOut}: it has a certificate, and no host name of its own");
                 continue;
             }
 
@@ -114,10 +114,10 @@ internal sealed class IngressProxy(
 
         FilterChain Add(string name, List<VirtualHost> hosts, TransportSocket? tls)
         {
-            var manager = _style.Http(snapshot, $"ingress_upstream_{name}", listener.Protocol, []);
+            var manager = _style.Http(context, $"ingress_upstream_{name}", listener.Protocol, []);
             routes.Add(Frontend.RoutesOf(name, listener.Port, hosts));
             chains.Add(new FilterChain { Filters = { _style.WithRoutesNamed(manager, name) }, TransportSocket = tls });
-            snapshot.Budget.Charge(chains[^1].CalculateSize());
+            context.Budget.Charge(chains[^1].CalculateSize());
             return chains[^1];
         }
     }
@@ -128,7 +128,7 @@ internal sealed class IngressProxy(
         var listed = (listener.Services ?? []).ToLookup(static it => it.Name == Wildcard);
         var found =
             from wildcard in listed[true].Take(1)
-            from link in snapshot.Read(new GatewayLinksQuery(frontend.Gateway.Name)) ?? []
+            from link in context.Read(new GatewayLinksQuery(frontend.Gateway.Name)) ?? []
             where link.FromWildcard && (link.Port, link.Protocol) == (listener.Port, listener.Protocol)
             select wildcard with
             {

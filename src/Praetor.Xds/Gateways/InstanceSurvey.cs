@@ -10,15 +10,15 @@ namespace Praetor.Xds.Gateways;
 internal sealed record Survey(bool HasAny, LbEndpoint? Named);
 
 /// <summary>Looks through the instances of a cluster. Most of their changes leave the result equal, so that no cluster is rendered.</summary>
-internal sealed record InstanceSurvey(LoadAssignment Assignment) : Part<Survey>
+internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Survey>
 {
     public override string Subject => Assignment.Subject;
 
     public override bool IsCommon => Assignment.IsCommon;
 
-    protected override Survey? Render(Snapshot snapshot)
+    protected override Survey? Render(RenderContext context)
     {
-        if (snapshot.Read(Assignment.Query)?.All is not { } all)
+        if (context.Read(Assignment.Query)?.All is not { } all)
         {
             return null;
         }

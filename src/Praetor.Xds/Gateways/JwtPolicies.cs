@@ -13,11 +13,11 @@ namespace Praetor.Xds.Gateways;
 /// <summary>Enforces the JWT policies of one port of an api gateway: a filter verifies the tokens of all providers, and the RBAC rules of each route decide.</summary>
 internal sealed class JwtPolicies
 {
-    private readonly Snapshot _snapshot;
+    private readonly RenderContext _snapshot;
     private readonly List<(string Name, Authn.JwtProvider Provider)> _providers;
     private readonly Dictionary<string, string> _issuers;
 
-    public JwtPolicies(Snapshot snapshot, IReadOnlyList<BoundRoute> routes)
+    public JwtPolicies(RenderContext context, IReadOnlyList<BoundRoute> routes)
     {
         List<string> names =
         [
@@ -28,7 +28,7 @@ internal sealed class JwtPolicies
                 .Select(static it => it.Name)
                 .Distinct(StringComparer.Ordinal),
         ];
-        (_snapshot, HasAny, _providers) = (snapshot, names.Count > 0, JwtProviders.Usable(snapshot, names));
+        (_snapshot, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
         _issuers = JwtProviders.IssuersOf(_providers);
     }
 

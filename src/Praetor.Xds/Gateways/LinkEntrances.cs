@@ -30,7 +30,7 @@ internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Reso
 /// It does not wait for what the token may not have, which would keep the gateway from all other services. It does not fail either: the last
 /// value would stay, and the service's owner could keep old intentions in force by writing a resolver that Envoy refuses.
 /// </remarks>
-internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Part<IReadOnlyList<Entrance>>
+internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Derived<IReadOnlyList<Entrance>>
 {
     public override string Subject => $"the linked service {GoQuote.Quote(Service)}";
 
@@ -38,37 +38,37 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
 
     private string Service => Link.Service.Name;
 
-    protected override IReadOnlyList<Entrance>? Render(Snapshot snapshot)
+    protected override IReadOnlyList<Entrance>? Render(RenderContext context)
     {
         var entrances = new List<Entrance>();
         try
         {
-            foreach (var entrance in Entrances(snapshot))
+            foreach (var entrance in Entrances(context))
             {
                 entrances.Add(entrance);
             }
         }
         catch (RenderException fault)
         {
-            snapshot.Note($"{Subject} is left out, in whole or in part: {fault.Message}");
+            context.Note($"{Subject} is left out, in whole or in part: {fault.Message}");
         }
 
         return entrances;
     }
 
-    private IEnumerable<Entrance> Entrances(Snapshot snapshot)
+    private IEnumerable<Entrance> Entrances(RenderContext context)
     {
-        var (roots, mesh) = (snapshot.Require(new RootsQuery()), MeshIdentity.MeshOf(snapshot));
+        var (roots, mesh) = (context.Require(new RootsQuery()), MeshIdentity.MeshOf(context));
         var (leaf, intentions) = (
-            snapshot.Read(new ServiceLeafQuery(Service)),
-            snapshot.Read(new IntentionsQuery(Service))
+            context.Read(new ServiceLeafQuery(Service)),
+            context.Read(new IntentionsQuery(Service))
         );
-        var defaults = EntriesQuery.One<ServiceDefaults>(snapshot, ConfigEntryKinds.ServiceDefaults, Service);
+        var defaults = EntriesQuery.One<ServiceDefaults>(context, ConfigEntryKinds.ServiceDefaults, Service);
         var resolver =
-            EntriesQuery.One<ServiceResolver>(snapshot, ConfigEntryKinds.ServiceResolver, Service)
+            EntriesQuery.One<ServiceResolver>(context, ConfigEntryKinds.ServiceResolver, Service)
             ?? ServiceResolver.Empty;
-        var protocol = ProtocolOf(snapshot, defaults);
-        var peers = TrustedPeers.Of(snapshot, new CallerBundlesQuery(Service));
+        var protocol = ProtocolOf(context, defaults);
+        var peers = TrustedPeers.Of(context, new CallerBundlesQuery(Service));
         if (roots is null || mesh is null || leaf is null || intentions is null)
         {
             yield break;
@@ -77,17 +77,19 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
         var identity = new MeshIdentity(leaf, roots, mesh);
         var gateway = Gateway.For(resolver);
         var names =
-            Link.ServiceKind == "destination" ? [] : ServerNames.OfService(Service, resolver, snapshot.Site, roots);
+            Link.ServiceKind == "destination"
+                ? []
+                : ServerNames.OfService(Service, resolver, context.AgentSettings, roots);
         foreach (var (name, subset) in names)
         {
-            var resources = new ResourceSet(snapshot.Budget);
+            var resources = new ResourceSet(context.Budget);
             var query = new MeshInstancesQuery(Service, "", subset.Filter) { IsBehindGateway = true };
             var instances = new LoadAssignment(name, query) { OnlyPassing = subset.OnlyPassing };
             var route = ChainRoutes.ToCluster(name);
             (route.Route_.AutoHostRewrite, route.Route_.Timeout) = (true, resolver.RequestTimeout.IfPositive());
             route.Route_.HashPolicy.Add(ChainRoutes.HashesOf(resolver.LoadBalancer));
             yield return Of(
-                gateway.Reaching(snapshot, instances, resources).Balanced(resolver.LoadBalancer),
+                gateway.Reaching(context, instances, resources).Balanced(resolver.LoadBalancer),
                 route,
                 resources
             );
@@ -95,7 +97,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
 
         foreach (var address in defaults?.Destination?.Addresses ?? [])
         {
-            var name = Destination.ClusterOf(Service, address, snapshot.Site.Datacenter, roots);
+            var name = Destination.ClusterOf(Service, address, context.AgentSettings.Datacenter, roots);
             var endpoint = new LbEndpoint
             {
                 Endpoint = new() { Address = Basics.AddressOf(address, defaults?.Destination?.Port ?? 0) },
@@ -103,7 +105,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
             yield return Of(
                 gateway.OfEndpoint(name, endpoint),
                 ChainRoutes.ToCluster(name),
-                new ResourceSet(snapshot.Budget)
+                new ResourceSet(context.Budget)
             );
         }
 
@@ -115,36 +117,41 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
             {
                 FilterChainMatch = new FilterChainMatch
                 {
-                    ServerNames = { NamesOf(cluster.Name, snapshot.Site, peers, roots) },
+                    ServerNames = { NamesOf(cluster.Name, context.AgentSettings, peers, roots) },
                 },
-                Filters = { FiltersOf(snapshot, protocol, (identity.Mesh, peers), route, resources) },
+                Filters = { FiltersOf(context, protocol, (identity.Mesh, peers), route, resources) },
                 TransportSocket = identity.Incoming(Protocols.Tcp, peers),
             };
-            snapshot.Budget.Charge(chain.CalculateSize());
+            context.Budget.Charge(chain.CalculateSize());
             return new Entrance(cluster.Name, chain, resources);
         }
     }
 
     /// <summary>A mesh gateway passes the TCP connections of peers on with the SNI that they have sent, which leads to the service's own entrance.</summary>
-    private IEnumerable<string> NamesOf(string cluster, Site site, TrustedPeers peers, TrustRoots roots) =>
+    private IEnumerable<string> NamesOf(
+        string cluster,
+        AgentSettings agentSettings,
+        TrustedPeers peers,
+        TrustRoots roots
+    ) =>
         peers
-            .All.Where(_ => cluster == ServerNames.OfService(Service, site, roots))
+            .All.Where(_ => cluster == ServerNames.OfService(Service, agentSettings, roots))
             .Select(it => new PeerService(Service, it.Peer).ServerNameIn(roots))
             .Prepend(cluster);
 
     /// <summary>As a sidecar of the service would have it.</summary>
-    private static string ProtocolOf(Snapshot snapshot, ServiceDefaults? defaults)
+    private static string ProtocolOf(RenderContext context, ServiceDefaults? defaults)
     {
-        var global = EntriesQuery.One<ProxyDefaults>(snapshot, ConfigEntryKinds.ProxyDefaults, "global");
+        var global = EntriesQuery.One<ProxyDefaults>(context, ConfigEntryKinds.ProxyDefaults, "global");
         return NameCase.Lower(
             defaults is { Protocol.Length: > 0 }
                 ? defaults.Protocol
-                : new FreeSettings(global?.Config, snapshot).Text("protocol")
+                : new FreeSettings(global?.Config, context).Text("protocol")
         );
     }
 
     private Filter[] FiltersOf(
-        Snapshot snapshot,
+        RenderContext context,
         string protocol,
         (MeshConfig Mesh, TrustedPeers Peers) rules,
         Route route,
@@ -154,22 +161,22 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Par
         var (mesh, peers) = rules;
         var (name, statPrefix) = (
             route.Route_.Cluster,
-            $"upstream.{Service}.default.default.{snapshot.Site.Datacenter}"
+            $"upstream.{Service}.default.default.{context.AgentSettings.Datacenter}"
         );
         if (!Protocols.IsHttp(protocol))
         {
             return
             [
-                Known(snapshot.Read(new ConnectionIntentions(Service, peers))),
-                Gateway.Style.Tcp(snapshot, statPrefix, name),
+                Known(context.Read(new ConnectionIntentions(Service, peers))),
+                Gateway.Style.Tcp(context, statPrefix, name),
             ];
         }
 
         var manager = Gateway.Style.Http(
-            snapshot,
+            context,
             statPrefix,
             protocol,
-            Known(snapshot.Read(new RequestIntentions(Service, peers)))
+            Known(context.Read(new RequestIntentions(Service, peers)))
         );
         ListenerStyle.Normalize(manager, mesh);
         if (mesh.Http?.SanitizeXForwardedClientCert != true)

@@ -11,18 +11,18 @@ namespace Praetor.Xds.Gateways;
 internal static class ServerNames
 {
     /// <summary>The name of a service of this datacenter.</summary>
-    public static string OfService(string service, Site site, TrustRoots roots) =>
-        $"{service}.default.{site.Datacenter}.internal.{roots.TrustDomain}";
+    public static string OfService(string service, AgentSettings agentSettings, TrustRoots roots) =>
+        $"{service}.default.{agentSettings.Datacenter}.internal.{roots.TrustDomain}";
 
     /// <summary>That name, for the service's default subset, and then that of each subset.</summary>
     public static IEnumerable<(string Name, ServiceSubset Subset)> OfService(
         string service,
         ServiceResolver resolver,
-        Site site,
+        AgentSettings agentSettings,
         TrustRoots roots
     )
     {
-        var name = OfService(service, site, roots);
+        var name = OfService(service, agentSettings, roots);
         yield return (name, resolver.Subsets?.GetValueOrDefault(resolver.DefaultSubset) ?? ServiceSubset.Empty);
         foreach (
             var (key, subset) in resolver.Subsets?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? []
@@ -42,13 +42,13 @@ internal static class ServerNames
         && !exact.Contains('*', StringComparison.Ordinal);
 
     /// <summary>The chain that passes a connection, as it is, to the cluster that has the name in its handshake.</summary>
-    public static FilterChain ToClusterOfName(Snapshot snapshot, ListenerStyle style, string statPrefix) =>
+    public static FilterChain ToClusterOfName(RenderContext context, ListenerStyle style, string statPrefix) =>
         new()
         {
             Filters =
             {
                 ListenerStyle.FilterOf("envoy.filters.network.sni_cluster", new SniCluster()),
-                style.Tcp(snapshot, statPrefix, cluster: ""),
+                style.Tcp(context, statPrefix, cluster: ""),
             },
         };
 }

@@ -15,33 +15,33 @@ namespace Praetor.Xds.Gateways;
 /// </summary>
 internal sealed class ServerRoutes
 {
-    private readonly Snapshot _snapshot;
+    private readonly RenderContext _snapshot;
     private readonly IReadOnlyList<string> _federated;
     private readonly List<string> _nodes;
 
-    private ServerRoutes(Snapshot snapshot)
+    private ServerRoutes(RenderContext context)
     {
-        _snapshot = snapshot;
-        _federated = [.. (snapshot.Read(new FederatedDatacentersQuery()) ?? []).Where(it => it != Own)];
+        _snapshot = context;
+        _federated = [.. (context.Read(new FederatedDatacentersQuery()) ?? []).Where(it => it != Own)];
         _nodes =
         [
-            .. (snapshot.Read(new ServerNodesQuery()) ?? [])
+            .. (context.Read(new ServerNodesQuery()) ?? [])
                 .Select(static it => it.Node)
                 .Where(static it => it.Length > 0 && !it.Contains('*', StringComparison.Ordinal)),
         ];
         if (_nodes.Count == 0)
         {
-            snapshot.Note(
+            context.Note(
                 "no server is known; the token needs service:read for \"consul\", and node:read for the servers"
             );
         }
     }
 
-    private string Own => _snapshot.Site.Datacenter;
+    private string Own => _snapshot.AgentSettings.Datacenter;
 
     /// <summary>Null for a gateway that does not expose servers.</summary>
-    public static ServerRoutes? Of(Snapshot snapshot, NodeService gateway) =>
-        MetadataRules.ExposesServers(gateway) ? new ServerRoutes(snapshot) : null;
+    public static ServerRoutes? Of(RenderContext context, NodeService gateway) =>
+        MetadataRules.ExposesServers(gateway) ? new ServerRoutes(context) : null;
 
     /// <summary>The datacenters that the WAN pool knows, and those that it will know once the gateways connect them.</summary>
     public IEnumerable<string> With(IEnumerable<string> datacenters) =>
@@ -95,7 +95,7 @@ internal sealed class ServerRoutes
     }
 
     private string NameOf(string datacenter) =>
-        $"server.{datacenter}.{(_snapshot.Site.Domains is [var domain, ..] ? domain : "consul")}";
+        $"server.{datacenter}.{(_snapshot.AgentSettings.Domains is [var domain, ..] ? domain : "consul")}";
 
     /// <summary>The server port of one node, or of all for null.</summary>
     private sealed record ServerAssignment(string Cluster, string? Node) : Assignment
@@ -104,9 +104,9 @@ internal sealed class ServerRoutes
 
         public override bool IsCommon => true;
 
-        protected override XdsResource? Render(Snapshot snapshot)
+        protected override XdsResource? Render(RenderContext context)
         {
-            var servers = snapshot.Read(new ServerNodesQuery());
+            var servers = context.Read(new ServerNodesQuery());
             var endpoints =
                 from server in servers ?? []
                 where (Node ?? server.Node) == server.Node
@@ -125,7 +125,7 @@ internal sealed class ServerRoutes
                 ClusterName = Cluster,
                 Endpoints = { new LocalityLbEndpoints { LbEndpoints = { endpoints } } },
             };
-            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
+            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
             {
                 IsPlaceholder = servers is null,
             };

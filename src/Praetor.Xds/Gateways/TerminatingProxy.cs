@@ -11,28 +11,28 @@ namespace Praetor.Xds.Gateways;
 /// <summary>Puts together the resources of a terminating gateway: at each address a listener with a filter chain for each name that it serves.</summary>
 internal static class TerminatingProxy
 {
-    public static ResourceSet Render(Snapshot snapshot, ProxyRegistration proxy)
+    public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
     {
-        var gateway = Gateway.Of(snapshot, proxy);
-        var resources = new ResourceSet(snapshot.Budget)
+        var gateway = Gateway.Of(context, proxy);
+        var resources = new ResourceSet(context.Budget)
         {
-            AnsweredWhenEmpty = [ResourceType.Cluster],
+            SentWhenEmpty = [ResourceType.Cluster],
             HasAllListeners = true,
         };
-        resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
-        var entrances = EntrancesOf(snapshot, gateway);
+        resources.Add(context.Read(new JwtProviders())?.Clusters);
+        var entrances = EntrancesOf(context, gateway);
         entrances.ForEach(it => resources.Add(it.Resources));
-        foreach (var address in BindAddress.AllOf(snapshot, proxy.Service))
+        foreach (var address in BindAddress.AllOf(context, proxy.Service))
         {
             var listener = gateway.Style.NewListener(
-                snapshot,
+                context,
                 address.Name,
                 Basics.AddressOf(address.Host, address.Port),
                 TrafficDirection.Inbound
             );
 
             // Envoy needs one chain. In Consul this one also takes TLS, and so leads past the intentions to every cluster that has no chain.
-            var last = ServerNames.ToClusterOfName(snapshot, gateway.Style, $"terminating_gateway.{address.Name}");
+            var last = ServerNames.ToClusterOfName(context, gateway.Style, $"terminating_gateway.{address.Name}");
             last.FilterChainMatch = new FilterChainMatch { TransportProtocol = "raw_buffer" };
             listener.FilterChains.Add(entrances.Select(static it => it.Chain).Append(last));
             listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
@@ -43,14 +43,14 @@ internal static class TerminatingProxy
     }
 
     /// <summary>The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. That service keeps the name, for both its chain and its cluster.</summary>
-    private static List<Entrance> EntrancesOf(Snapshot snapshot, Gateway gateway)
+    private static List<Entrance> EntrancesOf(RenderContext context, Gateway gateway)
     {
         var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);
-        var links = snapshot.Read(new GatewayLinksQuery(gateway.Name)) ?? [];
+        var links = context.Read(new GatewayLinksQuery(gateway.Name)) ?? [];
         var entrances =
             from link in links
             where link.GatewayKind == ServiceKinds.TerminatingGateway
-            from entrance in snapshot.Read(new LinkEntrances(gateway, link)) ?? []
+            from entrance in context.Read(new LinkEntrances(gateway, link)) ?? []
             orderby link.Service.Name.Count(static it => it == '.') descending
             select (link.Service.Name, entrance);
         foreach (var (service, entrance) in entrances)
@@ -60,7 +60,7 @@ internal static class TerminatingProxy
                 || !byName.TryAdd(NameCase.Lower(entrance.Name), entrance)
             )
             {
-                snapshot.Note(ServerNames.TakenNote(service, entrance.Name));
+                context.Note(ServerNames.TakenNote(service, entrance.Name));
             }
         }
 

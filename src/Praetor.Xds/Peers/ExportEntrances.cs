@@ -12,7 +12,7 @@ namespace Praetor.Xds.Peers;
 /// Makes the filter chains at which peers reach the exported services through a mesh gateway, and adds what lies behind them. TCP is passed
 /// on as it is. For HTTP the gateway ends the peer's TLS, routes each request, and names the caller to the sidecar in a header.
 /// </summary>
-internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, ResourceSet resources)
+internal sealed class ExportEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {
     private TrustedPeers? _peers;
 
@@ -22,12 +22,12 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
     /// <summary>One chain for each service. A service that cannot be rendered is left out.</summary>
     public List<FilterChain> Add(TrustRoots roots) =>
         [
-            .. (snapshot.Read(new ExportsQuery()) ?? [])
+            .. (context.Read(new ExportsQuery()) ?? [])
                 .DistinctBy(it => NameCase.Lower(it.ServerNameIn(roots)))
                 .Where(static it => !it.Service.Contains('*', StringComparison.Ordinal))
                 .GroupBy(static it => it.Service, StringComparer.Ordinal)
                 .Select(it =>
-                    snapshot.Attempt(
+                    context.Attempt(
                         $"the exported service {GoQuote.Quote(it.Key)} is left out",
                         () => ChainOf(it.Key, [.. it], roots)
                     )
@@ -39,7 +39,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
     {
         var query = new ChainQuery(service);
         var clusters = new UpstreamClusters(
-            new UpstreamTarget(service) { Chain = query, RenamedServices = snapshot.RenamedServices },
+            new UpstreamTarget(service) { Chain = query, RenamedServices = context.RenamedServices },
             gateway.Name,
             gateway.Style.FetchTimeout
         )
@@ -47,7 +47,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
             IsExported = true,
             Place = gateway.Place,
         };
-        if (new BackendPart(clusters).AddTo(resources, snapshot) is not { } backend)
+        if (new BackendPart(clusters).AddTo(resources, context) is not { } backend)
         {
             return null;
         }
@@ -59,17 +59,17 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
         var statPrefix = $"mesh_gateway_local_peered.{backend.Chain.StatName()}";
         if (!Protocols.IsHttp(backend.Chain.Protocol))
         {
-            chain.Filters.Add(gateway.Style.Tcp(snapshot, statPrefix, backend.Cluster));
+            chain.Filters.Add(gateway.Style.Tcp(context, statPrefix, backend.Cluster));
             return chain;
         }
 
-        if (MeshIdentity.OfMeshGateway(snapshot) is not { } identity)
+        if (MeshIdentity.OfMeshGateway(context) is not { } identity)
         {
             return null;
         }
 
         // Only the peers to which this service is exported: any peer can send the SNI of another.
-        _peers ??= TrustedPeers.Of(snapshot, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
+        _peers ??= TrustedPeers.Of(context, new CallerBundlesQuery(gateway.Name, IsOfMeshGateway: true));
         var peers = new TrustedPeers([.. exports.Select(it => _peers.Find(it.Peer)).OfType<PeerBundle>()]);
 
         // In the recording, where only service-defaults set the protocol, Consul offers no protocol by ALPN.
@@ -78,7 +78,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
             peers
         );
         chain.Filters.Add(RouterOf(service, backend, statPrefix));
-        snapshot.Budget.Charge(chain.CalculateSize());
+        context.Budget.Charge(chain.CalculateSize());
         return chain;
     }
 
@@ -90,7 +90,7 @@ internal sealed class ExportEntrances(Snapshot snapshot, Gateway gateway, Resour
         Routes.Add(service);
 
         // The header is replaced, because the intentions of the sidecar take its first element for the caller.
-        var manager = gateway.Style.Http(snapshot, statPrefix, backend.Chain.Protocol, []);
+        var manager = gateway.Style.Http(context, statPrefix, backend.Chain.Protocol, []);
         ListenerStyle.ForwardCaller(manager);
         manager.ForwardClientCertDetails = HttpConnectionManager.Types.ForwardClientCertDetails.SanitizeSet;
         return gateway.Style.WithRoutesNamed(manager, service);

@@ -21,7 +21,7 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
 
     /// <summary>Gives a cluster its endpoints: the peer's mesh gateways, or in the mode <c>local</c> our own.</summary>
     /// <returns>The load assignment that the cluster needs; null if it has become the cluster of a host name.</returns>
-    public LoadAssignment? Connect(Snapshot snapshot, Cluster cluster, string gatewayMode)
+    public LoadAssignment? Connect(RenderContext context, Cluster cluster, string gatewayMode)
     {
         var instances = new LoadAssignment(cluster.Name, new ImportedInstancesQuery(Service));
         if (gatewayMode == "local")
@@ -29,7 +29,7 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
             return instances with { Gateways = new MeshGatewaysQuery("") };
         }
 
-        if (snapshot.Read(new InstanceSurvey(instances))?.Named is not { } endpoint)
+        if (context.Read(new InstanceSurvey(instances))?.Named is not { } endpoint)
         {
             return instances;
         }
@@ -40,16 +40,16 @@ internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms 
 }
 
 /// <summary>Checks what a peer says about a service. It has no value without the peer's roots.</summary>
-internal sealed record ImportedService(PeerService Service) : Part<Import>
+internal sealed record ImportedService(PeerService Service) : Derived<Import>
 {
     public override string Subject => $"the service {Service.Subject}";
 
     public override bool IsCommon => true;
 
     /// <summary>The roots of a peer; null, with a note, while there are none.</summary>
-    public static PeerBundle? BundleOf(Snapshot snapshot, string peer)
+    public static PeerBundle? BundleOf(RenderContext context, string peer)
     {
-        var bundles = snapshot.Read(new PeerBundleQuery(peer));
+        var bundles = context.Read(new PeerBundleQuery(peer));
         if (bundles is [var bundle] && TrustedPeers.IsUsable(bundle))
         {
             return bundle;
@@ -57,7 +57,7 @@ internal sealed record ImportedService(PeerService Service) : Part<Import>
 
         if (bundles is not null)
         {
-            snapshot.Note(
+            context.Note(
                 $"the peer {GoQuote.Quote(peer)} has sent no usable root certificates. Check the peering with \"praetor peering read\""
             );
         }
@@ -65,10 +65,10 @@ internal sealed record ImportedService(PeerService Service) : Part<Import>
         return null;
     }
 
-    protected override Import? Render(Snapshot snapshot)
+    protected override Import? Render(RenderContext context)
     {
-        var said = snapshot.Read(new ImportedInstancesQuery(Service))?.Terms ?? new PeerTerms("", [], "");
-        if (BundleOf(snapshot, Service.Peer) is not { } bundle)
+        var said = context.Read(new ImportedInstancesQuery(Service))?.Terms ?? new PeerTerms("", [], "");
+        if (BundleOf(context, Service.Peer) is not { } bundle)
         {
             return null;
         }
@@ -82,13 +82,13 @@ internal sealed record ImportedService(PeerService Service) : Part<Import>
             .ToList();
         if (identities.Count < said.Identities.Count || (!isOwnName && said.ServerName.Length > 0))
         {
-            snapshot.Note($"{Subject}: an SNI or a SPIFFE ID outside the peer's trust domain is ignored");
+            context.Note($"{Subject}: an SNI or a SPIFFE ID outside the peer's trust domain is ignored");
         }
 
         // An empty list would accept every certificate of the peer. No leaf has the ID of the authority.
         var terms = new PeerTerms(
             isOwnName ? said.ServerName : "",
-            identities.Count > 0 ? identities : [new AuthoritySpiffeId(bundle.TrustDomain).ToString()],
+            identities.Count > 0 ? identities : [new CASpiffeId(bundle.TrustDomain).ToString()],
             NameCase.Lower(said.Protocol)
         );
         return new Import(Service, bundle, terms);

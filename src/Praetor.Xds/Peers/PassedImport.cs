@@ -16,13 +16,13 @@ internal sealed record PassedImport(Gateway Gateway, PeerService Service, Upstre
 
     public override bool IsCommon => true;
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
-        var resources = new ResourceSet(snapshot.Budget);
-        if (snapshot.Read(new ImportedService(Service)) is { Terms.ServerName: { Length: > 0 } name })
+        var resources = new ResourceSet(context.Budget);
+        if (context.Read(new ImportedService(Service)) is { Terms.ServerName: { Length: > 0 } name })
         {
             var instances = new LoadAssignment(name, new ImportedInstancesQuery(Service));
-            var cluster = Gateway.Reaching(snapshot, instances, resources);
+            var cluster = Gateway.Reaching(context, instances, resources);
             cluster.UpstreamConnectionOptions = Keepalive;
             resources.Add(cluster);
         }

@@ -18,26 +18,26 @@ internal sealed record PeerPassages(
 {
     /// <summary>Adds clusters and routes. Peers choose the names of some, so the gateway's own must be added before: the first of a name stays.</summary>
     public static PeerPassages Add(
-        Snapshot snapshot,
+        RenderContext context,
         Gateway gateway,
         ResourceSet resources,
         UpstreamConnectionOptions? keepalive
     )
     {
         var (exports, streams) = (
-            new ExportEntrances(snapshot, gateway, resources),
-            new StreamEntrances(snapshot, gateway, resources)
+            new ExportEntrances(context, gateway, resources),
+            new StreamEntrances(context, gateway, resources)
         );
-        if (snapshot.Require(new RootsQuery()) is not { } roots)
+        if (context.Require(new RootsQuery()) is not { } roots)
         {
             return new([], [], streams);
         }
 
         streams.Add(roots, keepalive);
         var chains = exports.Add(roots);
-        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
+        foreach (var import in context.Read(new ImportsQuery()) ?? [])
         {
-            resources.Add(snapshot.Read(new PassedImport(gateway, import, keepalive)));
+            resources.Add(context.Read(new PassedImport(gateway, import, keepalive)));
         }
 
         return new(chains, exports.Routes, streams);

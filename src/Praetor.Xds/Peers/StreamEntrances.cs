@@ -15,23 +15,23 @@ namespace Praetor.Xds.Peers;
 /// With <c>PeerThroughMeshGateways</c>, has a mesh gateway pass on the streams of peerings by their SNI: those of peers to our servers, and those of
 /// our servers to peers. Their TLS is from server to server.
 /// </summary>
-internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, ResourceSet resources)
+internal sealed class StreamEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {
     private readonly List<(string ServerName, string StatPrefix)> _passed = [];
 
     /// <summary>Adds a cluster for our own servers, and one for the servers of each peer that this cluster dials.</summary>
     public void Add(TrustRoots roots, UpstreamConnectionOptions? keepalive)
     {
-        if (MeshIdentity.MeshOf(snapshot)?.Peering?.PeerThroughMeshGateways != true)
+        if (MeshIdentity.MeshOf(context)?.Peering?.PeerThroughMeshGateways != true)
         {
             return;
         }
 
-        var own = $"server.{snapshot.Site.Datacenter}.peering.{roots.TrustDomain}";
+        var own = $"server.{context.AgentSettings.Datacenter}.peering.{roots.TrustDomain}";
         resources.Add(new OwnServers(own));
         resources.Add(Clusters.Discovered(own, gateway.ConnectTimeout, gateway.Style.FetchTimeout));
         _passed.Add((own, "mesh_gateway_local_peering_server"));
-        foreach (var peer in (snapshot.Read(new DialedServersQuery()) ?? []).GroupBy(static it => it.ServerName))
+        foreach (var peer in (context.Read(new DialedServersQuery()) ?? []).GroupBy(static it => it.ServerName))
         {
             // The name is from the peer's token, and must not take the connections of a service or of our servers.
             if (
@@ -42,7 +42,7 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
                 || NameCase.Same(peer.Key, own)
             )
             {
-                snapshot.Note(
+                context.Note(
                     $"the peering stream to {GoQuote.Quote(peer.Key)} is not forwarded, because that is not a valid server name for a peer"
                 );
                 continue;
@@ -63,8 +63,8 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
             Filters =
             {
                 gateway.Style.Tcp(
-                    snapshot,
-                    $"{it.StatPrefix}.{address.Name}.{snapshot.Site.Datacenter}",
+                    context,
+                    $"{it.StatPrefix}.{address.Name}.{context.AgentSettings.Datacenter}",
                     it.ServerName
                 ),
             },
@@ -105,14 +105,14 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
 
-        protected abstract IEnumerable<LbEndpoint>? Find(Snapshot snapshot);
+        protected abstract IEnumerable<LbEndpoint>? Find(RenderContext context);
 
-        protected override XdsResource? Render(Snapshot snapshot)
+        protected override XdsResource? Render(RenderContext context)
         {
-            var found = Find(snapshot)?.Where(HasIP).ToList();
+            var found = Find(context)?.Where(HasIP).ToList();
             if (found is [])
             {
-                snapshot.Note($"{Subject}: there is none");
+                context.Note($"{Subject}: there is none");
             }
 
             var assignment = new ClusterLoadAssignment
@@ -120,7 +120,7 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
                 ClusterName = Cluster,
                 Endpoints = { new LocalityLbEndpoints { LbEndpoints = { found ?? [] } } },
             };
-            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
+            return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
             {
                 IsPlaceholder = found is null,
             };
@@ -130,8 +130,8 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
     /// <summary>A failed server is marked, so that a peer does not spend an attempt on it.</summary>
     private sealed record OwnServers(string Cluster) : Servers(Cluster)
     {
-        protected override IEnumerable<LbEndpoint>? Find(Snapshot snapshot) =>
-            snapshot
+        protected override IEnumerable<LbEndpoint>? Find(RenderContext context) =>
+            context
                 .Read(new PeeringPortsQuery())
                 ?.All.Select(static it =>
                 {
@@ -144,8 +144,8 @@ internal sealed class StreamEntrances(Snapshot snapshot, Gateway gateway, Resour
 
     private sealed record PeerServers(string Cluster) : Servers(Cluster)
     {
-        protected override IEnumerable<LbEndpoint>? Find(Snapshot snapshot) =>
-            snapshot.Read(new DialedServersQuery()) is { } all
+        protected override IEnumerable<LbEndpoint>? Find(RenderContext context) =>
+            context.Read(new DialedServersQuery()) is { } all
                 ? EndpointsOf(all.Where(it => it.ServerName == Cluster))
                 : null;
     }

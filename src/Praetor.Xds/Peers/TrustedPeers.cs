@@ -14,9 +14,9 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
     public static TrustedPeers None { get; } = new([]);
 
     /// <summary>None if the servers refuse the query.</summary>
-    public static TrustedPeers Of(Snapshot snapshot, CallerBundlesQuery query)
+    public static TrustedPeers Of(RenderContext context, CallerBundlesQuery query)
     {
-        if (snapshot.Read(query) is not { Count: > 0 } bundles || snapshot.Require(new RootsQuery()) is not { } own)
+        if (context.Read(query) is not { Count: > 0 } bundles || context.Require(new RootsQuery()) is not { } own)
         {
             return None;
         }
@@ -42,7 +42,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
             }
             else
             {
-                snapshot.Note(
+                context.Note(
                     $"the root certificates of the peer {GoQuote.Quote(bundle.Peer)} are not trusted: {fault}"
                 );
             }

@@ -10,7 +10,7 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>The sink and the format of a proxy's access logs, as a typed configuration.</summary>
-internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
+internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
 {
     public override string Subject => "the access logs";
 
@@ -20,14 +20,14 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
     public override bool IsCommon => true;
 
     /// <summary>The log of connections or requests that a filter has handled; none if logs are off or cannot be made.</summary>
-    public static IEnumerable<AccessLog> OfFilter(Snapshot snapshot, AccessLogsConfig logs) =>
-        logs.Enabled && snapshot.Read(new AccessLogSink(logs)) is { } sink
+    public static IEnumerable<AccessLog> OfFilter(RenderContext context, AccessLogsConfig logs) =>
+        logs.Enabled && context.Read(new AccessLogSink(logs)) is { } sink
             ? [new AccessLog { Name = "Consul Listener Filter Log", TypedConfig = sink }]
             : [];
 
     /// <summary>The log of connections for which a listener has no filter.</summary>
-    public static IEnumerable<AccessLog> OfListener(Snapshot snapshot, AccessLogsConfig logs) =>
-        logs is { Enabled: true, DisableListenerLogs: false } && snapshot.Read(new AccessLogSink(logs)) is { } sink
+    public static IEnumerable<AccessLog> OfListener(RenderContext context, AccessLogsConfig logs) =>
+        logs is { Enabled: true, DisableListenerLogs: false } && context.Read(new AccessLogSink(logs)) is { } sink
             ?
             [
                 new AccessLog
@@ -39,7 +39,7 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
             ]
             : [];
 
-    protected override Any? Render(Snapshot snapshot)
+    protected override Any? Render(RenderContext context)
     {
         SubstitutionFormatString format = Logs is { TextFormat.Length: > 0, JsonFormat.Length: 0 }
             ? new()
@@ -61,7 +61,7 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Part<Any>
             "file" => new FileAccessLog { Path = Logs.Path, LogFormat = format },
             _ => throw new RenderException("the type must be stdout, stderr or file"),
         };
-        snapshot.Budget.Charge(sink.CalculateSize());
+        context.Budget.Charge(sink.CalculateSize());
         return Basics.Pack(sink);
     }
 }

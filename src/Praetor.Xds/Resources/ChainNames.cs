@@ -20,12 +20,12 @@ internal static class ChainNames
     public const string ExportedPrefix = "exported~";
 
     /// <summary>A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the peer's trust domain.</summary>
-    /// <param name="snapshot">The facts.</param>
+    /// <param name="context">The facts.</param>
     /// <param name="upstream">Names the chain. The result is null if it has none.</param>
     /// <param name="isExported">Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.</param>
-    public static DiscoveryChain? Read(Snapshot snapshot, UpstreamTarget upstream, bool isExported = false)
+    public static DiscoveryChain? Read(RenderContext context, UpstreamTarget upstream, bool isExported = false)
     {
-        var chain = upstream.Chain is { } query ? snapshot.Read(query) : null;
+        var chain = upstream.Chain is { } query ? context.Read(query) : null;
         var renamed = upstream.RenamedServices.Split(Separator, StringSplitOptions.RemoveEmptyEntries);
         return
             chain?.Targets is { } targets
@@ -50,7 +50,7 @@ internal static class ChainNames
             isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)
             : target.Peer.Length == 0 ? target.Name
             : new PeerService(target.Service, target.Peer).ClusterIn(
-                ImportedService.BundleOf(snapshot, target.Peer)?.TrustDomain ?? "unknown"
+                ImportedService.BundleOf(context, target.Peer)?.TrustDomain ?? "unknown"
             );
     }
 

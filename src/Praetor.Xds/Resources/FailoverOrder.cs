@@ -10,33 +10,38 @@ internal static class FailoverOrder
     private const long BytesPerTarget = 4 * 1024;
 
     /// <summary>With <c>order-by-locality</c>: those in the caller's region, those in the policy's regions in that order, the others.</summary>
-    public static IEnumerable<string> Of(Snapshot snapshot, DiscoveryChain chain, ChainFailover? failover, Place caller)
+    public static IEnumerable<string> Of(
+        RenderContext context,
+        DiscoveryChain chain,
+        ChainFailover? failover,
+        Place caller
+    )
     {
         if (failover is not { Policy.Mode: "order-by-locality", Targets: { } targets })
         {
             return failover?.Targets ?? [];
         }
 
-        snapshot.Budget.Charge(targets.Count * BytesPerTarget);
+        context.Budget.Charge(targets.Count * BytesPerTarget);
         var ranks = new Dictionary<string, int>(StringComparer.Ordinal);
         foreach (var region in (failover.Policy.Regions ?? []).Prepend(caller.Region).Where(static it => it.Length > 0))
         {
-            snapshot.Budget.Charge(region.Length);
+            context.Budget.Charge(region.Length);
             ranks.TryAdd(region, ranks.Count);
         }
 
-        return targets.OrderBy(id => ranks.GetValueOrDefault(RegionOf(snapshot, chain.TargetOf(id)), ranks.Count));
+        return targets.OrderBy(id => ranks.GetValueOrDefault(RegionOf(context, chain.TargetOf(id)), ranks.Count));
     }
 
-    private static string RegionOf(Snapshot snapshot, ChainTarget target) =>
+    private static string RegionOf(RenderContext context, ChainTarget target) =>
         (
             target.Peer.Length > 0
                 ? target.Locality?.Region
-                : snapshot.Read(new MainRegion(UpstreamClusters.InstancesOf(target, snapshot.Site)))
+                : context.Read(new MainRegion(UpstreamClusters.InstancesOf(target, context.AgentSettings)))
         ) ?? "";
 
     /// <summary>The region of most instances; empty if none has one. It stays when only health changes, so no cluster is rendered then.</summary>
-    private sealed record MainRegion(InstancesQuery Query) : Part<string>
+    private sealed record MainRegion(InstancesQuery Query) : Derived<string>
     {
         public override string Subject => Query.Subject;
 
@@ -44,8 +49,8 @@ internal static class FailoverOrder
 
         public override bool IsCommon => Query.IsCommon;
 
-        protected override string? Render(Snapshot snapshot) =>
-            (snapshot.Read(Query)?.All ?? [])
+        protected override string? Render(RenderContext context) =>
+            (context.Read(Query)?.All ?? [])
                 .Select(static it => it.Place.Region)
                 .Where(static it => it.Length > 0)
                 .CountBy(static it => it, StringComparer.Ordinal)

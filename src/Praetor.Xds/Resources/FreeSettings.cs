@@ -9,7 +9,7 @@ namespace Praetor.Xds.Resources;
 /// Reads the free-form <c>Config</c> of a proxy or an upstream as Consul does: keys in any case, and numbers also as text. A value that cannot be
 /// used is noted, and counts as not set.
 /// </summary>
-internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? values, Snapshot snapshot)
+internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? values, RenderContext context)
 {
     // Ten years, so that no duration overflows.
     private const long MillisecondsMax = 315_360_000_000;
@@ -58,7 +58,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             (found is IReadOnlyList<object?> and [var only] ? only : found) as IReadOnlyDictionary<string, object?>;
         return new(
             inner ?? (found is null ? null : Unusable<IReadOnlyDictionary<string, object?>>(key, "a map")),
-            snapshot
+            context
         )
         {
             IsInner = true,
@@ -94,7 +94,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
             return values?[key];
         }
 
-        snapshot.Budget.Charge(values.Count);
+        context.Budget.Charge(values.Count);
         var joined = IsInner ? key.Replace("_", "", StringComparison.Ordinal) : key;
         return values
             .FirstOrDefault(it => Ascii.EqualsIgnoreCase(it.Key, key) || Ascii.EqualsIgnoreCase(it.Key, joined))
@@ -103,7 +103,7 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
 
     private T? Unusable<T>(string key, string wanted)
     {
-        snapshot.Note($"the setting {key} is ignored: it must be {wanted}");
+        context.Note($"the setting {key} is ignored: it must be {wanted}");
         return default;
     }
 }

@@ -29,7 +29,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <summary>The setting <c>max_request_headers_kb</c>; null for Envoy's default.</summary>
     public uint? HeadersKiB { get; init; }
 
-    /// <inheritdoc cref="Fact.TextLength"/>
+    /// <inheritdoc cref="NodeKey.TextLength"/>
     public long TextLength => TracingJson.Length + new AccessLogSink(Logs).TextLength;
 
     public static ListenerStyle Of(ConnectProxyConfig proxy, FreeSettings settings) =>
@@ -45,7 +45,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         };
 
     /// <summary>A listener without filters. Its name ends with its address.</summary>
-    public Listener NewListener(Snapshot snapshot, string name, Address address, TrafficDirection direction) =>
+    public Listener NewListener(RenderContext context, string name, Address address, TrafficDirection direction) =>
         new()
         {
             Name = address.SocketAddress is { } socket
@@ -53,28 +53,28 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
                 : $"{name}:{address.Pipe.Path}",
             Address = address,
             TrafficDirection = direction,
-            AccessLog = { AccessLogSink.OfListener(snapshot, Logs) },
+            AccessLog = { AccessLogSink.OfListener(context, Logs) },
         };
 
     /// <summary>The filter that sends connections to a cluster.</summary>
-    public Filter Tcp(Snapshot snapshot, string statPrefix, string cluster) =>
+    public Filter Tcp(RenderContext context, string statPrefix, string cluster) =>
         FilterOf(
             "envoy.filters.network.tcp_proxy",
             new TcpProxy
             {
                 StatPrefix = StatPrefixOf(statPrefix),
                 Cluster = cluster,
-                AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
+                AccessLog = { AccessLogSink.OfFilter(context, Logs) },
             }
         );
 
     /// <summary>The manager of HTTP connections, without routes.</summary>
-    /// <param name="snapshot">For logs and tracing.</param>
+    /// <param name="context">For logs and tracing.</param>
     /// <param name="statPrefix">Names it in statistics.</param>
     /// <param name="protocol"><c>http</c>, <c>http2</c> or <c>grpc</c>.</param>
     /// <param name="filters">What stands before the router.</param>
     public HttpConnectionManager Http(
-        Snapshot snapshot,
+        RenderContext context,
         string statPrefix,
         string protocol,
         IEnumerable<HttpFilter> filters
@@ -91,10 +91,10 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
             // Envoy begins no trace by itself, and passes on those of the application.
             Tracing =
-                (TracingJson.Length > 0 ? snapshot.Read(new UsersTracing(TracingJson)) : null)
+                (TracingJson.Length > 0 ? context.Read(new UsersTracing(TracingJson)) : null)
                 ?? new Tracing { RandomSampling = new() },
             Http2ProtocolOptions = protocol is "http2" or "grpc" ? new Http2ProtocolOptions() : null,
-            AccessLog = { AccessLogSink.OfFilter(snapshot, Logs) },
+            AccessLog = { AccessLogSink.OfFilter(context, Logs) },
             MaxRequestHeadersKb = HeadersKiB,
             UpgradeConfigs = { new HttpConnectionManager.Types.UpgradeConfig { UpgradeType = "websocket" } },
         };
@@ -199,7 +199,7 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     /// <summary>A colon would end the name of a metric in statsd.</summary>
     private static string StatPrefixOf(string name) => name.Replace(':', '_');
 
-    private sealed record UsersTracing(string Json) : Part<Tracing>
+    private sealed record UsersTracing(string Json) : Derived<Tracing>
     {
         public override string Subject => "the setting envoy_listener_tracing_json";
 
@@ -207,9 +207,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
 
         public override bool IsCommon => true;
 
-        protected override Tracing? Render(Snapshot snapshot)
+        protected override Tracing? Render(RenderContext context)
         {
-            snapshot.Budget.Charge(Json.Length);
+            context.Budget.Charge(Json.Length);
             return EnvoyJson.Parse<Tracing>(Json);
         }
     }

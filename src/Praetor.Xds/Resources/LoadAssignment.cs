@@ -7,7 +7,7 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Resources;
 
 /// <summary>A part whose value is a load assignment.</summary>
-internal abstract record Assignment : Part<XdsResource>;
+internal abstract record Assignment : Derived<XdsResource>;
 
 /// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
 /// <param name="Cluster">The cluster's name.</param>
@@ -40,15 +40,15 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     public override bool IsRemote => Query.IsRemote && Gateways is not { IsCommon: false, IsRemote: false };
 
     /// <summary>While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its listeners.</summary>
-    protected override XdsResource? Render(Snapshot snapshot)
+    protected override XdsResource? Render(RenderContext context)
     {
-        var instances = snapshot.Read(Query)?.All;
-        var called = Gateways is null ? instances : snapshot.Read(Gateways)?.All;
+        var instances = context.Read(Query)?.All;
+        var called = Gateways is null ? instances : context.Read(Gateways)?.All;
         var isKnown = instances is not null && called is not null;
         var isAnyHealthy = instances?.Any(IsHealthy) == true;
         if (isKnown && !MayBeEmpty && (!isAnyHealthy || called is []))
         {
-            snapshot.Note(
+            context.Note(
                 instances is [] && Query is MeshInstancesQuery { IsBehindGateway: true }
                     ? $"{Query.Subject}: there is none"
                 : instances is [] && Query is ImportedInstancesQuery
@@ -65,8 +65,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             if (Basics.IPOf(instance.Host) is null || instance.Port is < 0 or > ushort.MaxValue)
             {
                 // Envoy would reject the endpoints of all clusters in the response.
-                snapshot.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
-                snapshot.Budget.Charge(BytesPerOmitted);
+                context.Note($"{(Gateways ?? Query).Subject}: one is left out, because it has no IP address and port");
+                context.Budget.Charge(BytesPerOmitted);
                 continue;
             }
 
@@ -85,7 +85,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
             .Select(static (group, at) => new LocalityLbEndpoints { Priority = (uint)at, LbEndpoints = { group } })
             .DefaultIfEmpty(new LocalityLbEndpoints());
         var assignment = new ClusterLoadAssignment { ClusterName = Cluster, Endpoints = { priorities } };
-        return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, snapshot.Budget) with
+        return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
         {
             IsPlaceholder = !isKnown,
         };

@@ -18,21 +18,25 @@ namespace Praetor.Xds.Resources;
 internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfig Mesh)
 {
     /// <summary>That of a service; null while a piece is missing, and the proxy then waits.</summary>
-    public static MeshIdentity? Of(Snapshot snapshot, string service) =>
-        (snapshot.Require(new ServiceLeafQuery(service)), snapshot.Require(new RootsQuery()), MeshOf(snapshot))
+    public static MeshIdentity? Of(RenderContext renderContext, string service) =>
+        (
+            renderContext.Require(new ServiceLeafQuery(service)),
+            renderContext.Require(new RootsQuery()),
+            MeshOf(renderContext)
+        )
             is ({ } leaf, { } roots, { } mesh)
             ? new(leaf, roots, mesh)
             : null;
 
     /// <summary>That of a mesh gateway; null while a piece is missing. If the token may not have the leaf, the gateway goes on without it.</summary>
-    public static MeshIdentity? OfMeshGateway(Snapshot snapshot) =>
-        (snapshot.Read(new MeshGatewayLeafQuery()), snapshot.Require(new RootsQuery()), MeshOf(snapshot))
+    public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
+        (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), MeshOf(renderContext))
             is ({ } leaf, { } roots, { } mesh)
             ? new(leaf, roots, mesh)
             : null;
 
-    public static MeshConfig? MeshOf(Snapshot snapshot) =>
-        snapshot.Require(EntriesQuery.Mesh) is { } entries
+    public static MeshConfig? MeshOf(RenderContext renderContext) =>
+        renderContext.Require(EntriesQuery.Mesh) is { } entries
             ? (entries is [var entry, ..] ? entry.As<MeshConfig>() : MeshConfig.Empty)
             : null;
 

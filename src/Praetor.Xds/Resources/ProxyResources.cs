@@ -9,7 +9,7 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>All that a proxy should have: the fact that its stream follows.</summary>
-internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSet>
+internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<ResourceSet>
 {
     /// <summary>The version of Envoy that the proxy has named; null for another program.</summary>
     public Version? EnvoyVersion { get; init; }
@@ -24,12 +24,12 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Part<ResourceSe
 
     public override bool OmitsLateParts => IsOverdue;
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
-        var resources = snapshot.Require(new ProxyPlan(Proxy, EnvoyVersion, IsOverdue))?.WithAssignments(snapshot);
+        var resources = context.Require(new ProxyPlan(Proxy, EnvoyVersion, IsOverdue))?.WithAssignments(context);
         if (resources is not null && Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
-            resources.Leaf = snapshot.Read(new ServiceLeafQuery(Proxy.Identity));
+            resources.Leaf = context.Read(new ServiceLeafQuery(Proxy.Identity));
         }
 
         return resources;
@@ -49,59 +49,59 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
     /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not be able to keep old
     /// intentions in force. So the two kinds of proxies that enforce intentions handle the error themselves.
     /// </summary>
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
         try
         {
-            return RenderAll(snapshot);
+            return RenderAll(context);
         }
         catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.ConnectProxy)
         {
-            snapshot.Restart($"{Subject}: {fault.Message}. The proxy receives updates only for its inbound listener");
-            var inbound = Sidecar.Render(snapshot, Proxy, ExtensionPass.AuthorizationServices(snapshot, Proxy));
-            return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, inbound);
+            context.Restart($"{Subject}: {fault.Message}. The proxy receives updates only for its inbound listener");
+            var inbound = Sidecar.Render(context, Proxy, ExtensionPass.AuthorizationServices(context, Proxy));
+            return ExtensionPass.Apply(context, Proxy, EnvoyVersion, inbound);
         }
         catch (TooLargeException fault) when (Proxy.Service.Kind == ServiceKinds.TerminatingGateway)
         {
             // One listener contains the intentions of all linked services.
-            snapshot.Restart($"{Subject}: {fault.Message}. Its listeners are closed");
-            return new ResourceSet(snapshot.Budget) { HasAllListeners = true };
+            context.Restart($"{Subject}: {fault.Message}. Its listeners are closed");
+            return new ResourceSet(context.Budget) { HasAllListeners = true };
         }
     }
 
-    private ResourceSet RenderAll(Snapshot snapshot)
+    private ResourceSet RenderAll(RenderContext context)
     {
-        var resources = RenderKind(snapshot);
+        var resources = RenderKind(context);
         if (resources.Displaced is { } displaced)
         {
             foreach (var service in displaced)
             {
-                snapshot.Note(
+                context.Note(
                     $"the clusters of {GoQuote.Quote(service)} were renamed, because one of them has the name of another service's cluster"
                 );
             }
 
-            snapshot.RenamedServices = string.Join(ChainNames.Separator, displaced);
-            resources = RenderKind(snapshot);
+            context.RenamedServices = string.Join(ChainNames.Separator, displaced);
+            resources = RenderKind(context);
         }
 
-        return ExtensionPass.Apply(snapshot, Proxy, EnvoyVersion, resources);
+        return ExtensionPass.Apply(context, Proxy, EnvoyVersion, resources);
     }
 
-    private ResourceSet RenderKind(Snapshot snapshot) =>
+    private ResourceSet RenderKind(RenderContext context) =>
         Proxy.Service.Kind switch
         {
-            ServiceKinds.ConnectProxy => Sidecar.Render(snapshot, Proxy),
-            ServiceKinds.TerminatingGateway => TerminatingProxy.Render(snapshot, Proxy),
-            ServiceKinds.IngressGateway => IngressProxy.Render(snapshot, Proxy),
-            ServiceKinds.MeshGateway => MeshProxy.Render(snapshot, Proxy),
-            ServiceKinds.ApiGateway => ApiProxy.Render(snapshot, Proxy),
+            ServiceKinds.ConnectProxy => Sidecar.Render(context, Proxy),
+            ServiceKinds.TerminatingGateway => TerminatingProxy.Render(context, Proxy),
+            ServiceKinds.IngressGateway => IngressProxy.Render(context, Proxy),
+            ServiceKinds.MeshGateway => MeshGatewayProxy.Render(context, Proxy),
+            ServiceKinds.ApiGateway => ApiProxy.Render(context, Proxy),
             var kind => Refused(
-                snapshot,
+                context,
                 $"this version of Praetor does not configure proxies of the kind {GoQuote.Quote(kind)}"
             ),
         };
 
-    private static ResourceSet Refused(Snapshot snapshot, string cause) =>
-        new(snapshot.Budget) { Refusal = FactState.Shorten(cause) };
+    private static ResourceSet Refused(RenderContext context, string cause) =>
+        new(context.Budget) { Refusal = NodeState.Shorten(cause) };
 }

@@ -31,13 +31,13 @@ internal sealed class ResourceSet(RenderBudget budget)
     public string? Refusal { get; init; }
 
     /// <summary>The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one otherwise.</summary>
-    public IReadOnlyList<ResourceType> AnsweredWhenEmpty { get; init; } = [];
+    public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
     /// <summary>Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a gateway's port open.</summary>
     public bool HasAllListeners { get; init; }
 
     /// <summary>What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.</summary>
-    public Traffic? Traffic { private get; set; }
+    public TrafficKey? TrafficKey { private get; set; }
 
     /// <summary>In the set of a whole sidecar, the certificate that its resources hold; for its status.</summary>
     public IssuedCert? Leaf { get; set; }
@@ -53,7 +53,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     public IReadOnlyDictionary<string, XdsResource> this[ResourceType type] => _byType[(int)type] ?? None;
 
-    public bool IsAnsweredWhenEmpty(ResourceType type) => AnsweredWhenEmpty.Contains(type);
+    public bool IsSentWhenEmpty(ResourceType type) => SentWhenEmpty.Contains(type);
 
     public void Add(Cluster cluster)
     {
@@ -64,7 +64,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             XdsResource.Of(ResourceType.Cluster, cluster.Name, cluster, budget) with
             {
                 Children = hasAssignment ? [cluster.Name] : [],
-                Traffic = Traffic,
+                TrafficKey = TrafficKey,
             }
         );
     }
@@ -76,14 +76,14 @@ internal sealed class ResourceSet(RenderBudget budget)
             XdsResource.Of(ResourceType.Listener, listener.Name, listener, budget) with
             {
                 Children = [.. routes],
-                Traffic = Traffic,
+                TrafficKey = TrafficKey,
             }
         );
 
     public void Add(RouteConfiguration routes)
     {
         budget.Charge(ReconnectRequest.ChargeFor(routes.Name));
-        Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget) with { Traffic = Traffic });
+        Add(XdsResource.Of(ResourceType.Route, routes.Name, routes, budget) with { TrafficKey = TrafficKey });
     }
 
     public void Add(Secret secret) => Add(XdsResource.Of(ResourceType.Secret, secret.Name, secret, budget));
@@ -110,13 +110,13 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 
     /// <summary>The set with its load assignments rendered. The other resources are shared, not copied.</summary>
-    public ResourceSet WithAssignments(Snapshot snapshot)
+    public ResourceSet WithAssignments(RenderContext context)
     {
-        var whole = EmptyLike(snapshot.Budget);
+        var whole = EmptyLike(context.Budget);
         _byType.CopyTo(whole._byType, 0);
         foreach (var assignment in _assignments)
         {
-            if (snapshot.Read(assignment) is { } resource)
+            if (context.Read(assignment) is { } resource)
             {
                 whole.Add(resource);
             }
@@ -148,7 +148,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         new(other)
         {
             Refusal = Refusal,
-            AnsweredWhenEmpty = AnsweredWhenEmpty,
+            SentWhenEmpty = SentWhenEmpty,
             HasAllListeners = HasAllListeners,
         };
 
@@ -158,7 +158,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         var named = _byType[(int)resource.Type] ??= new(StringComparer.Ordinal);
         if (
             !named.TryAdd(resource.Name, resource)
-            && (named[resource.Name].Traffic?.Target, resource.Traffic?.Target)
+            && (named[resource.Name].TrafficKey?.Target, resource.TrafficKey?.Target)
                 is ({ Length: > 0 } first, { Length: > 0 } second)
             && first.Length != second.Length
         )
@@ -170,7 +170,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 }
 
 /// <summary>A part whose value is resources.</summary>
-internal abstract record ResourcePart : Part<ResourceSet>
+internal abstract record ResourcePart : Derived<ResourceSet>
 {
     protected override bool IsSameValue(ResourceSet before, ResourceSet after) => before.IsSameAs(after);
 }

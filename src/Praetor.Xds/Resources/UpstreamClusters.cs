@@ -32,50 +32,50 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     public override long TextLength => Upstream.TextLength;
 
     /// <summary>Finds the instances of a target of a chain.</summary>
-    public static MeshInstancesQuery InstancesOf(ChainTarget target, Site site) =>
-        new(target.Service, InstancesQuery.DatacenterOf(target.Datacenter, site), target.Subset.Filter);
+    public static MeshInstancesQuery InstancesOf(ChainTarget target, AgentSettings agentSettings) =>
+        new(target.Service, InstancesQuery.DatacenterOf(target.Datacenter, agentSettings), target.Subset.Filter);
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
-        var chain = ChainNames.Read(snapshot, Upstream, IsExported);
-        var found = Upstream.Query is { } prepared ? snapshot.Read(prepared) : null;
-        var import = Upstream.Import is { } service ? snapshot.Read(new ImportedService(service)) : null;
+        var chain = ChainNames.Read(context, Upstream, IsExported);
+        var found = Upstream.Query is { } prepared ? context.Read(prepared) : null;
+        var import = Upstream.Import is { } service ? context.Read(new ImportedService(service)) : null;
         var needsTls = !IsExported || Protocols.IsHttp(chain?.Protocol ?? "");
         var identity =
             !needsTls ? null
-            : IsExported ? MeshIdentity.OfMeshGateway(snapshot)
-            : MeshIdentity.Of(snapshot, Caller);
+            : IsExported ? MeshIdentity.OfMeshGateway(context)
+            : MeshIdentity.Of(context, Caller);
         if ((needsTls && identity is null) || (chain, found, import) is (null, null, null))
         {
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
+        var resources = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         if (Upstream.Query is { } instances && found is not null && identity is not null)
         {
-            AddQuery(snapshot, resources, instances, identity, found);
+            AddQuery(context, resources, instances, identity, found);
         }
 
         if (import is not null && identity is not null)
         {
-            AddImport(snapshot, resources, import, identity);
+            AddImport(context, resources, import, identity);
         }
 
         foreach (var (_, node) in chain?.Nodes?.OrderBy(static it => it.Key, StringComparer.Ordinal).ToList() ?? [])
         {
             if (chain is not null && node.Resolver is { } resolver)
             {
-                AddResolver(snapshot, resources, chain, (node, resolver), identity);
+                AddResolver(context, resources, chain, (node, resolver), identity);
             }
         }
 
         return resources;
     }
 
-    private void AddImport(Snapshot snapshot, ResourceSet resources, Import import, MeshIdentity identity)
+    private void AddImport(RenderContext context, ResourceSet resources, Import import, MeshIdentity identity)
     {
-        resources.Traffic = Upstream.Traffic with { Target = import.Service.Service };
-        var cluster = UsersCluster(snapshot, applies: true);
+        resources.TrafficKey = Upstream.TrafficKey with { Target = import.Service.Service };
+        var cluster = UsersCluster(context, applies: true);
         if (cluster is null)
         {
             cluster = Clusters
@@ -90,7 +90,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
         if (
             cluster.Type == Cluster.Types.DiscoveryType.Eds
-            && import.Connect(snapshot, cluster, Upstream.GatewayMode) is { } assignment
+            && import.Connect(context, cluster, Upstream.GatewayMode) is { } assignment
         )
         {
             resources.Add(assignment);
@@ -100,17 +100,17 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     }
 
     private void AddQuery(
-        Snapshot snapshot,
+        RenderContext context,
         ResourceSet resources,
         PreparedInstancesQuery query,
         MeshIdentity identity,
         Instances found
     )
     {
-        var datacenter = query.Datacenter.Length > 0 ? query.Datacenter : snapshot.Site.Datacenter;
+        var datacenter = query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter;
         var name = ClusterOf(query, datacenter, identity.Roots);
         var cluster =
-            UsersCluster(snapshot, applies: true)
+            UsersCluster(context, applies: true)
             ?? Clusters
                 .Discovered(name, Upstream.ConnectTimeout, FetchTimeout)
                 .Limited(Upstream.Limits, Upstream.HealthCheck)
@@ -125,7 +125,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     /// <summary>With a failover, the resolver's name is that of an aggregate, and each target has a cluster with the resolver's settings.</summary>
     private void AddResolver(
-        Snapshot snapshot,
+        RenderContext context,
         ResourceSet resources,
         DiscoveryChain chain,
         (ChainNode Node, ChainResolver Resolver) step,
@@ -136,22 +136,22 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         IReadOnlyList<string> ids =
         [
             step.Resolver.Target,
-            .. FailoverOrder.Of(snapshot, chain, step.Resolver.Failover, Place),
+            .. FailoverOrder.Of(context, chain, step.Resolver.Failover, Place),
         ];
         var members = new List<string>();
-        resources.Traffic = Upstream.Traffic with { Target = chain.TargetOf(step.Resolver.Target).Service };
+        resources.TrafficKey = Upstream.TrafficKey with { Target = chain.TargetOf(step.Resolver.Target).Service };
         foreach (var (index, target) in ids.Select(chain.TargetOf).Index())
         {
             var member =
                 ids.Count > 1 ? string.Create(CultureInfo.InvariantCulture, $"{MemberPrefix}{index}~{name}") : name;
             var cluster =
-                UsersCluster(snapshot, applies: chain.Default)
+                UsersCluster(context, applies: chain.Default)
                 ?? Clusters
                     .OfService(member, step.Resolver.ConnectTimeout, FetchTimeout)
                     .Limited(Upstream.Limits, Upstream.HealthCheck)
                     .Balanced(step.Node.LoadBalancer)
                     .Speaking(Upstream.ProtocolOr(chain.Protocol));
-            if (TryAddTarget(snapshot, resources, cluster, (target, index > 0), identity))
+            if (TryAddTarget(context, resources, cluster, (target, index > 0), identity))
             {
                 members.Add(member);
             }
@@ -172,7 +172,7 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
 
     /// <summary>Gives a cluster the TLS and the endpoints of a target. False, with a note, if the caller cannot reach the target.</summary>
     private bool TryAddTarget(
-        Snapshot snapshot,
+        RenderContext context,
         ResourceSet resources,
         Cluster cluster,
         (ChainTarget Target, bool IsFailover) member,
@@ -181,24 +181,27 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     {
         var target = member.Target;
         LoadAssignment? assignment;
-        if (IsExported && target.Datacenter != snapshot.Site.Datacenter)
+        if (IsExported && target.Datacenter != context.AgentSettings.Datacenter)
         {
-            snapshot.Note($"{Subject}: peers cannot reach {GoQuote.Quote(target.ID)}, which is not in this datacenter");
+            context.Note($"{Subject}: peers cannot reach {GoQuote.Quote(target.ID)}, which is not in this datacenter");
             return false;
         }
 
         if (target.Peer.Length == 0)
         {
             cluster.TransportSocket = identity is null ? null : TlsOf(target, identity);
-            assignment = AssignmentOf(cluster.Name, target, snapshot.Site) with { Near = NearOf(snapshot, target) };
+            assignment = AssignmentOf(cluster.Name, target, context.AgentSettings) with
+            {
+                Near = NearOf(context, target),
+            };
         }
         else if (
             identity is not null
-            && snapshot.Read(new ImportedService(new(target.Service, target.Peer))) is { } import
+            && context.Read(new ImportedService(new(target.Service, target.Peer))) is { } import
         )
         {
             cluster.TransportSocket = import.TlsOf(identity);
-            assignment = import.Connect(snapshot, cluster, target.MeshGateway.Mode);
+            assignment = import.Connect(context, cluster, target.MeshGateway.Mode);
         }
         else
         {
@@ -215,22 +218,22 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     }
 
     /// <summary>Null unless the target wants priorities, so that callers in all places share its load assignment.</summary>
-    private Place? NearOf(Snapshot snapshot, ChainTarget target)
+    private Place? NearOf(RenderContext context, ChainTarget target)
     {
         var isWanted = target.PrioritizeByLocality?.Mode == "failover";
         if (isWanted && Place == Place.Unknown)
         {
-            snapshot.Note("PrioritizeByLocality has no effect: the proxy has no locality");
+            context.Note("PrioritizeByLocality has no effect: the proxy has no locality");
         }
 
         return isWanted && Place != Place.Unknown ? Place : null;
     }
 
-    private Cluster? UsersCluster(Snapshot snapshot, bool applies)
+    private Cluster? UsersCluster(RenderContext context, bool applies)
     {
         if (Upstream.ClusterJson.Length > 0 && !applies)
         {
-            snapshot.Note(
+            context.Note(
                 $"{Subject}: envoy_cluster_json is ignored, because the service has a router, splitter or resolver"
             );
         }
@@ -248,12 +251,12 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
             }
         );
 
-    private static LoadAssignment AssignmentOf(string cluster, ChainTarget target, Site site) =>
-        new(cluster, InstancesOf(target, site))
+    private static LoadAssignment AssignmentOf(string cluster, ChainTarget target, AgentSettings agentSettings) =>
+        new(cluster, InstancesOf(target, agentSettings))
         {
             OnlyPassing = target.Subset.OnlyPassing,
             Gateways =
-                target.Datacenter == site.Datacenter
+                target.Datacenter == agentSettings.Datacenter
                     ? null
                     : target.MeshGateway.Mode switch
                     {

@@ -15,7 +15,7 @@ internal sealed record RoutedFilter(Filter Filter, ResourceSet Routes)
 }
 
 /// <summary>The filter that sends an application's traffic to the clusters of an upstream.</summary>
-internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Style) : Part<RoutedFilter>
+internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Style) : Derived<RoutedFilter>
 {
     public override string Subject => Upstream.Subject;
 
@@ -23,32 +23,32 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
 
     public override bool IsCommon => true;
 
-    protected override RoutedFilter? Render(Snapshot snapshot)
+    protected override RoutedFilter? Render(RenderContext context)
     {
-        var routes = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
+        var routes = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         var filter = (Upstream.Chain, Upstream.Query) switch
         {
-            (not null, _) when ChainNames.Read(snapshot, Upstream) is { } chain => OfChain(snapshot, chain, routes),
-            (_, { } query) when snapshot.Require(new RootsQuery()) is { } roots => ToCluster(
-                snapshot,
+            (not null, _) when ChainNames.Read(context, Upstream) is { } chain => OfChain(context, chain, routes),
+            (_, { } query) when context.Require(new RootsQuery()) is { } roots => ToCluster(
+                context,
                 ("upstream", Upstream.Name),
                 Upstream.Protocol,
                 UpstreamClusters.ClusterOf(
                     query,
-                    query.Datacenter.Length > 0 ? query.Datacenter : snapshot.Site.Datacenter,
+                    query.Datacenter.Length > 0 ? query.Datacenter : context.AgentSettings.Datacenter,
                     roots
                 )
             ),
-            _ when Upstream.Import is { } service && snapshot.Read(new ImportedService(service)) is { } import =>
+            _ when Upstream.Import is { } service && context.Read(new ImportedService(service)) is { } import =>
                 ToCluster(
-                    snapshot,
+                    context,
                     ("upstream_peered", $"{service.Service}.default.{service.Peer}"),
                     Upstream.ProtocolOr(import.Terms.Protocol),
                     import.Cluster
                 ),
             _ => null,
         };
-        snapshot.Budget.Charge(filter?.CalculateSize() ?? 0);
+        context.Budget.Charge(filter?.CalculateSize() ?? 0);
         return filter is null ? null : new RoutedFilter(filter, routes);
     }
 
@@ -56,13 +56,13 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         before.Filter.Equals(after.Filter) && before.Routes.IsSameAs(after.Routes);
 
     /// <summary>Routes that entries describe are a resource of their own, so that changing them does not drain the listener.</summary>
-    private Filter OfChain(Snapshot snapshot, DiscoveryChain chain, ResourceSet routes)
+    private Filter OfChain(RenderContext context, DiscoveryChain chain, ResourceSet routes)
     {
         var protocol = Upstream.ProtocolOr(chain.Protocol);
         if (chain.Default || !Protocols.IsHttp(protocol))
         {
             return ToCluster(
-                snapshot,
+                context,
                 ("upstream", chain.StatName()),
                 protocol,
                 chain.ClusterOf(chain.NodeOf(chain.StartNode))
@@ -72,18 +72,18 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
         var configuration = ChainRoutes.ForAllHosts(
             Upstream.Name,
             Upstream.Name,
-            ChainRoutes.Of(chain, snapshot.Budget)
+            ChainRoutes.Of(chain, context.Budget)
         );
         configuration.ValidateClusters = true;
         routes.Add(configuration);
-        return Style.WithRoutesNamed(Style.Http(snapshot, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);
+        return Style.WithRoutesNamed(Style.Http(context, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);
     }
 
-    private Filter ToCluster(Snapshot snapshot, (string Kind, string Name) stat, string protocol, string cluster) =>
+    private Filter ToCluster(RenderContext context, (string Kind, string Name) stat, string protocol, string cluster) =>
         Protocols.IsHttp(protocol)
             ? ListenerStyle.WithRoutes(
-                Style.Http(snapshot, $"{stat.Kind}.{stat.Name}", protocol, []),
+                Style.Http(context, $"{stat.Kind}.{stat.Name}", protocol, []),
                 ChainRoutes.ForAllHosts(Upstream.Name, stat.Name, [ChainRoutes.ToCluster(cluster)])
             )
-            : Style.Tcp(snapshot, $"{stat.Kind}.{stat.Name}", cluster);
+            : Style.Tcp(context, $"{stat.Kind}.{stat.Name}", cluster);
 }

@@ -46,21 +46,21 @@ internal sealed record UpstreamTarget(string Name)
     /// <summary>The name of its service or query alone, by which extensions know it.</summary>
     public string Service => Chain?.Service ?? Query?.Name ?? Import?.Service ?? "";
 
-    public Traffic Traffic => Traffic.To(Service);
+    public TrafficKey TrafficKey => TrafficKey.To(Service);
 
-    /// <inheritdoc cref="Fact.TextLength"/>
+    /// <inheritdoc cref="NodeKey.TextLength"/>
     public long TextLength => Protocol.Length + ClusterJson.Length + (Chain?.GatewayMode ?? GatewayMode).Length;
 
     public string Subject => $"the upstream {GoQuote.Quote(Name)}";
 
-    /// <param name="snapshot">For notes.</param>
+    /// <param name="context">For notes.</param>
     /// <param name="upstream">As it is registered.</param>
     /// <param name="gateway">The proxy's mode, which holds unless the upstream has its own.</param>
-    public static UpstreamTarget Of(Snapshot snapshot, Upstream upstream, MeshGatewayConfig gateway)
+    public static UpstreamTarget Of(RenderContext context, Upstream upstream, MeshGatewayConfig gateway)
     {
-        var settings = new FreeSettings(upstream.Config, snapshot);
+        var settings = new FreeSettings(upstream.Config, context);
         var isQuery = upstream.DestinationType == "prepared_query";
-        var datacenter = InstancesQuery.DatacenterOf(upstream.Datacenter, snapshot.Site);
+        var datacenter = InstancesQuery.DatacenterOf(upstream.Datacenter, context.AgentSettings);
         var protocol = NameCase.Lower(settings.Text("protocol"));
         var timeout = settings.Milliseconds("connect_timeout_ms") ?? default;
         var mode = upstream.MeshGateway.Mode.Length > 0 ? upstream.MeshGateway.Mode : gateway.Mode;
@@ -89,7 +89,7 @@ internal sealed record UpstreamTarget(string Name)
             Limits = LimitsOf(settings.Map("limits")),
             HealthCheck = HealthCheckOf(settings.Map("passive_health_check")),
             ClusterJson = settings.Text("envoy_cluster_json"),
-            RenamedServices = snapshot.RenamedServices,
+            RenamedServices = context.RenamedServices,
         };
     }
 

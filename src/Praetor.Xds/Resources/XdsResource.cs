@@ -62,7 +62,7 @@ internal sealed record XdsResource
     public bool IsPlaceholder { get; init; }
 
     /// <summary>Null if no extension selects it, as for an exposed path.</summary>
-    public Traffic? Traffic { get; init; }
+    public TrafficKey? TrafficKey { get; init; }
 
     /// <exception cref="RenderException">Envoy would refuse it, or it is too large.</exception>
     public static XdsResource Of(ResourceType type, string name, IMessage value, RenderBudget budget)
@@ -95,12 +95,12 @@ internal sealed record XdsResource
         {
             Children = Children,
             IsPlaceholder = IsPlaceholder,
-            Traffic = Traffic,
+            TrafficKey = TrafficKey,
         };
     }
 
     public bool Equals(XdsResource? other) =>
-        Version == other?.Version && IsPlaceholder == other.IsPlaceholder && Traffic == other.Traffic;
+        Version == other?.Version && IsPlaceholder == other.IsPlaceholder && TrafficKey == other.TrafficKey;
 
     public override int GetHashCode() => Version.GetHashCode(StringComparison.Ordinal);
 }

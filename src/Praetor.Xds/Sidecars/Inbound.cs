@@ -22,20 +22,20 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
 
     private ConnectProxyConfig Config => Proxy.Service.Proxy;
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
-        var settings = new FreeSettings(Config.Config, snapshot);
+        var settings = new FreeSettings(Config.Config, context);
         var protocol = NameCase.Lower(settings.Text("protocol"));
         var host =
             settings.Text("bind_address") is { Length: > 0 } bound ? bound
             : Proxy.Service.Address is { Length: > 0 } own ? own
             : "0.0.0.0";
-        if (new PublicListener(snapshot, Proxy, Style, protocol).At(host) is not { } listener)
+        if (new PublicListener(context, Proxy, Style, protocol).At(host) is not { } listener)
         {
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.Inbound };
+        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
         resources.Add(listener, routes: []);
         resources.Add(
             settings.Text("envoy_local_cluster_json") is { Length: > 0 } json ? EnvoyJson.Parse<Cluster>(json)
@@ -43,16 +43,16 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
                 ? ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).SpeakingAsCaller()
             : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
         );
-        resources.Traffic = null;
+        resources.TrafficKey = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
             try
             {
-                AddExposed(snapshot, resources, settings, host, path);
+                AddExposed(context, resources, settings, host, path);
             }
             catch (RenderException fault)
             {
-                snapshot.LeaveOut($"the exposed path {GoQuote.Quote(path.Path)} is left out", fault);
+                context.LeaveOut($"the exposed path {GoQuote.Quote(path.Path)} is left out", fault);
             }
         }
 
@@ -84,7 +84,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
 
     /// <summary>A listener without TLS and intentions, for exactly one path. That of a check takes connections from the agent only.</summary>
     private void AddExposed(
-        Snapshot snapshot,
+        RenderContext context,
         ResourceSet resources,
         FreeSettings settings,
         string host,
@@ -113,14 +113,14 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
             Match = new RouteMatch { Path = path.Path },
             Route_ = new RouteAction { Cluster = cluster },
         };
-        var manager = (Style with { TracingJson = "" }).Http(snapshot, name, protocol, []);
-        var sources = snapshot.Site.CheckSources.Select(static it => new CidrRange
+        var manager = (Style with { TracingJson = "" }).Http(context, name, protocol, []);
+        var sources = context.AgentSettings.CheckSources.Select(static it => new CidrRange
         {
             AddressPrefix = it.Address.ToString(),
             PrefixLen = (uint)it.Bits,
         });
         var listener = Style.NewListener(
-            snapshot,
+            context,
             $"exposed_path_{letters}",
             Basics.AddressOf(host, path.ListenerPort),
             TrafficDirection.Inbound

@@ -20,7 +20,7 @@ namespace Praetor.Xds.Sidecars;
 /// goes to the first that claims it, and those that the servers have given out come first.
 /// </remarks>
 internal sealed class OutboundListener(
-    Snapshot snapshot,
+    RenderContext context,
     ProxyRegistration proxy,
     ListenerStyle style,
     ResourceSet resources
@@ -42,16 +42,16 @@ internal sealed class OutboundListener(
 
     public void Add()
     {
-        var services = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
-        var destinations = snapshot.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
-        var identity = MeshIdentity.Of(snapshot, proxy.Identity);
+        var services = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: false)) ?? [];
+        var destinations = context.Read(new AllowedUpstreamsQuery(proxy.Identity, AreDestinations: true)) ?? [];
+        var identity = MeshIdentity.Of(context, proxy.Identity);
         var reached = Reach(services);
         AddImports();
         AddServices(reached);
         AddDestinations(destinations);
 
         var listener = style.NewListener(
-            snapshot,
+            context,
             "outbound_listener",
             Basics.AddressOf("127.0.0.1", PortOf(_config)),
             TrafficDirection.Outbound
@@ -68,7 +68,7 @@ internal sealed class OutboundListener(
             resources.Add(Clusters.OfOriginalDestination(Passthrough, default));
             listener.DefaultFilterChain = new FilterChain
             {
-                Filters = { style.Tcp(snapshot, $"upstream.{Passthrough}", Passthrough) },
+                Filters = { style.Tcp(context, $"upstream.{Passthrough}", Passthrough) },
             };
         }
 
@@ -93,16 +93,16 @@ internal sealed class OutboundListener(
             {
                 DestinationName = name,
             };
-            var target = UpstreamTarget.Of(snapshot, upstream, _config.MeshGateway);
-            var clusters = snapshot.Read(
+            var target = UpstreamTarget.Of(context, upstream, _config.MeshGateway);
+            var clusters = context.Read(
                 new UpstreamClusters(target, proxy.Identity, style.FetchTimeout) { Place = proxy.Place }
             );
-            var filter = snapshot.Read(new UpstreamFilter(target, style));
+            var filter = context.Read(new UpstreamFilter(target, style));
             var query = target.Chain!; // It is a service.
-            var targets = snapshot.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
+            var targets = context.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
 
             // Only once the filter has it: a proxy can go on without a late part, and not without a late query.
-            var chain = filter is null ? null : snapshot.Read(query);
+            var chain = filter is null ? null : context.Read(query);
             if (clusters is not null && filter is not null && chain is not null)
             {
                 resources.Add(clusters);
@@ -121,7 +121,7 @@ internal sealed class OutboundListener(
         var configured = (_config.Upstreams ?? [])
             .Where(static it => it.DestinationType is "" or "service")
             .ToLookup(static it => new PeerService(it.DestinationName, it.DestinationPeer));
-        foreach (var import in snapshot.Read(new ImportsQuery()) ?? [])
+        foreach (var import in context.Read(new ImportsQuery()) ?? [])
         {
             if (configured[import].Any(static it => !it.CentrallyConfigured))
             {
@@ -135,13 +135,13 @@ internal sealed class OutboundListener(
             };
 
             // The peer says which protocol its service speaks.
-            var target = UpstreamTarget.Of(snapshot, upstream, _config.MeshGateway) with
+            var target = UpstreamTarget.Of(context, upstream, _config.MeshGateway) with
             {
                 Protocol = "",
             };
-            var clusters = snapshot.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
-            var filter = snapshot.Read(new UpstreamFilter(target, style));
-            var claims = snapshot.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
+            var clusters = context.Read(new UpstreamClusters(target, proxy.Identity, style.FetchTimeout));
+            var filter = context.Read(new UpstreamFilter(target, style));
+            var claims = context.Read(new ClaimedAddresses(new ImportedInstancesQuery(import)));
             if (clusters is not null && filter is not null)
             {
                 resources.Add(clusters);
@@ -177,9 +177,9 @@ internal sealed class OutboundListener(
     {
         if (addresses.Count > 0 && target.DirectCluster is { } cluster)
         {
-            var statPrefix = $"upstream.{target.Service}.default.default.{snapshot.Site.Datacenter}";
+            var statPrefix = $"upstream.{target.Service}.default.default.{context.AgentSettings.Datacenter}";
             resources.Add(cluster);
-            AddChain(MatchOf(addresses), style.Tcp(snapshot, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
+            AddChain(MatchOf(addresses), style.Tcp(context, statPrefix, cluster[ResourceType.Cluster].Keys.Single()));
         }
     }
 
@@ -189,7 +189,7 @@ internal sealed class OutboundListener(
         var byPort = new SortedDictionary<int, (string Protocol, RouteConfiguration Routes)>();
         foreach (var name in names)
         {
-            if (snapshot.Read(new Destination(name, proxy.Identity, style.FetchTimeout)) is not { } destination)
+            if (context.Read(new Destination(name, proxy.Identity, style.FetchTimeout)) is not { } destination)
             {
                 continue;
             }
@@ -216,7 +216,7 @@ internal sealed class OutboundListener(
                     ? MatchOf([ip])
                     : new FilterChainMatch { ServerNames = { address } };
                 match.DestinationPort = (uint)destination.Port;
-                AddChain(match, style.Tcp(snapshot, $"upstream.{cluster}", cluster));
+                AddChain(match, style.Tcp(context, $"upstream.{cluster}", cluster));
             }
         }
 
@@ -226,7 +226,7 @@ internal sealed class OutboundListener(
             _routes.Add(routes.Name);
             AddChain(
                 new FilterChainMatch { DestinationPort = (uint)port },
-                style.WithRoutesNamed(style.Http(snapshot, $"upstream.{routes.Name}", protocol, []), routes.Name)
+                style.WithRoutesNamed(style.Http(context, $"upstream.{routes.Name}", protocol, []), routes.Name)
             );
         }
     }
@@ -248,7 +248,7 @@ internal sealed class OutboundListener(
     private void AddChain(FilterChainMatch match, Filter filter)
     {
         _chains.Add(new FilterChain { FilterChainMatch = match, Filters = { filter } });
-        snapshot.Budget.Charge(match.CalculateSize());
+        context.Budget.Charge(match.CalculateSize());
     }
 
     private static FilterChainMatch MatchOf(List<IPAddress> addresses) =>

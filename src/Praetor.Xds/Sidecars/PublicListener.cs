@@ -14,11 +14,16 @@ using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Confi
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.</summary>
-/// <param name="snapshot">The facts.</param>
+/// <param name="context">The facts.</param>
 /// <param name="proxy">The sidecar.</param>
 /// <param name="style">Its logs and tracing.</param>
 /// <param name="protocol">That of its service; anything but an HTTP protocol is TCP.</param>
-internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy, ListenerStyle style, string protocol)
+internal sealed class PublicListener(
+    RenderContext context,
+    ProxyRegistration proxy,
+    ListenerStyle style,
+    string protocol
+)
 {
     private const string Name = "public_listener";
 
@@ -38,13 +43,13 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         )
     );
 
-    private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, snapshot);
-    private readonly TrustedPeers _peers = TrustedPeers.Of(snapshot, new CallerBundlesQuery(proxy.Identity));
+    private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, context);
+    private readonly TrustedPeers _peers = TrustedPeers.Of(context, new CallerBundlesQuery(proxy.Identity));
 
     /// <summary>Null while a fact is missing.</summary>
     public Listener? At(string host)
     {
-        var identity = MeshIdentity.Of(snapshot, proxy.Identity);
+        var identity = MeshIdentity.Of(context, proxy.Identity);
         var listener = _settings.Text("envoy_public_listener_json") is { Length: > 0 } json
             ? Users(EnvoyJson.Parse<Listener>(json), identity?.Mesh)
             : Own(host, identity?.Mesh);
@@ -81,8 +86,8 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
 
         if (Protocols.IsHttp(protocol))
         {
-            var limits = snapshot.Read(new RequestLimits(proxy.Identity)) ?? Buckets.None;
-            if (snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) is not { } intentions || mesh is null)
+            var limits = context.Read(new RequestLimits(proxy.Identity)) ?? Buckets.None;
+            if (context.Require(new RequestIntentions(proxy.Identity, _peers)) is not { } intentions || mesh is null)
             {
                 return null;
             }
@@ -99,13 +104,13 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
         }
         else
         {
-            if (snapshot.Require(new ConnectionIntentions(proxy.Identity, _peers)) is not { } intentions)
+            if (context.Require(new ConnectionIntentions(proxy.Identity, _peers)) is not { } intentions)
             {
                 return null;
             }
 
             chain.Filters.Insert(0, intentions);
-            chain.Filters.Add(style.Tcp(snapshot, Name, Inbound.LocalCluster));
+            chain.Filters.Add(style.Tcp(context, Name, Inbound.LocalCluster));
         }
 
         var port = _settings.Number("bind_port") is > 0 and var bound ? bound : proxy.Service.Port;
@@ -113,7 +118,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             port == 0 && proxy.Service.SocketPath.Length > 0
                 ? Basics.PipeOf(proxy.Service.SocketPath)
                 : Basics.AddressOf(host, port);
-        var listener = style.NewListener(snapshot, Name, address, TrafficDirection.Inbound);
+        var listener = style.NewListener(context, Name, address, TrafficDirection.Inbound);
         listener.FilterChains.Add(chain);
         listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(_settings.Text("balance_inbound_connections"));
         return listener;
@@ -123,7 +128,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
     {
         var forwardsCaller = protocol != "grpc" && mesh.Http?.SanitizeXForwardedClientCert != true;
         var manager = style.Http(
-            snapshot,
+            context,
             Name,
             protocol,
             forwardsCaller ? filters.Append(CallerMetadata.Value) : filters
@@ -150,11 +155,11 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
                 foreach (var filters in ListenerStyle.FilterListsOf(manager))
                 {
                     // Read for each list, so that each copy is charged.
-                    var intentions = snapshot.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
+                    var intentions = context.Require(new RequestIntentions(proxy.Identity, _peers)) ?? [];
                     intentions.Reverse().ToList().ForEach(it => filters.Insert(0, it));
                 }
             }
-            else if (snapshot.Require(new ConnectionIntentions(proxy.Identity, _peers)) is { } intentions)
+            else if (context.Require(new ConnectionIntentions(proxy.Identity, _peers)) is { } intentions)
             {
                 chain.Filters.Insert(0, intentions);
             }
@@ -162,7 +167,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             if (filter is not null && manager is not null && mesh is not null)
             {
                 ListenerStyle.Normalize(manager, mesh);
-                snapshot.Budget.Charge(manager.CalculateSize());
+                context.Budget.Charge(manager.CalculateSize());
                 filter.TypedConfig = Basics.Pack(manager);
             }
         }
@@ -177,7 +182,7 @@ internal sealed class PublicListener(Snapshot snapshot, ProxyRegistration proxy,
             new FilterChain
             {
                 FilterChainMatch = new FilterChainMatch { DestinationPort = (uint)port },
-                Filters = { style.Tcp(snapshot, $"permissive_{Name}", Inbound.LocalCluster) },
+                Filters = { style.Tcp(context, $"permissive_{Name}", Inbound.LocalCluster) },
             }
         );
         listener.ListenerFilters.Add(OutboundListener.OriginalDestination());

@@ -22,7 +22,7 @@ internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<
 }
 
 /// <summary>The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the intentions.</summary>
-internal sealed record RequestLimits(string Service) : Part<Buckets>
+internal sealed record RequestLimits(string Service) : Derived<Buckets>
 {
     private const string FilterName = "envoy.filters.http.local_ratelimit";
     private const string StatPrefix = "public_listener";
@@ -31,10 +31,10 @@ internal sealed record RequestLimits(string Service) : Part<Buckets>
 
     public override bool IsCommon => true;
 
-    protected override Buckets? Render(Snapshot snapshot)
+    protected override Buckets? Render(RenderContext context)
     {
         if (
-            snapshot.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service)) is not [var entry, ..]
+            context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service)) is not [var entry, ..]
             || entry.As<ServiceDefaults>().RateLimits?.InstanceLevel is not { } limits
             || limits is { RequestsPerSecond: <= 0, Routes: null or [] }
         )
@@ -47,11 +47,11 @@ internal sealed record RequestLimits(string Service) : Part<Buckets>
         {
             try
             {
-                routes.Add(RouteOf(limit, snapshot.Budget));
+                routes.Add(RouteOf(limit, context.Budget));
             }
             catch (RenderException fault)
             {
-                snapshot.LeaveOut($"{Subject}: a route is left out", fault);
+                context.LeaveOut($"{Subject}: a route is left out", fault);
             }
         }
 

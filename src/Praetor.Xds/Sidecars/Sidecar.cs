@@ -11,27 +11,27 @@ internal static class Sidecar
 {
     private const string Collector = "consul-telemetry-collector";
 
-    /// <param name="snapshot">Provides the facts.</param>
+    /// <param name="context">Provides the facts.</param>
     /// <param name="registration">The sidecar.</param>
     /// <param name="onlyUpstreams">If set, only the inbound resources and the explicit upstreams with these names are rendered.</param>
     public static ResourceSet Render(
-        Snapshot snapshot,
+        RenderContext context,
         ProxyRegistration registration,
         IReadOnlySet<string>? onlyUpstreams = null
     )
     {
         var proxy = registration.Service.Proxy;
-        var settings = new FreeSettings(proxy.Config, snapshot);
+        var settings = new FreeSettings(proxy.Config, context);
         var style = ListenerStyle.Of(proxy, settings);
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.Outbound };
-        resources.Add(snapshot.Require(new Inbound(registration, style)));
-        resources.Add(snapshot.Read(new JwtProviders())?.Clusters);
+        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Outbound };
+        resources.Add(context.Require(new Inbound(registration, style)));
+        resources.Add(context.Read(new JwtProviders())?.Clusters);
 
         foreach (var upstream in (proxy.Upstreams ?? []).Where(static it => !it.CentrallyConfigured))
         {
             if (onlyUpstreams is null || onlyUpstreams.Contains(upstream.DestinationName))
             {
-                Add(UpstreamListener.Of(snapshot, upstream, proxy.MeshGateway, style));
+                Add(UpstreamListener.Of(context, upstream, proxy.MeshGateway, style));
             }
         }
 
@@ -46,7 +46,7 @@ internal static class Sidecar
             {
                 Chain = new ChainQuery(Collector),
                 Protocol = "grpc",
-                RenamedServices = snapshot.RenamedServices,
+                RenamedServices = context.RenamedServices,
             };
             Add(
                 new UpstreamListener(target, style)
@@ -58,20 +58,20 @@ internal static class Sidecar
 
         if (proxy.Mode == CentralConfig.Transparent)
         {
-            new OutboundListener(snapshot, registration, style, resources).Add();
+            new OutboundListener(context, registration, style, resources).Add();
         }
 
         return resources;
 
         void Add(UpstreamListener listener)
         {
-            var clusters = snapshot.Read(
+            var clusters = context.Read(
                 new UpstreamClusters(listener.Upstream, registration.Identity, style.FetchTimeout)
                 {
                     Place = registration.Place,
                 }
             );
-            var listening = snapshot.Read(listener);
+            var listening = context.Read(listener);
             if (clusters is not null)
             {
                 resources.Add(clusters);

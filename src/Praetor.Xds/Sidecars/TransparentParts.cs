@@ -12,7 +12,7 @@ namespace Praetor.Xds.Sidecars;
 internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<string> Direct);
 
 /// <summary>Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.</summary>
-internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
+internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresses>
 {
     // About what one costs in the listener of each caller.
     private const long BytesPerAddress = 48;
@@ -21,9 +21,9 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
 
     public override bool IsCommon => Query.IsCommon;
 
-    protected override Addresses? Render(Snapshot snapshot)
+    protected override Addresses? Render(RenderContext context)
     {
-        if (snapshot.Read(Query)?.All is not { } all)
+        if (context.Read(Query)?.All is not { } all)
         {
             return null;
         }
@@ -32,7 +32,7 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
             Sorted(all.SelectMany(static it => (string[])[it.VirtualIP, it.PlatformIP])),
             Sorted(all.Where(static it => it.IsDialedDirectly).Select(static it => it.Host))
         );
-        snapshot.Budget.Charge(BytesPerAddress * (addresses.Virtual.Count + addresses.Direct.Count));
+        context.Budget.Charge(BytesPerAddress * (addresses.Virtual.Count + addresses.Direct.Count));
         return addresses;
     }
 
@@ -50,7 +50,7 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Part<Addresses>
 internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
 
 /// <summary>The claims of the targets that a chain has in this datacenter.</summary>
-internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Part<IReadOnlyList<TargetClaims>>
+internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<TargetClaims>>
 {
     // As for a failover by locality: thousands of targets are too large before their instances are asked for.
     private const long BytesPerTarget = 4 * 1024;
@@ -59,36 +59,38 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Part<I
 
     public override long TextLength => Chain.TextLength;
 
-    protected override IReadOnlyList<TargetClaims>? Render(Snapshot snapshot)
+    protected override IReadOnlyList<TargetClaims>? Render(RenderContext context)
     {
-        if (snapshot.Read(Chain) is not { Targets: { Count: > 0 } targets } chain)
+        if (context.Read(Chain) is not { Targets: { Count: > 0 } targets } chain)
         {
             return null;
         }
 
-        snapshot.Budget.Charge((targets.Count - 1) * BytesPerTarget);
+        context.Budget.Charge((targets.Count - 1) * BytesPerTarget);
         return
         [
             .. from target in targets.Values.OrderBy(static it => it.ID, StringComparer.Ordinal)
-            where target is { Peer: "", External: false } && target.Datacenter == snapshot.Site.Datacenter
-            let claimed = snapshot.Read(new ClaimedAddresses(UpstreamClusters.InstancesOf(target, snapshot.Site)))
+            where target is { Peer: "", External: false } && target.Datacenter == context.AgentSettings.Datacenter
+            let claimed = context.Read(
+                new ClaimedAddresses(UpstreamClusters.InstancesOf(target, context.AgentSettings))
+            )
             where claimed is not null
             select new TargetClaims(
                 target.Service,
                 target.Service == chain.ServiceName ? claimed : claimed with { Virtual = [] },
-                claimed.Direct.Count > 0 ? DirectClusterOf(snapshot, target) : null
+                claimed.Direct.Count > 0 ? DirectClusterOf(context, target) : null
             ),
         ];
     }
 
-    private ResourceSet? DirectClusterOf(Snapshot snapshot, ChainTarget target)
+    private ResourceSet? DirectClusterOf(RenderContext context, ChainTarget target)
     {
-        if (MeshIdentity.Of(snapshot, Caller) is not { } identity)
+        if (MeshIdentity.Of(context, Caller) is not { } identity)
         {
             return null;
         }
 
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(target.Service) };
+        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
         var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
         var tls = identity.Outgoing(sni, identity.IdOf(target.Service, target.Datacenter));
         resources.Add(Clusters.OfOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
@@ -109,7 +111,8 @@ internal sealed record DestinationClusters(
 );
 
 /// <summary>Makes the clusters of a destination. It has no value if the service's defaults describe none.</summary>
-internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout) : Part<DestinationClusters>
+internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout)
+    : Derived<DestinationClusters>
 {
     public override string Subject => $"the destination {GoQuote.Quote(Service)}";
 
@@ -117,11 +120,11 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
     public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>
         $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
 
-    protected override DestinationClusters? Render(Snapshot snapshot)
+    protected override DestinationClusters? Render(RenderContext context)
     {
-        var entries = snapshot.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
+        var entries = context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
         if (
-            MeshIdentity.Of(snapshot, Caller) is not { } identity
+            MeshIdentity.Of(context, Caller) is not { } identity
             || entries is not [var entry, ..]
             || entry.As<ServiceDefaults>()
                 is not { Destination: { Port: > 0 and <= ushort.MaxValue } destination } defaults
@@ -131,13 +134,13 @@ internal sealed record Destination(string Service, string Caller, GoDuration Fet
         }
 
         var (resources, addresses) = (
-            new ResourceSet(snapshot.Budget) { Traffic = Traffic.To(Service) },
+            new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(Service) },
             new List<(string, string)>()
         );
         foreach (var address in destination.Addresses ?? [])
         {
-            var name = ClusterOf(Service, address, snapshot.Site.Datacenter, identity.Roots);
-            var tls = identity.Outgoing(name, identity.IdOf(Service, snapshot.Site.Datacenter));
+            var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            var tls = identity.Outgoing(name, identity.IdOf(Service, context.AgentSettings.Datacenter));
             resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
             resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
 

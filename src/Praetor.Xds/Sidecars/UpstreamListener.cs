@@ -33,14 +33,14 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
     public override bool IsCommon => true;
 
     public static UpstreamListener Of(
-        Snapshot snapshot,
+        RenderContext context,
         Upstream upstream,
         MeshGatewayConfig gateway,
         ListenerStyle style
     )
     {
-        var settings = new FreeSettings(upstream.Config, snapshot);
-        return new(UpstreamTarget.Of(snapshot, upstream, gateway), style)
+        var settings = new FreeSettings(upstream.Config, context);
+        return new(UpstreamTarget.Of(context, upstream, gateway), style)
         {
             Host = upstream.LocalBindAddress,
             Port = upstream.LocalBindPort,
@@ -51,23 +51,23 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
         };
     }
 
-    protected override ResourceSet? Render(Snapshot snapshot)
+    protected override ResourceSet? Render(RenderContext context)
     {
-        var resources = new ResourceSet(snapshot.Budget) { Traffic = Upstream.Traffic };
+        var resources = new ResourceSet(context.Budget) { TrafficKey = Upstream.TrafficKey };
         if (Json.Length > 0)
         {
-            if (Upstream.Chain is null || snapshot.Read(Upstream.Chain)?.Default != false)
+            if (Upstream.Chain is null || context.Read(Upstream.Chain)?.Default != false)
             {
                 resources.Add(EnvoyJson.Parse<Listener>(Json), routes: []);
                 return resources;
             }
 
-            snapshot.Note(
+            context.Note(
                 $"{Subject}: envoy_listener_json is ignored, because the service has a router, splitter or resolver"
             );
         }
 
-        if (snapshot.Read(new UpstreamFilter(Upstream, Style)) is not { } filter)
+        if (context.Read(new UpstreamFilter(Upstream, Style)) is not { } filter)
         {
             return null;
         }
@@ -76,7 +76,7 @@ internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle S
             Port == 0 && SocketPath.Length > 0
                 ? Basics.PipeOf(SocketPath, Mode())
                 : Basics.AddressOf(Host.Length > 0 ? Host : "127.0.0.1", Port);
-        var listener = Style.NewListener(snapshot, Upstream.Name, address, TrafficDirection.Outbound);
+        var listener = Style.NewListener(context, Upstream.Name, address, TrafficDirection.Outbound);
         listener.FilterChains.Add(new FilterChain { Filters = { filter.Filter } });
         listener.ConnectionBalanceConfig = ListenerStyle.BalanceOf(Balance);
         resources.Add(listener, filter.RouteNames);

@@ -6,44 +6,47 @@ namespace Praetor.Xds.Snapshots;
 /// <summary>Asks queries through the agent, with the token of a scope.</summary>
 internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
 {
-    /// <summary>An <see cref="AskQuery"/>.</summary>
-    public ValueTask<RpcResult<Answer>> AskAsync(
-        FactNode node,
-        Scope asker,
+    /// <summary>An <see cref="FetchQuery"/>.</summary>
+    public ValueTask<RpcResult<QueryResult>> FetchAsync(
+        GraphNode node,
+        Scope queryScope,
         ulong index,
         CancellationToken cancellationToken
     )
     {
-        var query = (IQuery)node.Fact!; // Only queries are asked.
-        var asking = new Asking(agent, time, asker.Token, index) { SoleReader = node.IsShared ? null : asker.Rights };
-        return query is InstancesQuery instances && node.IsShared && asker.Token.Length > 0
-            ? AskWhileTokenSharesAsync(instances, asking, cancellationToken)
-            : query.AskAsync(asking, cancellationToken);
+        var query = (IQuery)node.NodeKey!; // Only queries are asked.
+        var context = new QueryContext(agent, time, queryScope.Token, index)
+        {
+            SoleReader = node.IsShared ? null : queryScope.Permissions,
+        };
+        return query is InstancesQuery instances && node.IsShared && queryScope.Token.Length > 0
+            ? FetchWhileTokenSharesAsync(instances, context, cancellationToken)
+            : query.FetchAsync(context, cancellationToken);
     }
 
     /// <summary>A denial once the token may no longer read all answers: a subscription would omit new instances without saying so.</summary>
-    private async ValueTask<RpcResult<Answer>> AskWhileTokenSharesAsync(
+    private async ValueTask<RpcResult<QueryResult>> FetchWhileTokenSharesAsync(
         InstancesQuery query,
-        Asking asking,
+        QueryContext context,
         CancellationToken cancellationToken
     )
     {
         var tokens = agent.TokenResolver;
         while (
-            (await tokens.ResolveAsync(asking.Token, cancellationToken)).TryGet(out var rights, out _)
-            && SharedScopes.MayAsk(rights, query)
+            (await tokens.ResolveAsync(context.Token, cancellationToken)).TryGet(out var permissions, out _)
+            && SharedScopes.MayQuery(permissions, query)
         )
         {
-            using var watch = tokens.Watch(asking.Token, rights);
+            using var watch = tokens.Watch(context.Token, permissions);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
             try
             {
-                return await query.AskAsync(asking, ended.Token);
+                return await query.FetchAsync(context, ended.Token);
             }
             catch (OperationCanceledException) when (watch.Changed.IsCancellationRequested)
             {
                 // The new rights decide whether the token goes on.
-                asking = asking with
+                context = context with
                 {
                     Index = 0,
                 };

@@ -28,22 +28,25 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
                 or ConfigEntryKinds.ServiceResolver;
 
     /// <summary>One entry as the record of its kind; null if there is none, or the token may not read it.</summary>
-    public static T? One<T>(Snapshot snapshot, string kind, string name)
+    public static T? One<T>(RenderContext context, string kind, string name)
         where T : class, IWireRecord<T> =>
-        name.Length > 0 && snapshot.Read(new EntriesQuery(kind, name)) is [var entry, ..] ? entry.As<T>() : null;
+        name.Length > 0 && context.Read(new EntriesQuery(kind, name)) is [var entry, ..] ? entry.As<T>() : null;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    )
     {
         var request = new ConfigEntryQuery
         {
-            Datacenter = asking.Datacenter,
+            Datacenter = queryContext.Datacenter,
             Kind = Kind,
             Name = Name,
             AllowStale = true,
         };
         return Name.Length == 0
-            ? asking.CallAsync(ConfigEntryMethods.List, request, static reply => reply.Entries, cancellationToken)
-            : asking.CallAsync(
+            ? queryContext.CallAsync(ConfigEntryMethods.List, request, static reply => reply.Entries, cancellationToken)
+            : queryContext.CallAsync(
                 ConfigEntryMethods.Get,
                 request,
                 static reply => reply.Entry is { } entry ? [entry] : Array.Empty<ConfigEntry>(),
@@ -66,12 +69,15 @@ internal sealed record CentralSettingsQuery(ProxyQuery Proxy) : Query<ServiceCon
 
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    ) =>
+        queryContext.CallAsync(
             ConfigEntryMethods.ResolveServiceConfig,
             Proxy.Request with
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = queryContext.Datacenter,
                 AllowStale = true,
             },
             static reply => reply,
@@ -107,14 +113,17 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
             ? TimeSpan.Zero
             : MergeTimeMax;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    ) =>
+        queryContext.CallAsync(
             DiscoveryChainMethods.Get,
             new DiscoveryChainRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = queryContext.Datacenter,
                 Name = Service,
-                EvaluateInDatacenter = Datacenter.Length > 0 ? Datacenter : asking.Datacenter,
+                EvaluateInDatacenter = Datacenter.Length > 0 ? Datacenter : queryContext.Datacenter,
                 EvaluateInNamespace = "default",
                 EvaluateInPartition = "default",
                 OverrideProtocol = Protocol,
@@ -139,12 +148,15 @@ internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestination
     /// <summary>Servers ask only for the right to read each name, not for one on the caller or on intentions.</summary>
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    ) =>
+        queryContext.CallAsync(
             AreDestinations ? TopologyMethods.IntentionDestinations : TopologyMethods.IntentionUpstreams,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = queryContext.Datacenter,
                 ServiceName = Service,
                 AllowStale = true,
             },

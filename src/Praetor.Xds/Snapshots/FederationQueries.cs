@@ -18,15 +18,18 @@ internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServ
 
     public override bool MayBeSlow => false;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             FederationMethods.ListMeshGateways,
-            new DCSpecificRequest { Datacenter = asking.Datacenter, AllowStale = true },
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
             reply =>
                 Instances.Of(
                     "",
                     Datacenter,
-                    asking,
+                    context,
                     reply
                         .DatacenterNodes?.GetValueOrDefault(Datacenter)
                         ?.Where(it => !AreForServers || MetadataRules.ExposesServers(it.Service))
@@ -42,10 +45,13 @@ internal sealed record FederatedDatacentersQuery : Query<IReadOnlyList<string>>
 
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             FederationMethods.ListMeshGateways,
-            new DCSpecificRequest { Datacenter = asking.Datacenter, AllowStale = true },
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
             static reply => (reply.DatacenterNodes?.Keys ?? []).Order(StringComparer.Ordinal).ToArray(),
             cancellationToken
         );
@@ -63,12 +69,15 @@ internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Inst
 
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             HealthMethods.ServiceNodes,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 ServiceName = Service,
                 AllowStale = true,
             },

@@ -12,12 +12,15 @@ internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<G
     public override bool IsCommon => true;
 
     /// <summary>The links have no hosts and indexes, so that they compare by value and outlast a change of another link.</summary>
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             CatalogMethods.GatewayServices,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 ServiceName = Gateway,
                 AllowStale = true,
             },

@@ -19,18 +19,21 @@ internal sealed record RootsQuery : Query<TrustRoots>
 
     public override bool IsCommon => true;
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
     {
-        var result = await asking.CallAsync(
+        var result = await context.CallAsync(
             CAMethods.Roots,
-            new DCSpecificRequest { Datacenter = asking.Datacenter },
+            new DCSpecificRequest { Datacenter = context.Datacenter },
             static reply => new TrustRoots(
                 reply.TrustDomain,
                 string.Concat((reply.Roots ?? []).Select(static root => root.RootCert.TrimEnd('\n') + "\n"))
             ),
             cancellationToken
         );
-        return result.TryGet(out var answer, out _) && answer.Value is TrustRoots { Pem.Length: 0 }
+        return result.TryGet(out var queryResult, out _) && queryResult.Value is TrustRoots { Pem.Length: 0 }
             ? RpcError.Invalid(WellKnownErrors.CANotInitialized)
             : result;
     }
@@ -44,17 +47,20 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 
     public override string Subject => $"the leaf certificate of {GoQuote.Quote(Service)}";
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
     {
         var query = new LeafQuery
         {
             Service = Service,
             DnsNames = DnsNames.Split(' ', StringSplitOptions.RemoveEmptyEntries),
-            Token = asking.Token,
-            Index = asking.Index,
+            Token = context.Token,
+            Index = context.Index,
         };
-        var reply = await asking.Agent.Leaves.ReadAsync(query, cancellationToken);
-        return reply.Result.TryGet(out var leaf, out var error) ? new Answer(leaf.ModifyIndex, leaf) : error;
+        var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
+        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
     }
 }
 
@@ -63,17 +69,20 @@ internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
 {
     public override string Subject => "the leaf certificate of mesh gateways";
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
     {
         var query = new LeafQuery
         {
             Service = ServiceKinds.MeshGateway,
             Kind = LeafKind.MeshGateway,
-            Token = asking.Token,
-            Index = asking.Index,
+            Token = context.Token,
+            Index = context.Index,
         };
-        var reply = await asking.Agent.Leaves.ReadAsync(query, cancellationToken);
-        return reply.Result.TryGet(out var leaf, out var error) ? new Answer(leaf.ModifyIndex, leaf) : error;
+        var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
+        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
     }
 }
 
@@ -83,12 +92,15 @@ internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Int
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
     /// <summary>Not stale: a server that is cut off would keep a deny from the proxy.</summary>
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             IntentionMethods.Match,
             new IntentionQueryRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 Match = IntentionQueryMatch.OfDestination(Service),
             },
             static reply => reply.Matches is [{ } intentions, ..] ? intentions : Array.Empty<Intention>(),

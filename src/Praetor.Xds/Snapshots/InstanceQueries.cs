@@ -21,9 +21,10 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
     protected string Place => Datacenter.Length > 0 ? $" in {GoQuote.Quote(Datacenter)}" : "";
 
     /// <summary>A datacenter as queries name it.</summary>
-    public static string DatacenterOf(string datacenter, Site site) => datacenter == site.Datacenter ? "" : datacenter;
+    public static string DatacenterOf(string datacenter, AgentSettings agentSettings) =>
+        datacenter == agentSettings.Datacenter ? "" : datacenter;
 
-    protected string DatacenterFor(Asking asking) => Datacenter.Length > 0 ? Datacenter : asking.Datacenter;
+    protected string DatacenterFor(QueryContext context) => Datacenter.Length > 0 ? Datacenter : context.Datacenter;
 }
 
 /// <summary>The proxies, native instances and terminating gateways that take the mesh's traffic for a service.</summary>
@@ -43,18 +44,21 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
 
     public override long TextLength => Filter.Length;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             HealthMethods.ServiceNodes,
             new ServiceSpecificRequest
             {
-                Datacenter = DatacenterFor(asking),
+                Datacenter = DatacenterFor(context),
                 ServiceName = Service,
                 Connect = !IsBehindGateway,
                 Filter = IsBehindGateway ? Filter : SubsetFilter.WithGateways(Filter),
                 AllowStale = true,
             },
-            reply => Instances.Of(Service, DatacenterFor(asking), asking, reply.Nodes),
+            reply => Instances.Of(Service, DatacenterFor(context), context, reply.Nodes),
             cancellationToken
         );
 }
@@ -64,18 +68,21 @@ internal sealed record MeshGatewaysQuery(string Datacenter) : InstancesQuery(Dat
 {
     public override string Subject => $"the mesh gateways{Place}";
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             CatalogMethods.ServiceDump,
             new ServiceDumpRequest
             {
-                Datacenter = DatacenterFor(asking),
+                Datacenter = DatacenterFor(context),
                 ServiceKind = ServiceKinds.MeshGateway,
                 UseServiceKind = true,
                 NodesOnly = true,
                 AllowStale = true,
             },
-            reply => Instances.Of("", DatacenterFor(asking), asking, reply.Nodes),
+            reply => Instances.Of("", DatacenterFor(context), context, reply.Nodes),
             cancellationToken
         );
 }
@@ -85,17 +92,20 @@ internal sealed record DestinationGatewaysQuery(string Service) : InstancesQuery
 {
     public override string Subject => $"the terminating gateways of {GoQuote.Quote(Service)}";
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             TopologyMethods.ServiceGateways,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 ServiceName = Service,
                 ServiceKind = ServiceKinds.TerminatingGateway,
                 AllowStale = true,
             },
-            reply => Instances.Of(Service, asking.Datacenter, asking, reply.Nodes),
+            reply => Instances.Of(Service, context.Datacenter, context, reply.Nodes),
             cancellationToken
         );
 }
@@ -116,19 +126,22 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
 
     public override bool MayBeSlow => true;
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (asking.Index > 0)
+        if (context.Index > 0)
         {
-            await Task.Delay(Interval, asking.Time, cancellationToken);
+            await Task.Delay(Interval, context.Time, cancellationToken);
         }
 
-        var agent = new QuerySource { Datacenter = asking.Datacenter, Node = asking.Agent.Config.Node.Name };
-        var result = await (asking with { Index = 0 }).CallAsync(
+        var agent = new QuerySource { Datacenter = context.Datacenter, Node = context.Agent.Config.Node.Name };
+        var result = await (context with { Index = 0 }).CallAsync(
             PreparedQueryMethods.Execute,
             new PreparedQueryExecuteRequest
             {
-                Datacenter = DatacenterFor(asking),
+                Datacenter = DatacenterFor(context),
                 QueryIDOrName = Name,
                 Connect = true,
                 Agent = agent,
@@ -139,11 +152,16 @@ internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : 
                 Instances.Of(
                     reply.Service,
                     reply.Datacenter,
-                    asking,
+                    context,
                     reply.Nodes?.OrderBy(static it => $"{it.Node?.Name}/{it.Service?.ID}", StringComparer.Ordinal)
                 ),
             cancellationToken
         );
-        return result.TryGet(out var answer, out var error) ? answer with { Index = asking.Index + 1 } : error;
+        return result.TryGet(out var queryResult, out var error)
+            ? queryResult with
+            {
+                Index = context.Index + 1,
+            }
+            : error;
     }
 }

@@ -11,9 +11,14 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
     /// <summary>For a service of a peer that has an instance; null otherwise.</summary>
     public PeerTerms? Terms { get; init; }
 
-    public static Instances Of(string service, string datacenter, Asking asking, IEnumerable<CheckServiceNode>? found)
+    public static Instances Of(
+        string service,
+        string datacenter,
+        QueryContext context,
+        IEnumerable<CheckServiceNode>? found
+    )
     {
-        var isRemote = datacenter != asking.Datacenter;
+        var isRemote = datacenter != context.Datacenter;
         return new(
             service,
             datacenter,

@@ -10,10 +10,13 @@ internal sealed record ServiceNamesQuery : Query<IReadOnlyList<string>>
 
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             CatalogMethods.ServiceList,
-            new DCSpecificRequest { Datacenter = asking.Datacenter, AllowStale = true },
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
             static reply => (reply.Services ?? []).Select(static it => it.Name).Order(StringComparer.Ordinal).ToArray(),
             cancellationToken
         );
@@ -32,17 +35,20 @@ internal sealed record DatacentersQuery : Query<IReadOnlyList<string>>
 
     public override bool IsCommon => true;
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
     {
-        if (asking.Index > 0)
+        if (context.Index > 0)
         {
-            await Task.Delay(Interval, asking.Time, cancellationToken);
+            await Task.Delay(Interval, context.Time, cancellationToken);
         }
 
-        var request = new DatacentersRequest { Token = asking.Token, AllowStale = true };
-        var result = await asking.Agent.Server.CallAsync(CatalogMethods.ListDatacenters, request, cancellationToken);
+        var request = new DatacentersRequest { Token = context.Token, AllowStale = true };
+        var result = await context.Agent.Server.CallAsync(CatalogMethods.ListDatacenters, request, cancellationToken);
         return result.TryGet(out var names, out var error)
-            ? new Answer(asking.Index + 1, (names ?? []).Order(StringComparer.Ordinal).ToArray())
+            ? new QueryResult(context.Index + 1, (names ?? []).Order(StringComparer.Ordinal).ToArray())
             : error;
     }
 

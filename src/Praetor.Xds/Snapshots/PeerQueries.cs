@@ -13,12 +13,12 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
     // Switching it on takes a restart of the servers.
     private static readonly TimeSpan DisabledInterval = TimeSpan.FromMinutes(1);
 
-    public sealed override async ValueTask<RpcResult<Answer>> AskAsync(
-        Asking asking,
+    public sealed override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
         CancellationToken cancellationToken
     )
     {
-        var result = await CallAsync(asking, cancellationToken);
+        var result = await CallAsync(context, cancellationToken);
         if (
             result.TryGet(out _, out var error)
             || !error.Text.Contains(WellKnownErrors.PeeringDisabled, StringComparison.Ordinal)
@@ -27,11 +27,14 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
             return result;
         }
 
-        await Task.Delay(asking.Index > 0 ? DisabledInterval : TimeSpan.Zero, asking.Time, cancellationToken);
-        return new Answer(1, Array.Empty<T>());
+        await Task.Delay(context.Index > 0 ? DisabledInterval : TimeSpan.Zero, context.Time, cancellationToken);
+        return new QueryResult(1, Array.Empty<T>());
     }
 
-    protected abstract ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken);
+    protected abstract ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    );
 
     protected sealed override bool IsSameValue(IReadOnlyList<T> before, IReadOnlyList<T> after) =>
         before.SequenceEqual(after);
@@ -69,8 +72,11 @@ internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
 
     public override bool IsCommon => true;
 
-    protected override ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             PeeringMethods.ReadTrustBundle,
             new PeeringQuery { Name = Peer },
             static reply => reply.Bundle is { } bundle ? [PeerBundle.Of(bundle)] : Array.Empty<PeerBundle>(),
@@ -83,8 +89,11 @@ internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway =
 {
     public override string Subject => $"the peers that may call {GoQuote.Quote(Service)}";
 
-    protected override ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             PeeringMethods.TrustBundlesOfService,
             new TrustBundleQuery { ServiceName = Service, Kind = IsOfMeshGateway ? ServiceKinds.MeshGateway : "" },
             static reply =>
@@ -121,10 +130,13 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
 
     public override bool IsCommon => true;
 
-    protected override ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             TopologyMethods.PeeredUpstreams,
-            new DCSpecificRequest { Datacenter = asking.Datacenter, AllowStale = true },
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
             static reply =>
                 PeerService.Sorted(
                     (reply.Services ?? []).Select(static it => new PeerService(it.ServiceName.Name, it.Peer))
@@ -138,10 +150,13 @@ internal sealed record ExportsQuery : PeerListQuery<PeerService>
 {
     public override string Subject => "the exported services";
 
-    protected override ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             TopologyMethods.ExportedPeeredServices,
-            new DCSpecificRequest { Datacenter = asking.Datacenter },
+            new DCSpecificRequest { Datacenter = context.Datacenter },
             static reply =>
                 PeerService.Sorted(
                     reply.Services?.SelectMany(static peer =>
@@ -163,8 +178,11 @@ internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
 {
     public override string Subject => "the servers of peers";
 
-    protected override ValueTask<RpcResult<Answer>> CallAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             PeeringMethods.List,
             new PeeringQuery(),
             static reply =>
@@ -189,12 +207,15 @@ internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQue
     public override string Subject => $"the instances of {Import.Subject}";
 
     /// <summary>Only the address that our servers have given out is taken: a peer must not claim other addresses at transparent proxies.</summary>
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             HealthMethods.ServiceNodes,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 ServiceName = Import.Service,
                 PeerName = Import.Peer,
                 Connect = true,
@@ -243,18 +264,21 @@ internal sealed record PeeringPortsQuery() : InstancesQuery("")
 
     public override string Subject => "the servers' ports for peers";
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
             HealthMethods.ServiceNodes,
             new ServiceSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = context.Datacenter,
                 ServiceName = Servers,
                 AllowStale = true,
             },
             reply => new Instances(
                 Servers,
-                asking.Datacenter,
+                context.Datacenter,
                 [
                     .. from server in reply.Nodes ?? []
                     let meta = server.Service?.Meta

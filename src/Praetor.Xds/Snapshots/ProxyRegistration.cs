@@ -46,20 +46,20 @@ internal sealed class ProxyRegistration(NodeService service)
 /// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
 /// <param name="Id">The ID of its service.</param>
 /// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
-internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegistration>
+internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRegistration>
 {
     public override string Subject => $"the proxy {GoQuote.Quote(Id)}";
 
     public override bool IsCommon => true;
 
-    protected override ProxyRegistration? Render(Snapshot snapshot) =>
-        Node.Length == 0 ? OfAgent(snapshot) : OfCatalog(snapshot);
+    protected override ProxyRegistration? Render(RenderContext context) =>
+        Node.Length == 0 ? OfAgent(context) : OfCatalog(context);
 
     protected override bool IsSameValue(ProxyRegistration before, ProxyRegistration after) => before.IsSameAs(after);
 
-    private ProxyRegistration? OfAgent(Snapshot snapshot)
+    private ProxyRegistration? OfAgent(RenderContext context)
     {
-        if (snapshot.Read(new LocalServicesQuery()) is not { } local)
+        if (context.Read(new LocalServicesQuery()) is not { } local)
         {
             return null;
         }
@@ -71,7 +71,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
                 entry is null ? "not registered with this agent"
                 : entry.AwaitsCentralConfig ? "the servers have not yet said what config entries add to it"
                 : "that service is neither a sidecar proxy nor a gateway";
-            snapshot.Note($"{Subject}: {cause}");
+            context.Note($"{Subject}: {cause}");
             return null;
         }
 
@@ -83,22 +83,22 @@ internal sealed record RegisteredProxy(string Id, string Node) : Part<ProxyRegis
         };
     }
 
-    private ProxyRegistration? OfCatalog(Snapshot snapshot)
+    private ProxyRegistration? OfCatalog(RenderContext context)
     {
         // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service can stop the others.
-        var isMerged = !snapshot.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
-        var services = snapshot.Read(new NodeServicesQuery(Node, isMerged));
+        var isMerged = !context.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
+        var services = context.Read(new NodeServicesQuery(Node, isMerged));
         var service = services?.GetValueOrDefault(Id);
         if (services is not null && service is null)
         {
-            snapshot.Note(
+            context.Note(
                 $"{Subject}: not in the catalog on the node {GoQuote.Quote(Node)}, or the token has no right to it"
             );
         }
 
         if (service is not null && !isMerged)
         {
-            var central = snapshot.Read(
+            var central = context.Read(
                 new CentralSettingsQuery(new(ServiceConfigRequest.For(service.Service, service.Proxy)))
             );
             service = central is null ? null : service with { Proxy = CentralConfig.Merge(service.Proxy, central) };
@@ -123,22 +123,29 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
 
     public override bool IsCommon => true;
 
-    public override async ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken)
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    )
     {
-        var local = asking.Agent.Local;
+        var local = queryContext.Agent.Local;
         var view =
-            asking.Index == 0
+            queryContext.Index == 0
                 ? local.View
                 : await local.WaitForChangeAsync(
-                    (long)asking.Index - 1,
+                    (long)queryContext.Index - 1,
                     TimeSpan.MaxValue,
-                    asking.Time,
+                    queryContext.Time,
                     cancellationToken
                 );
-        var locality = new Locality { Region = asking.Agent.Config.Node.Region, Zone = asking.Agent.Config.Node.Zone };
-        return new Answer(
+        var locality = new Locality
+        {
+            Region = queryContext.Agent.Config.Node.Region,
+            Zone = queryContext.Agent.Config.Node.Zone,
+        };
+        return new QueryResult(
             (ulong)view.Version + 1,
-            new LocalServices(view, asking.Agent.TokenOf, locality, asking.Agent.Config.Ports)
+            new LocalServices(view, queryContext.Agent.TokenOf, locality, queryContext.Agent.Config.Ports)
         );
     }
 
@@ -159,18 +166,21 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
 
     public override bool IsCommon => true;
 
-    public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-        asking.CallAsync(
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    ) =>
+        queryContext.CallAsync(
             CatalogMethods.NodeServiceList,
             new NodeSpecificRequest
             {
-                Datacenter = asking.Datacenter,
+                Datacenter = queryContext.Datacenter,
                 Node = Node,
                 MergeCentralConfig = IsMerged,
                 AllowStale = true,
             },
             reply =>
-                Kept(reply.NodeServices.Services ?? [], asking.SoleReader)
+                Kept(reply.NodeServices.Services ?? [], queryContext.SoleReader)
                     .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
                     .ToDictionary(static it => it.ID, NameCase.Comparer),
             cancellationToken
@@ -178,7 +188,7 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
 
     /// <summary>Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill the agent's memory.</summary>
     /// <param name="services">Those of the node.</param>
-    /// <param name="reader">See <see cref="Asking.SoleReader"/>.</param>
+    /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>
     public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)
     {
         var deniedBytes = 0L;

@@ -16,25 +16,28 @@ internal interface IQuery
     TimeSpan DelayOf(object before, object after);
 
     /// <summary>Answers at once for the index 0, and otherwise when there is news.</summary>
-    ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken);
+    ValueTask<RpcResult<QueryResult>> FetchAsync(QueryContext context, CancellationToken cancellationToken);
 }
 
 /// <summary>A fact that comes from the servers or the agent, and is followed for as long as a part reads it.</summary>
-internal abstract record Query<T> : Fact<T>, IQuery
+internal abstract record Query<T> : NodeKey<T>, IQuery
     where T : class
 {
     public virtual bool MayBeSlow => false;
 
     public virtual TimeSpan DelayOf(object before, object after) => TimeSpan.Zero;
 
-    public abstract ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken);
+    public abstract ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    );
 }
 
 /// <summary>One answer to a query.</summary>
 /// <param name="Index">What the next query waits beyond.</param>
 /// <param name="Value">Of the query's type.</param>
 /// <param name="IsFiltered">Whether something is left out that the token may not read.</param>
-internal readonly record struct Answer(ulong Index, object Value, bool IsFiltered = false)
+internal readonly record struct QueryResult(ulong Index, object Value, bool IsFiltered = false)
 {
     /// <inheritdoc cref="IndexedCheckServiceNodes.SnapshotAt"/>
     public long SnapshotAt { get; init; }
@@ -45,7 +48,7 @@ internal readonly record struct Answer(ulong Index, object Value, bool IsFiltere
 /// <param name="Time">The clock.</param>
 /// <param name="Token">The secret whose rights apply.</param>
 /// <param name="Index">That of the last answer; 0 for none.</param>
-internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token, ulong Index)
+internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string Token, ulong Index)
 {
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
@@ -56,7 +59,7 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
     public string Datacenter => Agent.Config.Node.Datacenter;
 
     /// <summary>Calls a server with the token and the index, and keeps of the reply what proxies need.</summary>
-    public async ValueTask<RpcResult<Answer>> CallAsync<TRequest, TReply>(
+    public async ValueTask<RpcResult<QueryResult>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         Func<TReply, object> valueOf,
@@ -71,12 +74,12 @@ internal sealed record Asking(LocalAgent Agent, TimeProvider Time, string Token,
             return error;
         }
 
-        return new Answer(Math.Max(reply.Index, 1), valueOf(reply), reply.ResultsFilteredByAcls)
+        return new QueryResult(Math.Max(reply.Index, 1), valueOf(reply), reply.ResultsFilteredByAcls)
         {
             SnapshotAt = (reply as IndexedCheckServiceNodes)?.SnapshotAt ?? 0,
         };
     }
 
     /// <summary>The token is a secret.</summary>
-    public override string ToString() => nameof(Asking);
+    public override string ToString() => nameof(QueryContext);
 }

@@ -7,19 +7,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>Asks the query of a node once, with the token of a scope and the index of its last answer.</summary>
-internal delegate ValueTask<RpcResult<Answer>> AskQuery(
-    FactNode query,
-    Scope asker,
+internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
+    GraphNode query,
+    Scope queryScope,
     ulong index,
     CancellationToken cancellationToken
 );
 
-/// <summary>Follows the queries of a <see cref="FactGraph"/>, and decides what an error means for the proxies.</summary>
-internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitter jitter, ILogger logger)
+/// <summary>Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.</summary>
+internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time, Jitter jitter, ILogger logger)
 {
     // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other work.
     private const double WakesPerSecond = 10_000;
-    private const double AnswersPerSecondMax = 50;
+    private const double ResponsesPerSecondMax = 50;
     private const int BurstMax = 4;
 
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(15));
@@ -28,11 +28,11 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
 
     /// <summary>A <see cref="FollowQuery"/>.</summary>
-    public async Task FollowAsync(FactGraph graph, FactNode node, CancellationToken cancellationToken)
+    public async Task FollowAsync(RenderGraph graph, GraphNode node, CancellationToken cancellationToken)
     {
-        var (fact, query, first) = (node.Fact!, (IQuery)node.Fact!, node.State!); // The node of a query has both.
+        var (key, query, first) = (node.NodeKey!, (IQuery)node.NodeKey!, node.State!); // The node of a query has both.
         var woken = 0;
-        var askers = new QueryAskers(graph, node, AskOnceAsync);
+        var tokens = new QueryTokens(graph, node, FetchOnceAsync);
         using var slow = query.MayBeSlow
             ? time.CreateTimer(
                 _ => graph.Publish(node, first, first with { IsWaiting = false, IsPartial = true }),
@@ -43,18 +43,18 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
             : null;
         var follower = new QueryFollower(Retries, jitter, time)
         {
-            RetryDue = () => askers.NextAsker,
-            Rate = () => new QueryRate(Math.Min(AnswersPerSecondMax, WakesPerSecond / Math.Max(woken, 1)), BurstMax),
+            RetryDue = () => tokens.NextQueryScope,
+            Rate = () => new QueryRate(Math.Min(ResponsesPerSecondMax, WakesPerSecond / Math.Max(woken, 1)), BurstMax),
         };
-        await follower.RunAsync(AskAsync, cancellationToken);
+        await follower.RunAsync(FetchAsync, cancellationToken);
 
-        async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken ended)
+        async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken ended)
         {
-            var result = await askers.AskAsync(index, ended);
-            if (!result.TryGet(out var answer, out var error))
+            var result = await tokens.FetchAsync(index, ended);
+            if (!result.TryGet(out var queryResult, out var error))
             {
                 Publish(before =>
-                    StateAfter(error, before, fact) with
+                    StateAfter(error, before, key) with
                     {
                         IsInvalid = error.Kind == RpcErrorKind.Invalid,
                     }
@@ -62,16 +62,16 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
                 return error;
             }
 
-            if (node.State?.Value is { } old && query.DelayOf(old, answer.Value) is { Ticks: > 0 } delay)
+            if (node.State?.Value is { } old && query.DelayOf(old, queryResult.Value) is { Ticks: > 0 } delay)
             {
                 await Task.Delay(delay, time, ended);
             }
 
-            Publish(_ => StateOf(answer, fact));
-            return answer.Index;
+            Publish(_ => StateOf(queryResult, key));
+            return queryResult.Index;
         }
 
-        void Publish(Func<FactState, FactState> change)
+        void Publish(Func<NodeState, NodeState> change)
         {
             // The timer may replace the first state at this moment, and no other.
             var before = node.State!; // As above.
@@ -83,35 +83,35 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
         }
     }
 
-    private async ValueTask<RpcResult<Answer>> AskOnceAsync(
-        FactNode query,
-        Scope asker,
+    private async ValueTask<RpcResult<QueryResult>> FetchOnceAsync(
+        GraphNode query,
+        Scope queryScope,
         ulong index,
         CancellationToken cancellationToken
     )
     {
         try
         {
-            return await ask(query, asker, index, cancellationToken);
+            return await request(query, queryScope, index, cancellationToken);
         }
         catch (Exception unexpected)
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
         {
             // The boundary of a request: the query must go on, or its proxies would wait for ever.
-            LogBug(logger, query.Fact!.Subject, unexpected); // A query is a fact.
+            LogBug(logger, query.NodeKey!.Subject, unexpected); // A query is a fact.
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }
     }
 
-    private static FactState StateOf(Answer answer, Fact fact) =>
+    private static NodeState StateOf(QueryResult queryResult, NodeKey key) =>
         new()
         {
-            Value = answer.Value,
-            Notes = answer.IsFiltered
+            Value = queryResult.Value,
+            Notes = queryResult.IsFiltered
                 ?
                 [
-                    FactState.Shorten(
-                        $"{fact.Subject}: some results are omitted, because the ACL token may not read them"
+                    NodeState.Shorten(
+                        $"{key.Subject}: some results are omitted, because the ACL token may not read them"
                     ),
                 ]
                 : [],
@@ -121,14 +121,14 @@ internal sealed partial class QueryRunner(AskQuery ask, TimeProvider time, Jitte
     /// The last answer stays. Without one, proxies wait while the servers cannot answer: one that has reconnected would lose what it has. They go
     /// on without the fact if the servers refuse, so that one upstream cannot keep a proxy from all its configuration.
     /// </summary>
-    private static FactState StateAfter(RpcError error, FactState before, Fact fact) =>
-        before.Failed(fact, error.Text) is var failed && before.Value is not null
+    private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key) =>
+        before.Failed(key, error.Text) is var failed && before.Value is not null
             ? failed
             : error.Kind switch
             {
                 RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
                 RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
-                _ => failed with { IsWaiting = !((IQuery)fact).MayBeSlow },
+                _ => failed with { IsWaiting = !((IQuery)key).MayBeSlow },
             };
 
     [LoggerMessage(

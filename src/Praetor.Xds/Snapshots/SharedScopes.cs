@@ -9,60 +9,60 @@ namespace Praetor.Xds.Snapshots;
 /// </remarks>
 internal sealed class SharedScopes
 {
-    private readonly Scope _common = new("", Authorizer.DenyAll) { Askers = [] };
+    private readonly Scope _common = new("", Authorizer.DenyAll) { QueryScopes = [] };
     private readonly Scope _global;
     private readonly Scope _anonymous;
-    private volatile TaskCompletionSource _nextAsker = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile TaskCompletionSource _nextScope = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public SharedScopes()
     {
-        _global = new Scope("", Authorizer.DenyAll) { Common = _common, Askers = [] };
+        _global = new Scope("", Authorizer.DenyAll) { Common = _common, QueryScopes = [] };
         _anonymous = new Scope("", Authorizer.DenyAll) { Common = _common };
     }
 
     /// <summary>Completes when a further token may ask for others. Read without the lock.</summary>
-    public Task NextAsker => _nextAsker.Task;
+    public Task NextQueryScope => _nextScope.Task;
 
     /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
-    public Scope NewScope(string token, Authorizer rights) =>
-        ReadsAll(rights)
-            ? new Scope(token, rights) { Common = _common, Remote = RemoteOf(rights) }
-            : new Scope(token, rights);
+    public Scope NewScope(string token, Authorizer permissions) =>
+        ReadsAll(permissions)
+            ? new Scope(token, permissions) { Common = _common, Remote = RemoteOf(permissions) }
+            : new Scope(token, permissions);
 
     /// <summary>Lets a scope that is now in use ask for the scopes that it shares.</summary>
     public void Add(Scope scope)
     {
-        if (scope.Common?.Askers is { } askers)
+        if (scope.Common?.QueryScopes is { } queryScopes)
         {
-            askers.Add(scope);
-            scope.Remote?.Askers?.Add(scope);
-            _nextAsker.SetResult();
-            _nextAsker = new(TaskCreationOptions.RunContinuationsAsynchronously);
+            queryScopes.Add(scope);
+            scope.Remote?.QueryScopes?.Add(scope);
+            _nextScope.SetResult();
+            _nextScope = new(TaskCreationOptions.RunContinuationsAsynchronously);
         }
     }
 
     public static void Remove(Scope scope)
     {
-        scope.Common?.Askers?.Remove(scope);
-        scope.Remote?.Askers?.Remove(scope);
+        scope.Common?.QueryScopes?.Remove(scope);
+        scope.Remote?.QueryScopes?.Remove(scope);
     }
 
     /// <summary>Whether a token with these rights gets the whole answer of a query that it asks for others.</summary>
-    public static bool MayAsk(Authorizer rights, Fact query) =>
-        ReadsAll(rights) && (query.IsCommon || rights.HoldsInAllDatacenters);
+    public static bool MayQuery(Authorizer permissions, NodeKey query) =>
+        ReadsAll(permissions) && (query.IsCommon || permissions.HoldsInAllDatacenters);
 
-    private static bool ReadsAll(Authorizer rights) =>
+    private static bool ReadsAll(Authorizer permissions) =>
         // Servers do not tell the anonymous token that an answer was filtered.
-        rights.AllowsEverything
+        permissions.AllowsEverything
         || (
-            !rights.IsAnonymous
-            && rights.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
-            && rights.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
-            && rights.AllowsAny(AclResource.Service, AclAccess.Write)
+            !permissions.IsAnonymous
+            && permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
+            && permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+            && permissions.AllowsAny(AclResource.Service, AclAccess.Write)
         );
 
-    private Scope? RemoteOf(Authorizer rights) =>
-        rights switch
+    private Scope? RemoteOf(Authorizer permissions) =>
+        permissions switch
         {
             { Token.Local: true } => _anonymous,
             { HoldsInAllDatacenters: true } => _global,

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.InteropServices;
 using Praetor.Cli.Running;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Commands;
 
@@ -87,7 +87,7 @@ internal sealed class ChildProgram : IDisposable
     /// <exception cref="CommandException">One of them has ended, or the time is over.</exception>
     public static async Task RetryAsync(
         IReadOnlyList<ChildProgram> agents,
-        Func<Task> ask,
+        Func<Task> request,
         CancellationToken cancellationToken
     )
     {
@@ -96,7 +96,7 @@ internal sealed class ChildProgram : IDisposable
         {
             try
             {
-                await ask();
+                await request();
                 return;
             }
             catch (ApiException refused)

@@ -5,8 +5,6 @@ using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Trust;
 using Praetor.Cli.Connect.Proxies;
 using Praetor.Cli.Running;
-using Praetor.Client;
-using Praetor.Client.Connecting;
 using Praetor.Composition;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
@@ -17,11 +15,13 @@ using Praetor.Model.Catalog;
 using Praetor.Proxy;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Sources;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
 
 namespace Praetor.Commands;
 
 /// <summary><c>connect proxy</c>: finds the proxies that the flags name and the source of each, and runs them until a signal.</summary>
-internal sealed class ProxyCommand : AgentAskingCommand
+internal sealed class ProxyCommand : ApiCommand
 {
     private readonly ProxyFlags _proxy;
     private readonly GatewayFlags _gateway;
@@ -95,7 +95,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
             ? throw new CommandException(
                 $"Invalid log level: {_logLevel.Value}. Valid log levels are: [{LogLevels.Names}]"
             )
-        : AskAsync(
+        : RequestAsync(
             context,
             "Error querying the agent",
             async client =>
@@ -120,7 +120,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
             }
         );
 
-    private async Task<ProxyPlan> PlanAsync(
+    private async Task<ProxyOptions> PlanAsync(
         CommandContext context,
         ApiClient client,
         CancellationToken cancellationToken
@@ -175,9 +175,9 @@ internal sealed class ProxyCommand : AgentAskingCommand
             : plan;
     }
 
-    private async Task<ProxyPlan> PlanWithoutSourcesAsync(CancellationToken cancellationToken)
+    private async Task<ProxyOptions> PlanWithoutSourcesAsync(CancellationToken cancellationToken)
     {
-        var plan = new ProxyPlan
+        var plan = new ProxyOptions
         {
             Sources = [],
             DrainTime = TimeSpan.FromSeconds(
@@ -238,19 +238,19 @@ internal sealed class ProxyCommand : AgentAskingCommand
         EndPoint address = agent.Port is { } port
             ? IPEndPoint.Parse($"{port}")
             : new UnixDomainSocketEndPoint(agent.SocketPath);
-        var isRemote = agent.Authorities is "" && address is IPEndPoint ip && !IPAddress.IsLoopback(ip.Address);
+        var isRemote = agent.CACertificates is "" && address is IPEndPoint ip && !IPAddress.IsLoopback(ip.Address);
         return new XdsSource(id, proxy.Proxy is { DestinationServiceName: { Length: > 0 } name } ? name : proxy.Service)
         {
             Agent = address,
             Token = client.Transport.Secret,
             Node = choice.Node,
-            Tls = agent.Authorities is not { } authorities
+            Tls = agent.CACertificates is not { } caCertificates
                 ? null
                 : TlsOptions.Of(client.Tls) with
                 {
                     Trust =
-                        authorities.Length > 0
-                            ? CertificateTrust.FromPem(authorities)
+                        caCertificates.Length > 0
+                            ? CertificateTrust.FromPem(caCertificates)
                                 ?? throw new CommandException("Error loading CA: no certificate can be used")
                         : isRemote ? CertificateTrust.Machine
                         : null,
@@ -271,7 +271,7 @@ internal sealed class ProxyCommand : AgentAskingCommand
                 $"{await HostAndPort.Require(text, flag).Or(hostDefault).ResolveAsync(flag, cancellationToken)}"
             );
 
-    private async Task<int> RunAsync(CommandContext context, ProxyPlan plan, CancellationToken cancellationToken)
+    private async Task<int> RunAsync(CommandContext context, ProxyOptions plan, CancellationToken cancellationToken)
     {
         context.Error.Flush();
 

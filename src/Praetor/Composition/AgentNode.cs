@@ -336,7 +336,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         new(
             pools.Lan,
             () =>
-                MachineFacts.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted) with
+                HostReport.Read(_agent?.Config ?? _config, certificates.Current, IsGossipEncrypted) with
                 {
                     Overload = _overload?.Report(),
                 },

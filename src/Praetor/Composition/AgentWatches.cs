@@ -1,10 +1,10 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Connections;
-using Praetor.Client;
-using Praetor.Client.Watches;
 using Praetor.Configuration;
 using Praetor.Model.Watches;
+using Praetor.RestClient;
+using Praetor.RestClient.Watches;
 
 namespace Praetor.Composition;
 

@@ -45,7 +45,7 @@ internal static class Banner
             ),
             ("ACL Enabled", Bool(config.Acl.Enabled)),
             ("ACL Default Policy", config.Acl.Settings.DefaultPolicy),
-            .. ConsoleUrls(config).Take(1).Select(static url => ("Web Console", url)),
+            .. WebUiUrls(config).Take(1).Select(static url => ("Web Console", url)),
         ];
         var width = lines.Max(static line => line.Name.Length);
         output.WriteLine("==> Starting Consul agent...");
@@ -60,7 +60,7 @@ internal static class Banner
         output.Flush();
     }
 
-    private static IEnumerable<string> ConsoleUrls(AgentConfig config) =>
+    private static IEnumerable<string> WebUiUrls(AgentConfig config) =>
         from listeners in new[]
         {
             (Scheme: "http", All: config.Addresses.Http),

@@ -17,6 +17,6 @@ internal static class CheckTls
 
         var profile = certificates.Current.Rpc;
         var name = config.Node.ServerName.Length > 0 ? config.Node.ServerName : config.Node.Name;
-        return new AgentTls(profile.Certificate, profile.Authorities, name);
+        return new AgentTls(profile.Certificate, profile.CACertificates, name);
     }
 }

@@ -32,7 +32,7 @@ internal static partial class HttpInterface
                 Queue = queue,
                 Https = HttpsOf(config, certificates, loggers),
                 Audit = new AuditedRequests(agent.Tokens, access.Denials, access.Audit),
-                Console = config.Ui.IsServed ? WebConsole.Create(agent.Agent, loggers) : null,
+                WebUi = config.Ui.IsServed ? WebUiSetup.Create(agent.Agent, loggers) : null,
             },
             agent,
             loggers

@@ -11,7 +11,7 @@ namespace Praetor.Composition;
 /// <summary>The parts of an agent that the keys under <c>machines</c> turn on.</summary>
 internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory loggers)
 {
-    private readonly ServerCertificate? _certificate = AuthorityKeyOf(config) is { } key
+    private readonly ServerCertificate? _certificate = CAKeyOf(config) is { } key
         ? new(config.Tls.Rpc, key, NamesOf(config.Node), TimeProvider.System, loggers.CreateLogger<ServerCertificate>())
         : null;
 
@@ -19,8 +19,8 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
 
     /// <summary>The key of the servers' authority in PEM; null if none is configured.</summary>
     /// <exception cref="StartException">Its file cannot be read.</exception>
-    public static string? AuthorityKeyOf(AgentConfig config) =>
-        config.Machines.AuthorityKeyFile is { Length: > 0 } path
+    public static string? CAKeyOf(AgentConfig config) =>
+        config.Machines.CAKeyFile is { Length: > 0 } path
             ? new ConfigFiles().Read(path, out var reason)
                 ?? throw new StartException($"machines.ca_key_file: {reason}")
             : null;

@@ -35,7 +35,7 @@ internal sealed class NodeTelemetry : IDisposable
         var hostName = new MachineNetwork().HostName;
         Metrics = new AgentTelemetry(_config, hostName, TimeProvider.System)
         {
-            MeasureMachine = () => MachineFacts.Measure(config),
+            MeasureMachine = () => HostReport.Measure(config),
         };
         Metrics
             .Create(new MeterOptions("praetor.agent"))

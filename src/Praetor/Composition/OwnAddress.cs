@@ -1,7 +1,7 @@
 using System.Net;
-using Praetor.Client;
 using Praetor.Configuration;
 using Praetor.Foundation.Network;
+using Praetor.RestClient;
 
 namespace Praetor.Composition;
 

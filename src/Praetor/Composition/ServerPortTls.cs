@@ -19,7 +19,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     {
         var profile = certificates.Current.Rpc;
         var settings = profile.Settings;
-        var isMutual = settings is { HasCertificate: true, HasAuthorities: true };
+        var isMutual = settings is { HasCertificate: true, HasCACertificates: true };
         return new PortTls
         {
             Accept = settings.HasCertificate
@@ -45,7 +45,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
                     || !settings.VerifiesServerName
                     || CertificateTrust.HasName(connection, ServerName(node.Datacenter))
                 ),
-            Connect = settings.HasAuthorities
+            Connect = settings.HasCACertificates
                 ? (connection, datacenter, cancellationToken) =>
                     profile.ConnectAsync(connection, ServerName(datacenter), cancellationToken)
                 : null,
@@ -54,7 +54,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
     }
 
     /// <summary>What a server tells the client agents that get their certificates from it.</summary>
-    public ServerTlsFacts Facts()
+    public ServerTlsDetails Details()
     {
         var profile = certificates.Current.Rpc;
         var rules = new AutoConfigTls
@@ -64,7 +64,7 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             CipherSuites = string.Join(',', profile.Settings.CipherSuites),
             MinVersion = $"tls1{profile.Settings.MinorVersionMin}",
         };
-        return new ServerTlsFacts(rules, profile.Authorities?.Pems ?? []);
+        return new ServerTlsDetails(rules, profile.CACertificates?.Pems ?? []);
     }
 
     /// <inheritdoc cref="MeshTls.TrustClientsOf"/>

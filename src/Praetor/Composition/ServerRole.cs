@@ -88,9 +88,9 @@ internal sealed class ServerRole : IAgentRole
             RaftOptionsOf(config, _id),
             SeamsOf(config, disk, pools, ids, loggers, meters) with
             {
-                Tls = tls.Facts,
+                Tls = tls.Details,
                 MakeReport = report.MakeAsync,
-                AuthorityKey = NodeMachine.AuthorityKeyOf(config),
+                CAKey = NodeMachine.CAKeyOf(config),
                 ReadLoad = () => meters.LoadOf(config.Node),
             }
         );
@@ -293,8 +293,8 @@ internal sealed class ServerRole : IAgentRole
         };
 
     private async ValueTask<RpcError?> DenialOfLargeAsync(string token, CancellationToken cancellationToken) =>
-        (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var rights, out var unknown)
-            ? rights.RequireForLargeRequest()
+        (await Tokens.ResolveAsync(token, cancellationToken)).TryGet(out var permissions, out var unknown)
+            ? permissions.RequireForLargeRequest()
             : unknown;
 
     private static ServerSettings SettingsOf(AgentConfig config) =>
@@ -306,7 +306,7 @@ internal sealed class ServerRole : IAgentRole
             FederatesThroughGateways = config.Connect.MeshGatewayWanFederation,
             Acl = config.Acl.Settings,
             BootstrapEntries = config.BootstrapEntries,
-            Authority = config.Connect.Enabled ? config.Connect.Authority : null,
+            CA = config.Connect.Enabled ? config.Connect.CA : null,
             IsPeeringEnabled = config.Connect.IsPeeringEnabled,
             HasGrpcTls = config.Ports.GrpcTls > 0,
             Locality =

@@ -1,7 +1,7 @@
-using Praetor.Client;
 using Praetor.Commands;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.RestClient;
 
 namespace Praetor.Demo;
 

@@ -3,7 +3,7 @@ using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
 using Microsoft.AspNetCore.Http;
-using Praetor.Client;
+using Praetor.RestClient;
 
 namespace Praetor.Demo;
 
@@ -22,30 +22,34 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
             await (
                 (http.Request.Method, http.Request.Path.Value) switch
                 {
-                    _ when http.Request.Host.Host is not ("127.0.0.1" or "localhost") => AnswerAsync(
+                    _ when http.Request.Host.Host is not ("127.0.0.1" or "localhost") => RespondAsync(
                         http,
                         403,
                         "Use 127.0.0.1 or localhost."
                     ),
                     ("GET", "/") => ServePageAsync(http),
-                    _ when !cluster.IsStarted => AnswerAsync(http, 503, "The cluster is starting."),
-                    ("GET", "/state") => AnswerAsync(http, 200, (await StateAsync(http.RequestAborted)).ToJsonString()),
-                    ("PUT", { } path) => AnswerAsync(
+                    _ when !cluster.IsStarted => RespondAsync(http, 503, "The cluster is starting."),
+                    ("GET", "/state") => RespondAsync(
+                        http,
+                        200,
+                        (await StateAsync(http.RequestAborted)).ToJsonString()
+                    ),
+                    ("PUT", { } path) => RespondAsync(
                         http,
                         await TryActAsync(path, http.RequestAborted) ? 200 : 404,
                         ""
                     ),
-                    _ => AnswerAsync(http, 404, ""),
+                    _ => RespondAsync(http, 404, ""),
                 }
             );
         }
         catch (ApiException refused)
         {
-            await AnswerAsync(http, 502, refused.Message);
+            await RespondAsync(http, 502, refused.Message);
         }
     }
 
-    private static Task AnswerAsync(HttpContext http, int status, string text)
+    private static Task RespondAsync(HttpContext http, int status, string text)
     {
         (http.Response.StatusCode, http.Response.ContentType) = (status, "text/plain; charset=utf-8");
         return http.Response.WriteAsync(text, http.RequestAborted);
@@ -70,13 +74,13 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
             select new JsonObject { ["name"] = server.Name, ["role"] = role };
         var calls =
             from call in shop.Calls
-            group call by (Second: call.Time.ToUnixTimeSeconds(), call.Service, call.Status, call.Answer) into same
+            group call by (Second: call.Time.ToUnixTimeSeconds(), call.Service, call.Status, call.Outcome) into same
             select new JsonObject
             {
                 ["second"] = same.Key.Second,
                 ["service"] = same.Key.Service,
                 ["status"] = same.Key.Status,
-                ["answer"] = same.Key.Answer,
+                ["answer"] = same.Key.Outcome,
                 ["count"] = same.Count(),
             };
         return new JsonObject

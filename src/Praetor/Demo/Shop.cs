@@ -8,8 +8,8 @@ namespace Praetor.Demo;
 /// <param name="Time">When it ended.</param>
 /// <param name="Service">The service that was called.</param>
 /// <param name="Status">The HTTP status; 0 without an answer.</param>
-/// <param name="Answer">The ID of the instance that has answered, or the error.</param>
-internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Answer);
+/// <param name="Outcome">The ID of the instance that has answered, or the error.</param>
+internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Outcome);
 
 /// <summary>The services of the demo and their visitor. The services call each other only through their sidecars. From any thread.</summary>
 internal sealed class Shop : IDisposable
@@ -59,8 +59,8 @@ internal sealed class Shop : IDisposable
         var (status, text) = (0, "no answer");
         try
         {
-            using var answer = await _http.GetAsync($"http://127.0.0.1:{port}/", cancellationToken);
-            (status, text) = ((int)answer.StatusCode, await answer.Content.ReadAsStringAsync(cancellationToken));
+            using var response = await _http.GetAsync($"http://127.0.0.1:{port}/", cancellationToken);
+            (status, text) = ((int)response.StatusCode, await response.Content.ReadAsStringAsync(cancellationToken));
         }
         catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
         {

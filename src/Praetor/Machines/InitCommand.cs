@@ -3,7 +3,6 @@ using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Issuing;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Commands;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
@@ -11,13 +10,14 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Tls;
+using Praetor.RestClient;
 
 namespace Praetor.Machines;
 
 /// <summary>Makes the first server of a secured cluster: <c>init</c>.</summary>
 internal sealed class InitCommand : SetUpCommand
 {
-    private const int AuthorityDays = 20 * 365;
+    private const int CADays = 20 * 365;
     private const int GossipKeyBytes = 32;
 
     // With Consul's defaults, /public/..%2fadmin and //admin can pass intentions that are meant to protect /admin.
@@ -63,12 +63,12 @@ internal sealed class InitCommand : SetUpCommand
         using var signal = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var signals = context.OnEndSignal(signal.Cancel);
         using var hangUp = ChildProgram.CancelAtHangUp(signal);
-        using var authority = AgentAuthority.Create(
-            new() { Days = AuthorityDays },
+        using var ca = AgentCA.Create(
+            new() { Days = CADays },
             context.Clock.GetUtcNow() - ServerCertificate.ClockMargin
         );
-        using var key = authority.Certificate.GetECDsaPrivateKey();
-        var authorities = authority.Certificate.ExportCertificatePem() + "\n";
+        using var key = ca.Certificate.GetECDsaPrivateKey();
+        var caCertificates = ca.Certificate.ExportCertificatePem() + "\n";
         var admission = new Admission
         {
             Datacenter = _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter,
@@ -79,8 +79,8 @@ internal sealed class InitCommand : SetUpCommand
         };
         try
         {
-            await files.WriteAsync(admission, authorities);
-            context.Output.WriteLine(await BootstrapAsync(files, admission, authorities, signal.Token));
+            await files.WriteAsync(admission, caCertificates);
+            context.Output.WriteLine(await BootstrapAsync(files, admission, caCertificates, signal.Token));
 
             // The attempt fails if the management token cannot be shown.
             context.Output.Flush();
@@ -102,7 +102,7 @@ internal sealed class InitCommand : SetUpCommand
     private async Task<string> BootstrapAsync(
         MachineFiles files,
         Admission admission,
-        string authorities,
+        string caCertificates,
         CancellationToken cancellationToken
     )
     {
@@ -134,7 +134,7 @@ internal sealed class InitCommand : SetUpCommand
             );
             await client.Acl.Tokens.CreateAsync(own with { SecretID = admission.AgentToken }, cancellationToken);
             await client.ConfigEntries.WriteAsync(MeshEntry.ToArray(), index: null, cancellationToken);
-            return await ReportAsync(files, management, new Invitations(client, authorities), cancellationToken);
+            return await ReportAsync(files, management, new Invitations(client, caCertificates), cancellationToken);
         }
         finally
         {

@@ -20,9 +20,9 @@ internal sealed record MachineFiles
     private const string Settings = "praetor.hcl";
     private const string Role = "praetor-role.hcl";
     private const string Secrets = "praetor-secrets.hcl";
-    private const string AuthorityKey = "tls/servers-ca-key.pem";
+    private const string CAKey = "tls/servers-ca-key.pem";
 
-    private static readonly string[] Names = [Settings, Role, Secrets, AuthorityKey, Invitations.AuthorityFile];
+    private static readonly string[] Names = [Settings, Role, Secrets, CAKey, Invitations.CAFile];
 
     public required string ConfigFolder { get; init; }
 
@@ -100,12 +100,12 @@ internal sealed record MachineFiles
     }
 
     /// <exception cref="CommandException">Other files of the folder contradict these.</exception>
-    public async Task WriteAsync(Admission admission, string authorities)
+    public async Task WriteAsync(Admission admission, string caCertificates)
     {
-        await WriteAsync(Invitations.AuthorityFile, authorities);
+        await WriteAsync(Invitations.CAFile, caCertificates);
         if (admission.AuthorityKey.Length > 0)
         {
-            await WriteAsync(AuthorityKey, admission.AuthorityKey);
+            await WriteAsync(CAKey, admission.AuthorityKey);
         }
 
         await WriteAsync(
@@ -166,7 +166,7 @@ internal sealed record MachineFiles
             : [];
 
     private bool HoldsConfiguration(FileSystemInfo entry) =>
-        Path.GetFullPath(PathOf(AuthorityKey))
+        Path.GetFullPath(PathOf(CAKey))
             .StartsWith(entry.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal);
 
     private AgentConfig Load(params string[] fragments)
@@ -196,7 +196,7 @@ internal sealed record MachineFiles
             }
             tls {
               internal_rpc {
-                ca_file                = {{QuoteWhole(PathOf(Invitations.AuthorityFile))}}
+                ca_file                = {{QuoteWhole(PathOf(Invitations.CAFile))}}
                 verify_outgoing        = true
                 verify_server_hostname = true
               }
@@ -208,7 +208,7 @@ internal sealed record MachineFiles
         $$"""
             server = true
             auto_encrypt { allow_tls = true }
-            machines { ca_key_file = {{QuoteWhole(PathOf(AuthorityKey))}} }
+            machines { ca_key_file = {{QuoteWhole(PathOf(CAKey))}} }
             tls {
               internal_rpc {
                 # The server writes and renews this file.

@@ -48,7 +48,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();
         await files.RehearseAsync(token, present.Node.Domain);
-        var (admission, authorities) = await AskServersAsync(
+        var (admission, caCertificates) = await QueryServersAsync(
             servers,
             address => new PinnedServer(token, address).JoinAsync(files.Node, cancellationToken),
             line =>
@@ -59,7 +59,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
             context.Clock,
             cancellationToken
         );
-        await files.WriteAsync(admission, authorities);
+        await files.WriteAsync(admission, caCertificates);
         context.Output.WriteLine(
             $"{files.Node} is a {MachineTokens.RoleOf(token.IsForServers)} of {token.Datacenter}. Its configuration is in {files.ConfigFolder}."
         );
@@ -67,14 +67,14 @@ internal sealed class MachineJoinCommand : SetUpCommand
 
     /// <summary>Asks the servers in turn until one admits this node. Repeats that while every server is unreachable or has no leader.</summary>
     /// <param name="servers">Their addresses.</param>
-    /// <param name="ask">Asks one server.</param>
+    /// <param name="request">Asks one server.</param>
     /// <param name="report">Gets each different line for the user once.</param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the pause between two attempts.</param>
     /// <exception cref="CommandException">No server has admitted this node.</exception>
-    internal static async Task<T> AskServersAsync<T>(
+    internal static async Task<T> QueryServersAsync<T>(
         IReadOnlyList<IPEndPoint> servers,
-        Func<IPEndPoint, Task<RpcResult<T>>> ask,
+        Func<IPEndPoint, Task<RpcResult<T>>> request,
         Action<string> report,
         TimeProvider time,
         CancellationToken cancellationToken
@@ -87,9 +87,9 @@ internal sealed class MachineJoinCommand : SetUpCommand
             var isRejected = false;
             foreach (var address in servers)
             {
-                if ((await ask(address)).TryGet(out var answer, out var error))
+                if ((await request(address)).TryGet(out var response, out var error))
                 {
-                    return answer;
+                    return response;
                 }
 
                 isRejected |= error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.NoLeader);

@@ -18,13 +18,13 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
     // Why this side has rejected the server in a TLS handshake. The link reports that as an unreachable server, which the caller would retry.
     private RpcError? _rejection;
 
-    public async Task<RpcResult<(Admission Admission, string Authorities)>> JoinAsync(
+    public async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(
         string node,
         CancellationToken cancellationToken
     )
     {
         // Anyone may answer this call, so the request is empty.
-        var offer = await LinkWith(trust: null).CallAsync(MachineMethods.Authorities, new(), cancellationToken);
+        var offer = await LinkWith(trust: null).CallAsync(MachineMethods.CACertificates, new(), cancellationToken);
         if (!offer.TryGet(out var offered, out var error))
         {
             return error;
@@ -41,8 +41,8 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             Node = node,
             IsServer = token.IsForServers,
         };
-        var answer = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);
-        return answer.TryGet(out var admission, out error)
+        var response = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);
+        return response.TryGet(out var admission, out error)
             ? RpcResult.Of((admission, offered.Pem))
             : _rejection ?? error;
     }

@@ -2,12 +2,12 @@ using System.ComponentModel;
 using System.Diagnostics;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Commands;
 using Praetor.Configuration;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 
 namespace Praetor.Machines;
 

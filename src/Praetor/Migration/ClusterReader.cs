@@ -1,7 +1,5 @@
 using System.Net;
 using System.Text.Json;
-using Praetor.Client;
-using Praetor.Client.Asking;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Migration.Findings;
@@ -9,11 +7,13 @@ using Praetor.Model.Acl;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
 using Praetor.Model.Mesh;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 
 namespace Praetor.Migration;
 
 /// <summary>
-/// Collects the <see cref="ClusterFacts"/> with GET requests, one at a time so that it adds little load. It sends one request for each list,
+/// Collects the <see cref="ClusterInventory"/> with GET requests, one at a time so that it adds little load. It sends one request for each list,
 /// ACL policy and auth method, regardless of the number of nodes and services. Use an instance once.
 /// </summary>
 internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, CancellationToken stopping)
@@ -27,12 +27,12 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
     private readonly List<Finding> _unread = [];
 
     /// <exception cref="ApiException">The agent cannot be reached, is no Consul agent, or does not know the token.</exception>
-    public async Task<ClusterFacts> ReadAsync()
+    public async Task<ClusterInventory> ReadAsync()
     {
         // Every valid token may send this request, so an error means that the command cannot run at all.
         var pool = new Source(Areas.Version, "nodes and their versions", "node:read");
         var members =
-            FactsOf(pool, (await SendAsync("/v1/agent/members")).RequireOk(), ConsulJson.MembersOf)
+            Extract(pool, (await SendAsync("/v1/agent/members")).RequireOk(), ConsulJson.MembersOf)
             ?? throw new ApiException("the response to /v1/agent/members is not a list of members");
 
         // The servers can enforce ACLs although they are disabled on the client agent that receives the requests.
@@ -41,7 +41,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
             !self.Text.Contains("ACL support disabled", StringComparison.Ordinal)
             || members.Exists(static it => it.IsServer && it.Tags.GetValueOrDefault("acls", "0") != "0");
         var entries = await ReadEntriesAsync();
-        return new ClusterFacts
+        return new ClusterInventory
         {
             Members = members,
             Agent = await GetAsync(
@@ -114,9 +114,9 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         return entries;
     }
 
-    private async Task<AclFacts?> ReadAclsAsync(ApiAnswer self)
+    private async Task<AclInventory?> ReadAclsAsync(ApiResponse self)
     {
-        var own = FactsOf(AclObjects, self, ConsulJson.TokenOf);
+        var own = Extract(AclObjects, self, ConsulJson.TokenOf);
         var tokens = await GetAsync(
             AclObjects,
             "/v1/acl/tokens",
@@ -126,7 +126,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         var policies = await GetEachAsync<AclPolicy>(AclObjects, "/v1/acl/policies", "/v1/acl/policy/", "ID");
         return own is null || tokens is null || roles is null || policies is null
             ? null
-            : new AclFacts(own, [.. tokens[false]], [.. tokens[true]], roles, policies);
+            : new AclInventory(own, [.. tokens[false]], [.. tokens[true]], roles, policies);
     }
 
     /// <summary>Reads each object of a list that has only their names. Null if any request fails.</summary>
@@ -158,10 +158,10 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         return records;
     }
 
-    private async Task<T?> GetAsync<T>(Source source, string path, Func<JsonElement, T> factsOf)
-        where T : class => FactsOf(source, await SendAsync(path), factsOf);
+    private async Task<T?> GetAsync<T>(Source source, string path, Func<JsonElement, T> extract)
+        where T : class => Extract(source, await SendAsync(path), extract);
 
-    private async Task<ApiAnswer> SendAsync(string path)
+    private async Task<ApiResponse> SendAsync(string path)
     {
         using var timeout = new ResettableTimeout(RequestTimeout, time, stopping);
         try
@@ -175,7 +175,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
     }
 
     /// <summary>Null if the response has no facts. Unless the cluster lacks the whole feature, a finding then says what was not checked.</summary>
-    private T? FactsOf<T>(Source source, ApiAnswer response, Func<JsonElement, T> factsOf)
+    private T? Extract<T>(Source source, ApiResponse response, Func<JsonElement, T> extract)
         where T : class
     {
         void NotChecked(string problem, string remedy) =>
@@ -209,7 +209,7 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         try
         {
             using var document = JsonDocument.Parse(response.Body, GoJson.Stored);
-            return factsOf(document.RootElement);
+            return extract(document.RootElement);
         }
         catch (Exception unknown) when (unknown is JsonException or JsonFormatException or InvalidOperationException)
         {

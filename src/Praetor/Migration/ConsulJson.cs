@@ -50,7 +50,7 @@ internal static class ConsulJson
             ),
         ];
 
-    public static AgentFacts AgentOf(JsonElement json)
+    public static AgentInventory AgentOf(JsonElement json)
     {
         var config = json.Get("DebugConfig");
         // Consul 1.16 has the default policy in a block, and Consul 1.7 at the top.
@@ -62,7 +62,7 @@ internal static class ConsulJson
         }
 
         var ofIntentions = config.Get("DefaultIntentionPolicy").AsText();
-        return new AgentFacts(
+        return new AgentInventory(
             json.Get("Config").Get("NodeName").AsText(),
             AllowsByDefault: policy == "allow",
             AllowsWithoutIntention: (ofIntentions.Length > 0 ? ofIntentions : policy) == "allow",

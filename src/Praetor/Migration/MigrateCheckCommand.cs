@@ -12,15 +12,15 @@ using Praetor.Platform.Tls;
 namespace Praetor.Migration;
 
 /// <summary>Lists what would break or behave differently if a running Consul cluster were migrated to Praetor: <c>migrate check</c>.</summary>
-internal sealed class MigrateCheckCommand : AgentAskingCommand
+internal sealed class MigrateCheckCommand : ApiCommand
 {
     private readonly ReadableFiles _files;
-    private readonly INetworkFacts _network;
+    private readonly IHostNetwork _network;
     private readonly TableFormat _format;
     private readonly GoFlag<IReadOnlyList<string>> _fragments;
     private readonly GoFlag<ulong> _memory;
 
-    public MigrateCheckCommand(IConfigFiles files, INetworkFacts network)
+    public MigrateCheckCommand(IConfigFiles files, IHostNetwork network)
         : base(HttpFlagKinds.Client)
     {
         _files = new ReadableFiles(files);
@@ -62,7 +62,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
     )
     {
         var local = arguments.Count > 0 || _fragments.Value.Count > 0 ? LoadFiles(arguments) : null;
-        return await AskAsync(
+        return await RequestAsync(
             context,
             "Error reading the Consul cluster",
             async client =>
@@ -93,7 +93,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
         );
     }
 
-    private LocalFacts LoadFiles(IReadOnlyList<string> paths)
+    private LocalInventory LoadFiles(IReadOnlyList<string> paths)
     {
         foreach (var path in paths)
         {
@@ -114,7 +114,7 @@ internal sealed class MigrateCheckCommand : AgentAskingCommand
             _files,
             _network
         );
-        return new LocalFacts(
+        return new LocalInventory(
             paths.Count > 0 ? string.Join(", ", paths) : "-hcl",
             outcome,
             outcome.Config is { } config ? FaultOfTlsFiles(config) : null

@@ -1,8 +1,8 @@
-using Praetor.Client;
-using Praetor.Client.Snapshots;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
 using Praetor.Migration.Findings;
+using Praetor.RestClient;
+using Praetor.RestClient.Snapshots;
 using Praetor.Server;
 using Praetor.Server.Snapshots;
 using Praetor.State;

@@ -27,13 +27,13 @@ public sealed class EnvoyClient(XdsCall call, Node node)
         || Wanted(type).Contains(name);
 
     /// <summary>Answers a response.</summary>
-    public async Task AnswerAsync(DeltaDiscoveryResponse response, bool rejects = false)
+    public async Task RespondAsync(DeltaDiscoveryResponse response, bool rejects = false)
     {
-        var answer = new DeltaDiscoveryRequest { TypeUrl = response.TypeUrl, ResponseNonce = response.Nonce };
+        var reply = new DeltaDiscoveryRequest { TypeUrl = response.TypeUrl, ResponseNonce = response.Nonce };
         if (rejects)
         {
-            answer.ErrorDetail = new() { Code = 13, Message = "rejected by the replay" };
-            await call.SendAsync(answer);
+            reply.ErrorDetail = new() { Code = 13, Message = "rejected by the replay" };
+            await call.SendAsync(reply);
             return;
         }
 
@@ -54,7 +54,7 @@ public sealed class EnvoyClient(XdsCall call, Node node)
                 break;
         }
 
-        await call.SendAsync(answer);
+        await call.SendAsync(reply);
         if (!_wantsListeners && _missing.Count == 0)
         {
             _wantsListeners = true;

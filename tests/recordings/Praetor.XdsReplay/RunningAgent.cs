@@ -139,8 +139,8 @@ public sealed class RunningAgent : IAsyncDisposable
             Content = body is null ? null : new ByteArrayContent(body),
         };
         request.Headers.Add("X-Consul-Token", token);
-        using var answer = await _http.SendAsync(request);
-        return ((int)answer.StatusCode, await answer.Content.ReadAsByteArrayAsync());
+        using var response = await _http.SendAsync(request);
+        return ((int)response.StatusCode, await response.Content.ReadAsByteArrayAsync());
     }
 
     /// <summary>Makes a call as recordings have it: method, path, body, token, and the status that it must get or the text to wait for.</summary>
@@ -155,15 +155,20 @@ public sealed class RunningAgent : IAsyncDisposable
         }
 
         var body = call["body"] is { } json ? Encoding.UTF8.GetBytes(json.ToJsonString()) : null;
-        var (status, answer) = await CallAsync(call["method"]!.ToString(), path, body, call["token"]?.ToString() ?? "");
+        var (status, response) = await CallAsync(
+            call["method"]!.ToString(),
+            path,
+            body,
+            call["token"]?.ToString() ?? ""
+        );
         if (call["status"] is { } recorded && (int)recorded != status)
         {
             throw new ReplayException(
-                $"{path}: recorded status {recorded}, got {status} {Encoding.UTF8.GetString(answer)}"
+                $"{path}: recorded status {recorded}, got {status} {Encoding.UTF8.GetString(response)}"
             );
         }
 
-        return answer;
+        return response;
     }
 
     /// <summary>A PUT with the management token, which must succeed.</summary>

@@ -99,10 +99,10 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
                     each.ToJsonString(),
                     static (text, it) => text.Replace($"${{{it.Key}}}", it.Value, StringComparison.Ordinal)
                 );
-                var answer = await AgentOf(each).PlayAsync(JsonNode.Parse(filled)!);
+                var reply = await AgentOf(each).PlayAsync(JsonNode.Parse(filled)!);
                 foreach (var (key, field) in each["save"]?.AsObject() ?? [])
                 {
-                    _saved[key] = JsonNode.Parse(answer)![field!.ToString()]!.ToString();
+                    _saved[key] = JsonNode.Parse(reply)![field!.ToString()]!.ToString();
                 }
             }
         }
@@ -125,7 +125,7 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
 
             again.Remove((response.TypeUrl, ""));
             response.RemovedResources.ToList().ForEach(removed => _sent.Remove((response.TypeUrl, removed)));
-            await envoy.AnswerAsync(response, rejects: _rejected.Remove(response.TypeUrl));
+            await envoy.RespondAsync(response, rejects: _rejected.Remove(response.TypeUrl));
         }
     }
 

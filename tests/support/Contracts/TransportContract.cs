@@ -75,15 +75,15 @@ public abstract class TransportContract
         {
             var (here, there) = (bind(), bind());
             await using var asks = await here.DialAsync(there.LocalAddress, CancellationToken.None);
-            await using var answers = await there.AcceptAsync(CancellationToken.None);
+            await using var responses = await there.AcceptAsync(CancellationToken.None);
             Assert.Equal(there.LocalAddress, asks.RemoteAddress);
-            Assert.Equal(here.LocalAddress.Address, answers.RemoteAddress.Address);
+            Assert.Equal(here.LocalAddress.Address, responses.RemoteAddress.Address);
             var large = Bytes(1_000_000);
             var writing = asks.WriteAsync(large, CancellationToken.None).AsTask();
-            Assert.Equal(large, await ReadAsync(answers, large.Length));
+            Assert.Equal(large, await ReadAsync(responses, large.Length));
             await writing;
-            await answers.WriteAsync(new byte[] { 1, 2 }, CancellationToken.None);
-            await answers.WriteAsync(new byte[] { 3 }, CancellationToken.None);
+            await responses.WriteAsync(new byte[] { 1, 2 }, CancellationToken.None);
+            await responses.WriteAsync(new byte[] { 3 }, CancellationToken.None);
             Assert.Equal([1, 2, 3], await ReadAsync(asks, 3));
         });
 
@@ -93,11 +93,11 @@ public abstract class TransportContract
         {
             var (here, there) = (bind(), bind());
             var asks = await here.DialAsync(there.LocalAddress, CancellationToken.None);
-            await using var answers = await there.AcceptAsync(CancellationToken.None);
+            await using var responses = await there.AcceptAsync(CancellationToken.None);
             await asks.WriteAsync(new byte[] { 1, 2, 3 }, CancellationToken.None);
             await asks.DisposeAsync();
-            Assert.Equal([1, 2, 3], await ReadAsync(answers, 3));
-            Assert.Equal(0, await answers.ReadAsync(new byte[10], CancellationToken.None));
+            Assert.Equal([1, 2, 3], await ReadAsync(responses, 3));
+            Assert.Equal(0, await responses.ReadAsync(new byte[10], CancellationToken.None));
         });
 
     [Fact]
@@ -144,14 +144,14 @@ public abstract class TransportContract
         {
             var (here, there) = (bind(), bind());
             await using var asks = await here.DialAsync(there.LocalAddress, CancellationToken.None);
-            await using var answers = await there.AcceptAsync(CancellationToken.None);
+            await using var responses = await there.AcceptAsync(CancellationToken.None);
             using var cancelled = new CancellationTokenSource();
             var buffer = new byte[1];
             Task[] waits =
             [
                 ReceiveAsync(there, cancelled.Token),
                 there.AcceptAsync(cancelled.Token).AsTask(),
-                answers.ReadAsync(buffer, cancelled.Token).AsTask(),
+                responses.ReadAsync(buffer, cancelled.Token).AsTask(),
             ];
             cancelled.Cancel();
             foreach (var wait in waits)
@@ -165,7 +165,7 @@ public abstract class TransportContract
             here.TrySend([1], there.LocalAddress);
             Assert.Equal(1, (await there.ReceiveAsync(new byte[10], CancellationToken.None)).Length);
             await asks.WriteAsync(new byte[] { 2 }, CancellationToken.None);
-            Assert.Equal([2], await ReadAsync(answers, 1));
+            Assert.Equal([2], await ReadAsync(responses, 1));
             await using var again = await here.DialAsync(there.LocalAddress, CancellationToken.None);
             await again.WriteAsync(new byte[] { 3 }, CancellationToken.None);
             Assert.Equal([3], await ReadUntilAsync(there, 3));

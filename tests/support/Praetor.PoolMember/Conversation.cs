@@ -29,7 +29,7 @@ internal sealed class Conversation(
         while (await input.ReadLineAsync(CancellationToken.None) is { } line)
         {
             var words = JsonSerializer.Deserialize<string[]>(line) ?? [];
-            _output.WriteLine($"= {(await AnswerAsync(words)).ToJsonString()}");
+            _output.WriteLine($"= {(await RespondAsync(words)).ToJsonString()}");
         }
     }
 
@@ -43,11 +43,11 @@ internal sealed class Conversation(
                 {
                     _output.WriteLine($"! user {user.Name} {Text(user.Payload)}");
                 }
-                else if (happened is SerfEvent.Asked asked)
+                else if (happened is SerfEvent.QueryReceived requested)
                 {
-                    _output.WriteLine($"! query {asked.Ticket.Name} {Text(asked.Payload)}");
-                    await pool.AnswerAsync(
-                        asked.Ticket,
+                    _output.WriteLine($"! query {requested.Ticket.Name} {Text(requested.Payload)}");
+                    await pool.RespondAsync(
+                        requested.Ticket,
                         Encoding.UTF8.GetBytes($"answer from {settings.Name}"),
                         stopping
                     );
@@ -56,7 +56,7 @@ internal sealed class Conversation(
         }
     }
 
-    private async Task<JsonNode> AnswerAsync(string[] words)
+    private async Task<JsonNode> RespondAsync(string[] words)
     {
         switch (words)
         {
@@ -142,17 +142,17 @@ internal sealed class Conversation(
             },
             CancellationToken.None
         );
-        var answers = new JsonObject();
-        foreach (var (from, payload) in result.Answers)
+        var responses = new JsonObject();
+        foreach (var (from, payload) in result.Responses)
         {
-            answers[from] = Text(payload);
+            responses[from] = Text(payload);
         }
 
         return new JsonObject
         {
             ["error"] = result.Error,
             ["acks"] = new JsonArray([.. result.Acks.Order(StringComparer.Ordinal).Select(ack => (JsonNode)ack)]),
-            ["answers"] = answers,
+            ["answers"] = responses,
         };
     }
 

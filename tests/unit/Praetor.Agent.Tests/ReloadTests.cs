@@ -40,7 +40,7 @@ public sealed class ReloadTests
             );
             Assert.Null(await agent.ReloadAsync(config, CancellationToken.None));
             Assert.Same(config, agent.Config);
-            Assert.Equal("blue", agent.Facts.Meta["color"]);
+            Assert.Equal("blue", agent.LocalNode.Meta["color"]);
             Assert.False(agent.Local.View.IsNodeInSync);
             Assert.Equal(["web", "web-sidecar-proxy"], agent.Local.View.LiveServices.Select(it => it.Service.ID));
             Assert.NotNull(agent.Local.View.Check("of-sidecar"));
@@ -99,7 +99,7 @@ public sealed class ReloadTests
             var fault = await agent.ReloadAsync(refused, CancellationToken.None);
             Assert.Equal(text, fault?.Text);
             Assert.Same(config, agent.Config);
-            Assert.Equal("red", agent.Facts.Meta["color"]);
+            Assert.Equal("red", agent.LocalNode.Meta["color"]);
             Assert.Same(view.Services, agent.Local.View.Services);
             Assert.Same(view.Checks, agent.Local.View.Checks);
             Assert.True(agent.Local.View.IsNodeInSync);

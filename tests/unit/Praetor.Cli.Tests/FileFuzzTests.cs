@@ -4,12 +4,12 @@ using Praetor.Cli.Acl.Templates;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
 using Praetor.Cli.Snapshots;
-using Praetor.Client;
-using Praetor.Client.Connecting;
-using Praetor.Client.Locks;
-using Praetor.Client.Watches;
 using Praetor.Foundation.Archives;
 using Praetor.Foundation.Wire;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
+using Praetor.RestClient.Locks;
+using Praetor.RestClient.Watches;
 using Praetor.TestKit.Fuzzing;
 using Xunit;
 

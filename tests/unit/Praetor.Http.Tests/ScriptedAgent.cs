@@ -34,7 +34,7 @@ namespace Praetor.Http.Tests;
 /// <summary>The whole HTTP API on a port of its own, over an agent whose server answers what a test says.</summary>
 internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposable
 {
-    private readonly Func<object, object> _answer;
+    private readonly Func<object, object> _response;
     private readonly HttpServer _server;
     private readonly AgentPools _pools;
     private readonly LocalAgent _agent;
@@ -42,9 +42,9 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     /// <summary>Who reads the agent's log.</summary>
     public LogSubscribers Log { get; } = new();
 
-    private ScriptedAgent(string config, Func<object, object> answer)
+    private ScriptedAgent(string config, Func<object, object> response)
     {
-        _answer = answer;
+        _response = response;
         const string NodeId = "6b1d4f9e-0c52-4a7e-9d3b-0d9a6a3b2c11";
         var parsed = ConfigOf(config);
         _pools = new AgentPools(
@@ -102,7 +102,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     {
         Requests.Add(request);
         return ValueTask.FromResult(
-            _answer(request) is RpcError error ? error : RpcResult.Of((SavedSnapshot)_answer(request))
+            _response(request) is RpcError error ? error : RpcResult.Of((SavedSnapshot)_response(request))
         );
     }
 
@@ -116,7 +116,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
         using var read = new MemoryStream();
         await archive.CopyToAsync(read, cancellationToken);
         Requests.Add((request, read.ToArray()));
-        return _answer(request) as RpcError;
+        return _response(request) as RpcError;
     }
 
     /// <summary>What the API answers.</summary>
@@ -141,10 +141,10 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     public HttpClient Client { get; } = new();
 
     /// <param name="config">The agent's configuration, beside <c>-dev</c>.</param>
-    /// <param name="answer">What the server answers a request: a reply, or an error.</param>
-    public static async Task<ScriptedAgent> StartAsync(string config, Func<object, object> answer)
+    /// <param name="response">What the server answers a request: a reply, or an error.</param>
+    public static async Task<ScriptedAgent> StartAsync(string config, Func<object, object> response)
     {
-        var agent = new ScriptedAgent(config, answer);
+        var agent = new ScriptedAgent(config, response);
         await agent._server.StartAsync(CancellationToken.None);
         agent.Client.BaseAddress = new Uri($"http://{agent._server.BoundAddresses.OfType<IPEndPoint>().Single()}");
         return agent;
@@ -158,7 +158,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     {
         Requests.Add(request!); // No caller passes null.
         return ValueTask.FromResult(
-            _answer(Requests[^1]) switch
+            _response(Requests[^1]) switch
             {
                 RpcError error => error,
                 var reply => RpcResult.Of((TReply)reply),
@@ -214,7 +214,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
         ) => throw new IOException("no commands in tests");
     }
 
-    private sealed class Loopback : INetworkFacts
+    private sealed class Loopback : IHostNetwork
     {
         public string HostName => "machine";
 

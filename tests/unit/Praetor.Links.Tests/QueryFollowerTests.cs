@@ -30,11 +30,11 @@ public sealed class QueryFollowerTests
     [Fact]
     public void Pause_grows_with_each_error_and_begins_anew_after_an_answer()
     {
-        var asked = Follow(new(Retries, _jitter, _world), [null, null, 5, null]);
+        var requested = Follow(new(Retries, _jitter, _world), [null, null, 5, null]);
 
-        Assert.InRange(asked[1].At - asked[0].At, 1.99, 3);
-        Assert.InRange(asked[2].At - asked[1].At, 3.99, 6);
-        Assert.InRange(asked[4].At - asked[3].At, 1.99, 3);
+        Assert.InRange(requested[1].At - requested[0].At, 1.99, 3);
+        Assert.InRange(requested[2].At - requested[1].At, 3.99, 6);
+        Assert.InRange(requested[4].At - requested[3].At, 1.99, 3);
     }
 
     [Theory]
@@ -78,27 +78,27 @@ public sealed class QueryFollowerTests
     }
 
     /// <summary>The queries that were sent, with their times in seconds: one more than there are answers.</summary>
-    private List<(ulong Index, double At)> Follow(QueryFollower follower, ulong?[] answers, int secondsEach = 0)
+    private List<(ulong Index, double At)> Follow(QueryFollower follower, ulong?[] responses, int secondsEach = 0)
     {
-        var asked = new List<(ulong Index, double At)>();
+        var requested = new List<(ulong Index, double At)>();
         using var ended = new CancellationTokenSource();
         var token = ended.Token;
         Assert.ThrowsAny<OperationCanceledException>(() =>
-            _world.Run(() => follower.RunAsync(AskAsync, token), TimeSpan.FromHours(1))
+            _world.Run(() => follower.RunAsync(RequestAsync, token), TimeSpan.FromHours(1))
         );
-        return asked;
+        return requested;
 
-        async ValueTask<RpcResult<ulong>> AskAsync(ulong index, CancellationToken cancellationToken)
+        async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken cancellationToken)
         {
-            asked.Add((index, _world.Now.TotalSeconds));
-            if (asked.Count > answers.Length)
+            requested.Add((index, _world.Now.TotalSeconds));
+            if (requested.Count > responses.Length)
             {
                 ended.Cancel();
                 return index + 1;
             }
 
             await Task.Delay(TimeSpan.FromSeconds(secondsEach), _world, cancellationToken);
-            return answers[asked.Count - 1] is { } answered ? RpcResult.Of(answered) : RpcError.NoLeader;
+            return responses[requested.Count - 1] is { } responded ? RpcResult.Of(responded) : RpcError.NoLeader;
         }
     }
 }

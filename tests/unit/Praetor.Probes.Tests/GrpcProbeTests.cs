@@ -26,9 +26,9 @@ public sealed class GrpcProbeTests
     [InlineData(new byte[] { 0, 0, 0, 0, 2, 8, 2 }, "NOT_SERVING")]
     [InlineData(new byte[] { 0, 0, 0, 0, 2, 8, 3 }, "SERVICE_UNKNOWN")]
     [InlineData(new byte[] { 0, 0, 0, 0, 0 }, "UNKNOWN")]
-    public async Task A_server_that_does_not_serve_is_critical(byte[] answer, string serving)
+    public async Task A_server_that_does_not_serve_is_critical(byte[] response, string serving)
     {
-        await using var server = await HealthServer.StartAsync(answer);
+        await using var server = await HealthServer.StartAsync(response);
         Assert.Equal(
             (HealthStatus.Critical, $"gRPC {server.Address} serving status: {serving}"),
             await Probing.RunAsync(_probe, new CheckType { Grpc = server.Address })

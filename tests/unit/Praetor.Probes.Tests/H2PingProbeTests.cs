@@ -91,7 +91,7 @@ public sealed class H2PingProbeTests
     }
 
     /// <summary>Reads from given bytes, and takes whatever is written.</summary>
-    private sealed class AnsweringStream(byte[] answer) : MemoryStream(answer)
+    private sealed class AnsweringStream(byte[] response) : MemoryStream(response)
     {
         public override ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer,

@@ -12,7 +12,7 @@ internal sealed class HealthServer : IAsyncDisposable
 {
     private readonly WebApplication _server;
 
-    private HealthServer(byte[] answer, int code, string text, bool useTls)
+    private HealthServer(byte[] response, int code, string text, bool useTls)
     {
         var builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder
@@ -41,7 +41,7 @@ internal sealed class HealthServer : IAsyncDisposable
             Request = (context.Request.Path.Value!, body.ToArray()); // A request has a path.
             UserAgent = context.Request.Headers.UserAgent.ToString();
             context.Response.ContentType = "application/grpc";
-            await context.Response.Body.WriteAsync(answer);
+            await context.Response.Body.WriteAsync(response);
             context.Response.AppendTrailer(
                 "grpc-status",
                 code.ToString(System.Globalization.CultureInfo.InvariantCulture)
@@ -57,13 +57,13 @@ internal sealed class HealthServer : IAsyncDisposable
     public string UserAgent { get; private set; } = "";
 
     public static async Task<HealthServer> StartAsync(
-        byte[] answer,
+        byte[] response,
         int code = 0,
         string text = "",
         bool useTls = false
     )
     {
-        var server = new HealthServer(answer, code, text, useTls);
+        var server = new HealthServer(response, code, text, useTls);
         await server._server.StartAsync();
         return server;
     }

@@ -15,15 +15,15 @@ public sealed class HttpProbeTests
     [InlineData("429 Too Many Requests", HealthStatus.Warning)]
     [InlineData("404 Not Found", HealthStatus.Critical)]
     [InlineData("500 Internal Server Error", HealthStatus.Critical)]
-    public async Task HTTP_status_decides_the_result_and_the_output_quotes_the_answer(string answer, string status)
+    public async Task HTTP_status_decides_the_result_and_the_output_quotes_the_answer(string response, string status)
     {
         await using var server = new LocalServer(_ =>
-            LocalServer.Answer(answer, answer.StartsWith("204", StringComparison.Ordinal) ? "" : "fine")
+            LocalServer.Answer(response, response.StartsWith("204", StringComparison.Ordinal) ? "" : "fine")
         );
         var type = new CheckType { Http = $"http://{server.Address}/health" };
         var (found, output) = await Probing.RunAsync(_probe, type);
         Assert.Equal(status, found);
-        Assert.StartsWith($"HTTP GET {type.Http}: {answer} Output: ", output, StringComparison.Ordinal);
+        Assert.StartsWith($"HTTP GET {type.Http}: {response} Output: ", output, StringComparison.Ordinal);
     }
 
     [Fact]

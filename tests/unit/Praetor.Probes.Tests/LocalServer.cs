@@ -11,13 +11,13 @@ internal sealed partial class LocalServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly CancellationTokenSource _stopping = new();
-    private readonly Func<string, string?> _answer;
+    private readonly Func<string, string?> _response;
     private readonly Task _serving;
 
-    /// <param name="answer">The answer to a request's head; null keeps the client waiting.</param>
-    public LocalServer(Func<string, string?> answer)
+    /// <param name="response">The answer to a request's head; null keeps the client waiting.</param>
+    public LocalServer(Func<string, string?> response)
     {
-        _answer = answer;
+        _response = response;
         _listener.Start();
         _serving = ServeAsync();
     }
@@ -83,9 +83,9 @@ internal sealed partial class LocalServer : IAsyncDisposable
                 Request = Encoding.UTF8.GetString(buffer, 0, length);
             } while (received > 0 && IsBodyMissing(Request));
 
-            if (_answer(Request) is { } answer)
+            if (_response(Request) is { } response)
             {
-                await socket.SendAsync(Encoding.UTF8.GetBytes(answer), _stopping.Token);
+                await socket.SendAsync(Encoding.UTF8.GetBytes(response), _stopping.Token);
                 socket.Shutdown(SocketShutdown.Both);
             }
             else

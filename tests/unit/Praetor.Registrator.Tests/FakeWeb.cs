@@ -6,9 +6,9 @@ namespace Praetor.Registrator.Tests;
 /// <summary>Has one page, at the path <c>/zone</c>.</summary>
 internal sealed class FakeWeb : IWebClient
 {
-    public Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken) =>
+    public Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken) =>
         Task.FromResult(
-            new WebAnswer(
+            new WebReply(
                 request.Url.AbsolutePath == "/zone" ? 200 : 404,
                 Encoding.UTF8.GetBytes("""{"a":{"b":"north"}}""")
             )

@@ -1,9 +1,9 @@
-using Praetor.Client;
 using Praetor.Renderer.Consul;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
 using Praetor.Renderer.Sharing;
+using Praetor.RestClient;
 using Praetor.Templates;
 using Praetor.Templates.Functions;
 using Praetor.TestKit.Fuzzing;
@@ -46,14 +46,14 @@ public sealed class BrokenInputTests
     }
 
     [Fact]
-    [FuzzTarget(typeof(SharedAnswers))]
+    [FuzzTarget(typeof(SharedResponses))]
     public void Damaged_shared_answers_are_none()
     {
         var query = new FileQuery("a", sandbox: "");
 
         DecoderFuzz.Run(
-            [SharedAnswers.Encode([(query.Name, [1, 2, 3])])],
-            bytes => SharedAnswers.Decode(bytes)?.TryGet(query, out _) == true
+            [SharedResponses.Encode([(query.Name, [1, 2, 3])])],
+            bytes => SharedResponses.Decode(bytes)?.TryGet(query, out _) == true
         );
     }
 }

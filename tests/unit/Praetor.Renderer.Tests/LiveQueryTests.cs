@@ -17,13 +17,13 @@ public sealed class LiveQueryTests
     public void Equal_queries_of_two_templates_are_started_once()
     {
         var other = new TemplateQueries(_table);
-        _template.Ask(Named("a"));
-        other.Ask(Named("a"));
+        _template.Fetch(Named("a"));
+        other.Fetch(Named("a"));
 
         var query = Assert.Single(_table.Settle([.. _template.Used, .. other.Used]).Started);
         _table.Accept(query, "value", body: null);
 
-        Assert.Equal("value", other.Ask(Named("a")));
+        Assert.Equal("value", other.Fetch(Named("a")));
     }
 
     [Fact]
@@ -44,7 +44,7 @@ public sealed class LiveQueryTests
         Pass("a", "b");
 
         _template.BeginExecution();
-        _template.Ask(Named("c"));
+        _template.Fetch(Named("c"));
         var (started, stopped) = _table.Settle(_template.Used);
 
         Assert.Equal("c", Assert.Single(started).Name);
@@ -60,12 +60,12 @@ public sealed class LiveQueryTests
 
         _table.Accept(
             source,
-            SharedAnswers.Decode(SharedAnswers.Encode([("a", Encoding.UTF8.GetBytes("\"shared\""))])),
+            SharedResponses.Decode(SharedResponses.Encode([("a", Encoding.UTF8.GetBytes("\"shared\""))])),
             body: null
         );
 
         Assert.Equal("b", Assert.Single(Pass("a", "b").Started).Name);
-        Assert.Equal("shared", _template.Ask(Named("a")));
+        Assert.Equal("shared", _template.Fetch(Named("a")));
     }
 
     [Fact]
@@ -74,8 +74,8 @@ public sealed class LiveQueryTests
         (List<Query> Started, List<Query> Stopped) PassAfter(string earlier)
         {
             _template.BeginExecution();
-            _template.Ask(Named(earlier));
-            _template.AskWithFinalArguments(Named("certificate"));
+            _template.Fetch(Named(earlier));
+            _template.FetchWithFinalArguments(Named("certificate"));
             _template.EndExecution();
             return _table.Settle(_template.Used);
         }
@@ -107,7 +107,7 @@ public sealed class LiveQueryTests
     private (List<Query> Started, List<Query> Stopped) Pass(params string[] names)
     {
         _template.BeginExecution();
-        Array.ForEach(names, name => _template.Ask(Named(name)));
+        Array.ForEach(names, name => _template.Fetch(Named(name)));
         _template.EndExecution();
         return _table.Settle(_template.Used);
     }

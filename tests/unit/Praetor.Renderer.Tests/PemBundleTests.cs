@@ -7,8 +7,8 @@ namespace Praetor.Renderer.Tests;
 
 public sealed class PemBundleTests
 {
-    private static readonly string Leaf = Certificate("a.test", isAuthority: false);
-    private static readonly string Authority = Certificate("a.test", isAuthority: true);
+    private static readonly string Leaf = Certificate("a.test", isCA: false);
+    private static readonly string CA = Certificate("a.test", isCA: true);
 
     /// <summary>Bug: a block without white space before it was not found, so each restart issued a certificate.</summary>
     [Theory]
@@ -25,28 +25,25 @@ public sealed class PemBundleTests
 
     [Fact]
     public void Leaf_comes_first_and_each_certificate_once() =>
-        Assert.Equal(
-            [Leaf, Authority],
-            PemBundle.Of(Authority + Leaf + Authority + Leaf).Certificates.Select(static it => it.Pem)
-        );
+        Assert.Equal([Leaf, CA], PemBundle.Of(CA + Leaf + CA + Leaf).Certificates.Select(static it => it.Pem));
 
     /// <summary>Bug: a lone certificate of an authority was taken for the leaf.</summary>
     [Fact]
     public void Only_a_single_leaf_of_the_requested_name_is_used_again()
     {
-        Assert.True(PemBundle.Of(Authority + Leaf).IsIssuedTo("A.test"));
+        Assert.True(PemBundle.Of(CA + Leaf).IsIssuedTo("A.test"));
         Assert.True(PemBundle.Of(Leaf).IsIssuedTo(commonName: null));
         Assert.False(PemBundle.Of(Leaf).IsIssuedTo("b.test"));
-        Assert.False(PemBundle.Of(Authority).IsIssuedTo("a.test"));
-        Assert.False(PemBundle.Of(Leaf + Certificate("b.test", isAuthority: false)).IsIssuedTo("a.test"));
+        Assert.False(PemBundle.Of(CA).IsIssuedTo("a.test"));
+        Assert.False(PemBundle.Of(Leaf + Certificate("b.test", isCA: false)).IsIssuedTo("a.test"));
         Assert.False(PemBundle.Of(Leaf + PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])).IsIssuedTo("a.test"));
     }
 
-    private static string Certificate(string name, bool isAuthority)
+    private static string Certificate(string name, bool isCA)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
-        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(isAuthority, false, 0, critical: true));
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(isCA, false, 0, critical: true));
         using var certificate = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddDays(1));
         return certificate.ExportCertificatePem() + "\n";
     }

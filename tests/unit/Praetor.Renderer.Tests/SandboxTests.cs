@@ -1,9 +1,9 @@
 using System.Text.Json;
-using Praetor.Client;
 using Praetor.Renderer.Functions;
 using Praetor.Renderer.Passes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Settings;
+using Praetor.RestClient;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
@@ -154,7 +154,7 @@ public sealed class SandboxTests : IDisposable
     private async Task<string?> RenderAsync(LoadedTemplate template)
     {
         template.Execute(TimeSpan.Zero, _clock, CancellationToken.None);
-        foreach (var live in template.Queries.Used.Where(static it => !it.HasAnswer))
+        foreach (var live in template.Queries.Used.Where(static it => !it.HasResponse))
         {
             var body = (await ReadAsync(live.Query)).Body ?? [];
             _table.Accept(live.Query, live.Query.Decode(body), body);

@@ -8,8 +8,8 @@ internal static class StateMachineTesting
     /// <summary>Applies a batch of one entry, so that its writes can be read.</summary>
     public static CommandResult ApplyAlone(this ServerStateMachine machine, LogEntry entry)
     {
-        var answer = machine.Apply(entry);
+        var response = machine.Apply(entry);
         machine.BatchApplied(entry.Index);
-        return answer;
+        return response;
     }
 }

@@ -27,14 +27,14 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
 
     public Func<InstancesQuery, Instance[]> InstancesOf { get; init; } = _ => [new() { Host = "10.0.0.1", Port = 80 }];
 
-    /// <summary>See <see cref="GivenFacts.Peers"/>.</summary>
-    public Func<Fact, object?> Peers { get; init; } = _ => null;
+    /// <summary>See <see cref="GivenNodes.Peers"/>.</summary>
+    public Func<NodeKey, object?> Peers { get; init; } = _ => null;
 
-    public FactState State => field ??= StateOf(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
+    public NodeState State => field ??= StateOf(new ProxyResources(Registration()) { EnvoyVersion = EnvoyVersion });
 
     public ResourceSet Resources => Assert.IsType<ResourceSet>(State.Value);
 
-    /// <summary>Unlike <see cref="GivenFacts.Choose"/>, it takes angle brackets as they are.</summary>
+    /// <summary>Unlike <see cref="GivenNodes.Choose"/>, it takes angle brackets as they are.</summary>
     public static T Json<T>(string text)
         where T : IJsonRecord<T> => GoJson.Decode<T>(Encoding.UTF8.GetBytes(text.Replace('\'', '"')));
 
@@ -77,12 +77,12 @@ internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entrie
             }
         );
 
-    private FactState StateOf(Fact fact) =>
-        fact switch
+    private NodeState StateOf(NodeKey key) =>
+        key switch
         {
-            IPart => Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new()),
-            _ when Peers(fact) is { } value => new FactState { Value = value },
-            InstancesQuery query => new FactState { Value = new Instances("a", "dc1", InstancesOf(query)) },
-            _ => new GivenFacts(entries).StateOf(fact),
+            IDerived => RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), StateOf, new()),
+            _ when Peers(key) is { } value => new NodeState { Value = value },
+            InstancesQuery query => new NodeState { Value = new Instances("a", "dc1", InstancesOf(query)) },
+            _ => new GivenNodes(entries).StateOf(key),
         };
 }

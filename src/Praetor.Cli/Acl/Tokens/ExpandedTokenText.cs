@@ -1,7 +1,7 @@
 using Praetor.Cli.Acl.Grants;
-using Praetor.Client.Acl;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
+using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Acl.Tokens;
 

@@ -86,7 +86,7 @@ internal static class Bootstrap
             ["ignore_health_on_host_removal"] = false,
             ["connect_timeout"] = "1s",
             ["type"] = "STATIC",
-            ["transport_socket"] = agent.Authorities is { } pem ? TlsOf(pem) : null,
+            ["transport_socket"] = agent.CACertificates is { } pem ? TlsOf(pem) : null,
             ["http2_protocol_options"] = new JsonObject(),
             ["loadAssignment"] = AssignmentOf(
                 AgentCluster,
@@ -96,7 +96,7 @@ internal static class Bootstrap
     }
 
     /// <summary>Without a CA certificate there is no validation context, because Envoy exits if <c>trusted_ca</c> is empty.</summary>
-    private static JsonObject TlsOf(string authorities) =>
+    private static JsonObject TlsOf(string caCertificates) =>
         new()
         {
             ["name"] = "tls",
@@ -104,8 +104,8 @@ internal static class Bootstrap
             {
                 ["@type"] = TypePrefix + "extensions.transport_sockets.tls.v3.UpstreamTlsContext",
                 ["common_tls_context"] =
-                    authorities.Length > 0
-                        ? With("validation_context", With("trusted_ca", With("inline_string", authorities)))
+                    caCertificates.Length > 0
+                        ? With("validation_context", With("trusted_ca", With("inline_string", caCertificates)))
                         : [],
             },
         };

@@ -49,12 +49,12 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
         "/metrics",
         "The path at which the Prometheus listener serves metrics."
     );
-    private readonly GoFlag<string> _authorityFile = flags.AddString(
+    private readonly GoFlag<string> _caFile = flags.AddString(
         "prometheus-ca-file",
         "",
         "A file of CA certificates for TLS on the Prometheus listener."
     );
-    private readonly GoFlag<string> _authorityFolder = flags.AddString(
+    private readonly GoFlag<string> _caDirectory = flags.AddString(
         "prometheus-ca-path",
         "",
         "A directory of CA certificates for TLS on the Prometheus listener."
@@ -105,7 +105,7 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
 
     public PrometheusSettings Prometheus()
     {
-        string[] tls = [_authorityFile.Value + _authorityFolder.Value, _certificate.Value, _key.Value];
+        string[] tls = [_caFile.Value + _caDirectory.Value, _certificate.Value, _key.Value];
         if (tls.Contains("") && tls.Any(static path => path.Length > 0))
         {
             throw new CommandException(
@@ -120,8 +120,8 @@ internal sealed class BootstrapFlags(GoFlagSet flags)
                 : ushort.TryParse(_backendPort.Value, CultureInfo.InvariantCulture, out var port) ? port
                 : throw new CommandException("-prometheus-backend-port must be a port"),
             ScrapePath = _scrapePath.Value,
-            AuthorityFile = _authorityFile.Value,
-            AuthorityFolder = _authorityFolder.Value,
+            CAFile = _caFile.Value,
+            CADirectory = _caDirectory.Value,
             CertificateFile = _certificate.Value,
             KeyFile = _key.Value,
         };

@@ -49,9 +49,9 @@ internal sealed record PrometheusSettings
 
     public required string ScrapePath { get; init; }
 
-    public required string AuthorityFile { get; init; }
+    public required string CAFile { get; init; }
 
-    public required string AuthorityFolder { get; init; }
+    public required string CADirectory { get; init; }
 
     /// <summary>Set exactly if the listener uses TLS.</summary>
     public required string CertificateFile { get; init; }

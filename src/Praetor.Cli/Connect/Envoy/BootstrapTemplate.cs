@@ -64,7 +64,7 @@ internal static class BootstrapTemplate
             GoType.String,
             parts.Tracing is { } tracing ? EnvoyJson.TextOf(tracing) : ""
         );
-        yield return ("AgentTLS", GoType.Bool, settings.Agent.Authorities is not null);
+        yield return ("AgentTLS", GoType.Bool, settings.Agent.CACertificates is not null);
         var logs = new GoList(GoType.StringList, settings.AdminLog is { } log ? [EnvoyJson.TextOf(log)] : null);
         yield return ("AdminAccessLogConfig", GoType.StringList, logs);
     }
@@ -83,14 +83,14 @@ internal static class BootstrapTemplate
             ("AgentAddress", settings.Agent.Port?.Host),
             ("AgentPort", settings.Agent.Port?.Port.ToString(CultureInfo.InvariantCulture)),
             ("AgentSocket", settings.Agent.SocketPath),
-            ("AgentCAPEM", settings.Agent.Authorities),
+            ("AgentCAPEM", settings.Agent.CACertificates),
             ("AdminAccessLogPath", settings.AdminLogPath),
             ("AdminBindAddress", settings.Admin.Host),
             ("AdminBindPort", settings.Admin.Port.ToString(CultureInfo.InvariantCulture)),
             ("PrometheusBackendPort", settings.Prometheus.BackendPort?.ToString(CultureInfo.InvariantCulture)),
             ("PrometheusScrapePath", settings.Prometheus.ScrapePath),
-            ("PrometheusCAFile", settings.Prometheus.AuthorityFile),
-            ("PrometheusCAPath", settings.Prometheus.AuthorityFolder),
+            ("PrometheusCAFile", settings.Prometheus.CAFile),
+            ("PrometheusCAPath", settings.Prometheus.CADirectory),
             ("PrometheusCertFile", settings.Prometheus.CertificateFile),
             ("PrometheusKeyFile", settings.Prometheus.KeyFile),
         ];

@@ -1,14 +1,14 @@
 using Praetor.Cli.Connect.Proxies;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>Builds the bootstrap of a sidecar or gateway, and prints it or starts Envoy with it: <c>connect envoy</c>.</summary>
-internal sealed class EnvoyCommand : AgentAskingCommand
+internal sealed class EnvoyCommand : ApiCommand
 {
     private readonly ProxyFlags _proxy;
     private readonly GatewayFlags _gateway;
@@ -73,7 +73,7 @@ internal sealed class EnvoyCommand : AgentAskingCommand
     )
     {
         var choice = _proxy.ChoiceOf(context);
-        return AskAsync(
+        return RequestAsync(
             context,
             "Error querying the agent",
             async client =>
@@ -83,7 +83,7 @@ internal sealed class EnvoyCommand : AgentAskingCommand
                 {
                     context.Error.WriteLine(
                         $"[DEBUG] Generating the bootstrap: proxy_id={settings.ProxyId} service={settings.Service} datacenter={settings.Datacenter} "
-                            + $"xds={settings.Agent.Port?.ToString() ?? settings.Agent.SocketPath} tls={settings.Agent.Authorities is not null} admin={settings.Admin}"
+                            + $"xds={settings.Agent.Port?.ToString() ?? settings.Agent.SocketPath} tls={settings.Agent.CACertificates is not null} admin={settings.Admin}"
                     );
                 }
 
@@ -120,7 +120,7 @@ internal sealed class EnvoyCommand : AgentAskingCommand
 
         var id = registered ?? await choice.FindIdAsync(client, cancellationToken);
         var agent = await _xds.FindAsync(context, client, cancellationToken);
-        if (agent.Authorities is "")
+        if (agent.CACertificates is "")
         {
             context.Error.WriteLine(
                 "No CA certificate was given, so Envoy will not verify the certificate of the agent's gRPC port. Pass -grpc-ca-file or -ca-file."

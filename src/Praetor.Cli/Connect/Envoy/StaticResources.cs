@@ -12,7 +12,7 @@ internal sealed class StaticResources
 {
     private const string AdminCluster = "self_admin";
     private const string CertificateSecret = "prometheus_cert";
-    private const string AuthoritySecret = "prometheus_validation_context";
+    private const string CASecret = "prometheus_validation_context";
 
     public StaticResources(BootstrapSettings settings)
     {
@@ -69,12 +69,12 @@ internal sealed class StaticResources
             ["certificateChain"] = With("filename", settings.CertificateFile),
             ["privateKey"] = With("filename", settings.KeyFile),
         };
-        var authorities =
-            settings.AuthorityFile.Length > 0
-                ? With("trustedCa", With("filename", settings.AuthorityFile))
-                : With("watchedDirectory", With("path", settings.AuthorityFolder));
+        var caCertificates =
+            settings.CAFile.Length > 0
+                ? With("trustedCa", With("filename", settings.CAFile))
+                : With("watchedDirectory", With("path", settings.CADirectory));
         Secrets.Add(new JsonObject { ["name"] = CertificateSecret, ["tlsCertificate"] = certificate });
-        Secrets.Add(new JsonObject { ["name"] = AuthoritySecret, ["validationContext"] = authorities });
+        Secrets.Add(new JsonObject { ["name"] = CASecret, ["validationContext"] = caCertificates });
         return new JsonObject
         {
             ["name"] = "tls",
@@ -84,7 +84,7 @@ internal sealed class StaticResources
                 ["commonTlsContext"] = new JsonObject
                 {
                     ["tlsCertificateSdsSecretConfigs"] = ListOf(With("name", CertificateSecret)),
-                    ["validationContextSdsSecretConfig"] = With("name", AuthoritySecret),
+                    ["validationContextSdsSecretConfig"] = With("name", CASecret),
                 },
             },
         };

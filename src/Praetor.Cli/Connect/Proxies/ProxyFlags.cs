@@ -1,9 +1,9 @@
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Proxies;
 

@@ -1,8 +1,8 @@
 using System.Net.Sockets;
 using Praetor.Certificates.Pem;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Proxies;
 
@@ -18,13 +18,13 @@ public sealed class XdsFlags(GoFlagSet flags)
         "The `address` of the agent's gRPC port: host:port, https://host:port for TLS, or unix://path. You "
             + "can also set CONSUL_GRPC_ADDR. By default, the command asks the agent for the port."
     );
-    private readonly GoFlag<string> _authorityFile = flags.AddString(
+    private readonly GoFlag<string> _caFile = flags.AddString(
         "grpc-ca-file",
         "",
         "A file of CA certificates to trust for gRPC. You can also set CONSUL_GRPC_CACERT. The default is "
             + "the value of -ca-file."
     );
-    private readonly GoFlag<string> _authorityFolder = flags.AddString(
+    private readonly GoFlag<string> _caDirectory = flags.AddString(
         "grpc-ca-path",
         "",
         "A directory of CA certificates to trust for gRPC. You can also set CONSUL_GRPC_CAPATH. The default "
@@ -78,11 +78,11 @@ public sealed class XdsFlags(GoFlagSet flags)
         string Text(GoFlag<string> flag, string variable) =>
             flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
 
-        var (file, folder) = (Text(_authorityFile, "CONSUL_GRPC_CACERT"), Text(_authorityFolder, "CONSUL_GRPC_CAPATH"));
-        var hasOwnAuthorities = file.Length + folder.Length > 0;
-        if (!hasOwnAuthorities)
+        var (file, folder) = (Text(_caFile, "CONSUL_GRPC_CACERT"), Text(_caDirectory, "CONSUL_GRPC_CAPATH"));
+        var hasOwnCACertificates = file.Length + folder.Length > 0;
+        if (!hasOwnCACertificates)
         {
-            (file, folder) = (client.Tls.AuthorityFile, client.Tls.AuthorityFolder);
+            (file, folder) = (client.Tls.CAFile, client.Tls.CADirectory);
         }
 
         var prefersPlainPort = PrefersPlainPortWithoutCA && file.Length + folder.Length == 0;
@@ -95,14 +95,14 @@ public sealed class XdsFlags(GoFlagSet flags)
         if (scheme == "unix")
         {
             // The address of a socket has no place to ask for TLS. Nomad forwards such a socket to the port with TLS.
-            return new XdsAddress(null, rest, hasOwnAuthorities ? AuthoritiesOf(file, folder) : null);
+            return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, folder) : null);
         }
 
         var port = await HostAndPort.Require(rest, "gRPC address").ResolveAsync("gRPC address", cancellationToken);
         return scheme switch
         {
             "http" => new XdsAddress(port, "", null),
-            "https" => new XdsAddress(port, "", AuthoritiesOf(file, folder)),
+            "https" => new XdsAddress(port, "", CACertificatesOf(file, folder)),
             _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
         };
     }
@@ -140,7 +140,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         return DefaultAddress;
     }
 
-    private static string AuthoritiesOf(string file, string folder)
+    private static string CACertificatesOf(string file, string folder)
     {
         var path = file.Length > 0 ? file : folder;
         if (path.Length == 0)
@@ -150,7 +150,7 @@ public sealed class XdsFlags(GoFlagSet flags)
 
         try
         {
-            var texts = (file.Length > 0 ? [file] : AuthorityFiles.Under(folder)).Select(File.ReadAllText);
+            var texts = (file.Length > 0 ? [file] : CAFiles.Under(folder)).Select(File.ReadAllText);
             var pem = string.Concat(texts.Select(static text => text.EndsWith('\n') ? text : text + "\n"));
 
             // Without a certificate Envoy would accept any server.
@@ -168,5 +168,5 @@ public sealed class XdsFlags(GoFlagSet flags)
 /// <summary>Where and how a proxy connects to the agent for its configuration.</summary>
 /// <param name="Port">An IP address and a port; null for a socket.</param>
 /// <param name="SocketPath">The Unix socket; empty for a port.</param>
-/// <param name="Authorities">What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.</param>
-public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? Authorities);
+/// <param name="CACertificates">What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.</param>
+public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates);

@@ -1,14 +1,14 @@
 using System.Globalization;
 using Praetor.Cli.Connect.Proxies;
 using Praetor.Cli.Running;
-using Praetor.Client;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Services;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Redirection;
 
 /// <summary>Makes the kernel send the TCP traffic of a network namespace through a transparent proxy: <c>connect redirect-traffic</c>.</summary>
-internal sealed class RedirectTrafficCommand : AgentAskingCommand
+internal sealed class RedirectTrafficCommand : ApiCommand
 {
     private const string Nftables = "nftables";
     private const string Iptables = "iptables";
@@ -69,7 +69,7 @@ internal sealed class RedirectTrafficCommand : AgentAskingCommand
 
         return _id.Value.Length == 0
             ? await ApplyAsync(context, plan, cancellationToken)
-            : await AskAsync(
+            : await RequestAsync(
                 context,
                 "Failed to fetch the proxy's checks",
                 async client =>

@@ -24,16 +24,16 @@ internal abstract record RpcHeader
     /// the old server alone. So no process counts twice.
     /// </summary>
     /// <exception cref="WrongServerException">It comes from another server.</exception>
-    public void CheckSender(ServerId asked, ServerConfiguration group)
+    public void CheckSender(ServerId requested, ServerConfiguration group)
     {
-        if (Id is not { Length: > 0 } || TextPool.Get(Id) is var sender && sender == asked.Value)
+        if (Id is not { Length: > 0 } || TextPool.Get(Id) is var sender && sender == requested.Value)
         {
             return;
         }
 
         var address = TextPool.Get(Address);
         var there = group.Servers.Where(server => server.Address == address).Select(static server => server.Id);
-        if (group.Find(new ServerId(sender)) is not null || !there.SequenceEqual([asked]))
+        if (group.Find(new ServerId(sender)) is not null || !there.SequenceEqual([requested]))
         {
             throw new WrongServerException(sender);
         }

@@ -45,18 +45,18 @@ internal sealed class AuthMethodHandlers(
             request,
             caller,
             fault: null,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
                 new AclAuthMethodReply
                 {
                     Index = view.AclAuthMethodsIndex,
-                    AuthMethod = AsSeen(view.AclAuthMethod(request.AuthMethodName, watch), rights),
+                    AuthMethod = AsSeen(view.AclAuthMethod(request.AuthMethodName, watch), permissions),
                 },
             cancellationToken
         );
 
     /// <summary>The credentials with which servers call a provider are hidden like the secrets of tokens.</summary>
-    internal static AclAuthMethod? AsSeen(AclAuthMethod? method, Authorizer rights) =>
-        method?.Config is not { } config || rights.CanSeeTokens()
+    internal static AclAuthMethod? AsSeen(AclAuthMethod? method, Authorizer permissions) =>
+        method?.Config is not { } config || permissions.CanSeeTokens()
             ? method
             : method with
             {

@@ -37,7 +37,12 @@ internal static class Bindings
 
     /// <summary>A token with the rights of all rules that match; null if there are none. Roles and policies that do not exist are skipped.</summary>
     /// <exception cref="AuthMethodException">A rule gives an invalid name.</exception>
-    public static AclToken? RightsOf(LoginIdentity identity, AclAuthMethod method, StateView view, string datacenter)
+    public static AclToken? PermissionsOf(
+        LoginIdentity identity,
+        AclAuthMethod method,
+        StateView view,
+        string datacenter
+    )
     {
         var scope = ScopeOf(identity, LowerCase);
         AclToken? token = null;

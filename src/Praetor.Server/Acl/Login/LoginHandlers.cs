@@ -135,12 +135,12 @@ internal sealed partial class LoginHandlers(
             return RpcError.Invalid("the auth method was changed during the login; try again");
         }
 
-        if (Bindings.RightsOf(identity, method, view, settings.Datacenter) is not { } rights)
+        if (Bindings.PermissionsOf(identity, method, view, settings.Datacenter) is not { } permissions)
         {
             return RpcError.PermissionDenied;
         }
 
-        var token = rights with
+        var token = permissions with
         {
             Description = description,
             AuthMethod = method.Name,

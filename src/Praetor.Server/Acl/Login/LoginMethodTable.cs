@@ -17,7 +17,7 @@ internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings sett
     )
         where TRequest : IServerRequest
     {
-        table.Add(method, AnsweredBy.Leader, RunAsync, resolvesToken);
+        table.Add(method, ServedBy.Leader, RunAsync, resolvesToken);
 
         async ValueTask<RpcResult<TReply>> RunAsync(
             TRequest request,

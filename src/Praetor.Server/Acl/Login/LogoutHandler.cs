@@ -11,7 +11,7 @@ namespace Praetor.Server.Acl.Login;
 internal sealed class LogoutHandler(TokenWriter writer, StateStore store, RaftNode raft, TimeProvider time)
 {
     public void AddTo(AclMethodTable table) =>
-        table.Add(AclMethods.Logout, AnsweredBy.Leader, LogoutAsync, resolvesToken: false, inPrimary: IsGlobal);
+        table.Add(AclMethods.Logout, ServedBy.Leader, LogoutAsync, resolvesToken: false, inPrimary: IsGlobal);
 
     // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary datacenter.
     private bool IsGlobal(AclLogoutRequest request) =>

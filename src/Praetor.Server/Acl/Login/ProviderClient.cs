@@ -8,11 +8,11 @@ namespace Praetor.Server.Acl.Login;
 
 /// <summary>Sends the requests of one auth method to its identity provider.</summary>
 /// <param name="seams">The network and the clock.</param>
-/// <param name="authorities">As <see cref="WebCall.Authorities"/>.</param>
-internal sealed class ProviderClient(LoginSeams seams, string authorities)
+/// <param name="caCertificates">As <see cref="WebCall.CACertificates"/>.</param>
+internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
 {
     // For the wait for a connection and the answer together: otherwise the queue before a provider that hangs has no end.
-    private static readonly TimeSpan AnswerTimeMax = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
 
     // Anyone may attempt a login, and must not use up the server's file descriptors. Further requests wait. At 50 ms for a request these are
     // 600 requests a second.
@@ -42,16 +42,16 @@ internal sealed class ProviderClient(LoginSeams seams, string authorities)
     /// <exception cref="AuthMethodException">There is no answer, or it is an error or not a JSON object.</exception>
     public async Task<ForeignJson> JsonAsync(WebCall request, CancellationToken cancellationToken)
     {
-        var answer = await SendAsync(request, cancellationToken);
-        return answer.IsSuccess
-            ? ForeignJson.Read(answer.Body)
-            : throw new AuthMethodException($"{PlaceOf(request)} returned status {answer.Status}");
+        var response = await SendAsync(request, cancellationToken);
+        return response.IsSuccess
+            ? ForeignJson.Read(response.Body)
+            : throw new AuthMethodException($"{PlaceOf(request)} returned status {response.Status}");
     }
 
     /// <exception cref="AuthMethodException">There is no answer.</exception>
-    public async Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken)
+    public async Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken)
     {
-        using var timeout = new CancellationTokenSource(AnswerTimeMax, seams.Time);
+        using var timeout = new CancellationTokenSource(ResponseTimeMax, seams.Time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
@@ -59,16 +59,16 @@ internal sealed class ProviderClient(LoginSeams seams, string authorities)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: no response within {AnswerTimeMax.TotalSeconds} s");
+            throw new AuthMethodException($"{PlaceOf(request)}: no response within {ResponseTimeMax.TotalSeconds} s");
         }
     }
 
-    private async Task<WebAnswer> QueueAndSendAsync(WebCall request, CancellationToken cancellationToken)
+    private async Task<WebReply> QueueAndSendAsync(WebCall request, CancellationToken cancellationToken)
     {
         await _connections.AcquireAsync(cancellationToken);
         try
         {
-            return await seams.Web.SendAsync(request with { Authorities = authorities }, cancellationToken);
+            return await seams.Web.SendAsync(request with { CACertificates = caCertificates }, cancellationToken);
         }
         catch (IOException failure)
         {

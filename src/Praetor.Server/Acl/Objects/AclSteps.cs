@@ -71,5 +71,5 @@ internal static class AclSteps
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 
     private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault) =>
-        caller.Rights.Require(AclResource.Acl, access) ?? (fault is null ? null : RpcError.Invalid(fault));
+        caller.Permissions.Require(AclResource.Acl, access) ?? (fault is null ? null : RpcError.Invalid(fault));
 }

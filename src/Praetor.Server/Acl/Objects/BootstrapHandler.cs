@@ -30,7 +30,7 @@ internal sealed partial class BootstrapHandler(
     public void AddTo(AclMethodTable table) =>
         table.Add(
             AclMethods.BootstrapTokens,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             BootstrapAsync,
             resolvesToken: false,
             inPrimary: static _ => true

@@ -15,11 +15,11 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
 {
     public void AddTo(AclMethodTable table)
     {
-        table.Add(AclMethods.PolicyRead, AnsweredBy.Leader, ReadAsync);
-        table.Add(AclMethods.PolicyBatchRead, AnsweredBy.Leader, BatchReadAsync);
-        table.Add(AclMethods.PolicyList, AnsweredBy.Leader, ListAsync);
-        table.Add(AclMethods.PolicySet, AnsweredBy.Leader, SetAsync, inPrimary: static _ => true);
-        table.Add(AclMethods.PolicyDelete, AnsweredBy.Leader, DeleteAsync, inPrimary: static _ => true);
+        table.Add(AclMethods.PolicyRead, ServedBy.Leader, ReadAsync);
+        table.Add(AclMethods.PolicyBatchRead, ServedBy.Leader, BatchReadAsync);
+        table.Add(AclMethods.PolicyList, ServedBy.Leader, ListAsync);
+        table.Add(AclMethods.PolicySet, ServedBy.Leader, SetAsync, inPrimary: static _ => true);
+        table.Add(AclMethods.PolicyDelete, ServedBy.Leader, DeleteAsync, inPrimary: static _ => true);
     }
 
     private ValueTask<RpcResult<AclPolicyReply>> ReadAsync(

@@ -15,11 +15,11 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
 {
     public void AddTo(AclMethodTable table)
     {
-        table.Add(AclMethods.RoleRead, AnsweredBy.Leader, ReadAsync);
-        table.Add(AclMethods.RoleBatchRead, AnsweredBy.Leader, BatchReadAsync);
-        table.Add(AclMethods.RoleList, AnsweredBy.Leader, ListAsync);
-        table.Add(AclMethods.RoleSet, AnsweredBy.Leader, SetAsync, inPrimary: static _ => true);
-        table.Add(AclMethods.RoleDelete, AnsweredBy.Leader, DeleteAsync, inPrimary: static _ => true);
+        table.Add(AclMethods.RoleRead, ServedBy.Leader, ReadAsync);
+        table.Add(AclMethods.RoleBatchRead, ServedBy.Leader, BatchReadAsync);
+        table.Add(AclMethods.RoleList, ServedBy.Leader, ListAsync);
+        table.Add(AclMethods.RoleSet, ServedBy.Leader, SetAsync, inPrimary: static _ => true);
+        table.Add(AclMethods.RoleDelete, ServedBy.Leader, DeleteAsync, inPrimary: static _ => true);
     }
 
     private ValueTask<RpcResult<AclRoleReply>> ReadAsync(

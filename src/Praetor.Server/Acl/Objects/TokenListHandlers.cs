@@ -16,13 +16,8 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
 {
     public void AddTo(AclMethodTable table)
     {
-        table.Add(AclMethods.TokenList, AnsweredBy.Leader, ListAsync, inPrimary: _ => !settings.HasLocalTokens);
-        table.Add(
-            AclMethods.TokenBatchRead,
-            AnsweredBy.Leader,
-            BatchReadAsync,
-            inPrimary: _ => !settings.HasLocalTokens
-        );
+        table.Add(AclMethods.TokenList, ServedBy.Leader, ListAsync, inPrimary: _ => !settings.HasLocalTokens);
+        table.Add(AclMethods.TokenBatchRead, ServedBy.Leader, BatchReadAsync, inPrimary: _ => !settings.HasLocalTokens);
     }
 
     private ValueTask<RpcResult<AclTokenListReply>> ListAsync(
@@ -34,14 +29,14 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
             request,
             caller,
             FaultOfFilters(request),
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var now = time.GetUtcNow();
                 var tokens = view.AclTokens(watch).Where(token => !token.IsExpired(now) && Matches(request, token));
                 return new AclTokenListReply
                 {
                     Index = view.AclTokensIndex,
-                    Tokens = [.. tokens.Select(token => StubOf(Shown(token, view, rights)))],
+                    Tokens = [.. tokens.Select(token => StubOf(Shown(token, view, permissions)))],
                 };
             },
             cancellationToken
@@ -56,21 +51,21 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
             request,
             caller,
             fault: null,
-            (view, watch, rights) =>
+            (view, watch, permissions) =>
             {
                 var tokens = AclSteps.Existing(request.AccessorIDs, id => view.AclTokenByAccessor(id, watch));
                 return new AclTokenBatchReply
                 {
                     Index = view.AclTokensIndex,
-                    Tokens = [.. tokens.Select(token => Shown(token, view, rights))],
-                    Redacted = !rights.CanSeeTokens(),
+                    Tokens = [.. tokens.Select(token => Shown(token, view, permissions))],
+                    Redacted = !permissions.CanSeeTokens(),
                 };
             },
             cancellationToken
         );
 
-    private static AclToken Shown(AclToken token, StateView view, Authorizer rights) =>
-        (rights.CanSeeTokens() ? token : token with { SecretID = AclToken.HiddenSecret }).WithCurrentLinks(view);
+    private static AclToken Shown(AclToken token, StateView view, Authorizer permissions) =>
+        (permissions.CanSeeTokens() ? token : token with { SecretID = AclToken.HiddenSecret }).WithCurrentLinks(view);
 
     private static string? FaultOfFilters(AclTokenListRequest request)
     {

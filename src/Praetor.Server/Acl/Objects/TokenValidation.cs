@@ -105,17 +105,17 @@ internal static class TokenValidation
 
     private static GoTime? EndOf(AclToken token) => token.ExpirationTime is { IsZero: false } end ? end : null;
 
-    private static RpcResult<AclToken> WithGrantsOf(AclToken asked, StateView view, AclToken token)
+    private static RpcResult<AclToken> WithGrantsOf(AclToken requested, StateView view, AclToken token)
     {
         if (
-            !AclLinks.ToRoles(view, asked.Roles).TryGet(out var roles, out var error)
-            || !AclLinks.ToPolicies(view, asked.Policies).TryGet(out var policies, out error)
+            !AclLinks.ToRoles(view, requested.Roles).TryGet(out var roles, out var error)
+            || !AclLinks.ToPolicies(view, requested.Policies).TryGet(out var policies, out error)
         )
         {
             return error;
         }
 
-        if (IdentityValidation.FaultOf(asked) is { } fault)
+        if (IdentityValidation.FaultOf(requested) is { } fault)
         {
             return RpcError.Invalid(fault);
         }
@@ -124,9 +124,9 @@ internal static class TokenValidation
         {
             Policies = policies,
             Roles = roles,
-            ServiceIdentities = IdentityValidation.Merged(asked.ServiceIdentities),
-            NodeIdentities = IdentityValidation.Merged(asked.NodeIdentities),
-            TemplatedPolicies = IdentityValidation.Merged(asked.TemplatedPolicies),
+            ServiceIdentities = IdentityValidation.Merged(requested.ServiceIdentities),
+            NodeIdentities = IdentityValidation.Merged(requested.NodeIdentities),
+            TemplatedPolicies = IdentityValidation.Merged(requested.TemplatedPolicies),
         };
         return token.Hashed();
     }

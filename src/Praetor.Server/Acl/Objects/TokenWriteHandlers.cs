@@ -13,14 +13,14 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
 {
     public void AddTo(AclMethodTable table)
     {
-        table.Add(AclMethods.TokenSet, AnsweredBy.Leader, SetAsync, inPrimary: it => !it.AclToken.Local);
+        table.Add(AclMethods.TokenSet, ServedBy.Leader, SetAsync, inPrimary: it => !it.AclToken.Local);
         table.Add(
             AclMethods.TokenClone,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             CloneAsync,
             inPrimary: it => IsGlobal(it.AclToken.AccessorID)
         );
-        table.Add(AclMethods.TokenDelete, AnsweredBy.Leader, DeleteAsync, inPrimary: it => IsGlobal(it.TokenID));
+        table.Add(AclMethods.TokenDelete, ServedBy.Leader, DeleteAsync, inPrimary: it => IsGlobal(it.TokenID));
     }
 
     // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary datacenter.
@@ -45,13 +45,13 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         CancellationToken cancellationToken
     )
     {
-        var (asked, view) = (request.AclToken, store.View());
-        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(asked.AccessorID, "acl token")) is { } refusal)
+        var (requested, view) = (request.AclToken, store.View());
+        if (caller.DenialOfAclWrite(UuidText.FaultOfLookup(requested.AccessorID, "acl token")) is { } refusal)
         {
             return refusal;
         }
 
-        if (view.AclTokenByAccessor(asked.AccessorID) is not { } original || original.IsExpired(time.GetUtcNow()))
+        if (view.AclTokenByAccessor(requested.AccessorID) is not { } original || original.IsExpired(time.GetUtcNow()))
         {
             return AclErrors.Missing("token");
         }
@@ -65,7 +65,7 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         {
             AccessorID = "",
             SecretID = "",
-            Description = asked.Description.Length > 0 ? asked.Description : original.Description,
+            Description = requested.Description.Length > 0 ? requested.Description : original.Description,
         };
         return await writer.CreateAsync(clone, isFromLogin: false, cancellationToken);
     }

@@ -136,7 +136,7 @@ internal sealed class TokenWriter(
         && NameCase.Same(identity.NodeName, node);
 
     private async ValueTask<RpcResult<AclToken>> WriteAsync(
-        AclToken asked,
+        AclToken requested,
         Func<AclToken, StateView, DateTimeOffset, RpcResult<AclToken>> decide,
         AclTokenSetEntry conditions,
         CancellationToken cancellationToken
@@ -144,7 +144,7 @@ internal sealed class TokenWriter(
     {
         for (var attempt = 1; ; attempt++)
         {
-            if (!decide(asked, store.View(), time.GetUtcNow()).TryGet(out var token, out var error))
+            if (!decide(requested, store.View(), time.GetUtcNow()).TryGet(out var token, out var error))
             {
                 return error;
             }

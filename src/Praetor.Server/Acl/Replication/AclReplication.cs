@@ -46,7 +46,7 @@ internal sealed partial class AclReplication
     public void AddTo(MethodTable table) =>
         table.Add(
             AclMethods.ReplicationStatus,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             (_, _, _) => ValueTask.FromResult(RpcResult.Of(IsEnabled ? Status() : AclReplicationStatus.Empty)),
             resolvesToken: false,
             redirect: static request => request with { AllowStale = false }

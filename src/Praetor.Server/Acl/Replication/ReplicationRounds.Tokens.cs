@@ -63,7 +63,8 @@ internal sealed partial class ReplicationRounds
             using var methods = new WatchSet();
             _ = view.AclAuthMethods(methods);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-            var waiting = AskAsync(AclMethods.TokenList, request with { MinQueryIndex = since }, ended.Token).AsTask();
+            var waiting = RequestAsync(AclMethods.TokenList, request with { MinQueryIndex = since }, ended.Token)
+                .AsTask();
             var changed = methods.WaitAsync(ended.Token).AsTask();
             await Task.WhenAny(waiting, changed);
             ended.Cancel();
@@ -79,7 +80,7 @@ internal sealed partial class ReplicationRounds
         }
 
         _authMethodsIndex = store.View().AclAuthMethodsIndex;
-        return await AskAsync(AclMethods.TokenList, request, cancellationToken);
+        return await RequestAsync(AclMethods.TokenList, request, cancellationToken);
     }
 
     private async ValueTask<RpcError?> CopyTokensAsync(
@@ -90,7 +91,7 @@ internal sealed partial class ReplicationRounds
         // The anonymous token comes last: once it is there, servers no longer ask the primary for tokens that they lack.
         foreach (var ids in accessors.OrderBy(id => id == AnonymousToken.AccessorId).Chunk(BatchMax))
         {
-            var read = await AskAsync(
+            var read = await RequestAsync(
                 AclMethods.TokenBatchRead,
                 new AclTokenBatchRequest { AccessorIDs = ids },
                 cancellationToken

@@ -37,7 +37,7 @@ internal sealed partial class ReplicationRounds(
 
     public async ValueTask<RpcResult<ulong>> PoliciesAsync(ulong since, CancellationToken cancellationToken)
     {
-        var listed = await AskAsync(
+        var listed = await RequestAsync(
             AclMethods.PolicyList,
             new AclListRequest { MinQueryIndex = since },
             cancellationToken
@@ -56,7 +56,7 @@ internal sealed partial class ReplicationRounds(
                 .Chunk(BatchMax)
         )
         {
-            var read = await AskAsync(
+            var read = await RequestAsync(
                 AclMethods.PolicyBatchRead,
                 new AclPolicyBatchRequest { PolicyIDs = ids },
                 cancellationToken
@@ -94,7 +94,7 @@ internal sealed partial class ReplicationRounds(
 
     public async ValueTask<RpcResult<ulong>> RolesAsync(ulong since, CancellationToken cancellationToken)
     {
-        var listed = await AskAsync(
+        var listed = await RequestAsync(
             AclMethods.RoleList,
             new AclRoleListRequest { MinQueryIndex = since },
             cancellationToken
@@ -199,7 +199,7 @@ internal sealed partial class ReplicationRounds(
         return null;
     }
 
-    private ValueTask<RpcResult<TReply>> AskAsync<TRequest, TReply>(
+    private ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken

@@ -10,7 +10,7 @@ internal static class AuthorizeHandler
     public static void AddTo(AclMethodTable table) =>
         table.Add(
             AclMethods.Authorize,
-            AnsweredBy.Leader,
-            static (request, caller, _) => ValueTask.FromResult(caller.Rights.Answer(request.Requests ?? []))
+            ServedBy.Leader,
+            static (request, caller, _) => ValueTask.FromResult(caller.Permissions.Respond(request.Requests ?? []))
         );
 }

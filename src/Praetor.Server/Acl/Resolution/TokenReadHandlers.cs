@@ -19,7 +19,7 @@ namespace Praetor.Server.Acl.Resolution;
 internal sealed class TokenReadHandlers(
     BlockingQuery queries,
     StateStore store,
-    CallerRights callers,
+    CallerPermissions callers,
     ServerSettings settings,
     TimeProvider time
 )
@@ -28,14 +28,14 @@ internal sealed class TokenReadHandlers(
     {
         var byAccessor = new MethodEntry<AclTokenReadRequest, AclTokenReply>(
             AclMethods.TokenRead,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             ByAccessorAsync,
             ResolvesToken: true,
             Redirect: null
         );
         table.Add(
             AclMethods.TokenRead,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             (request, caller, cancellationToken) =>
                 IsByAccessor(request)
                     ? callers.RunAsync(byAccessor, request, caller.IsStateConfirmed, cancellationToken)
@@ -45,14 +45,14 @@ internal sealed class TokenReadHandlers(
         );
         table.Add(
             AclMethods.PolicyResolve,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             ResolvePoliciesAsync,
             resolvesToken: false,
             inPrimary: it => !IsReplicated(SecretOf(it))
         );
         table.Add(
             AclMethods.RoleResolve,
-            AnsweredBy.Leader,
+            ServedBy.Leader,
             ResolveRolesAsync,
             resolvesToken: false,
             inPrimary: it => !IsReplicated(SecretOf(it))
@@ -89,8 +89,13 @@ internal sealed class TokenReadHandlers(
                 request,
                 caller,
                 UuidText.FaultOfLookup(request.TokenID, "acl token"),
-                (view, watch, rights) =>
-                    ReplyOf(request, view, view.AclTokenByAccessor(request.TokenID, watch), !rights.CanSeeTokens()),
+                (view, watch, permissions) =>
+                    ReplyOf(
+                        request,
+                        view,
+                        view.AclTokenByAccessor(request.TokenID, watch),
+                        !permissions.CanSeeTokens()
+                    ),
                 cancellationToken
             )
         );

@@ -25,20 +25,20 @@ internal static class SprigCertificates
         Add(
             "genCA",
             [GoType.String, GoType.Int],
-            static all => new Order(Casts.Text(all[0]), Casts.Integer(all[1]), IsAuthority: true)
+            static all => new CertificateParameters(Casts.Text(all[0]), Casts.Integer(all[1]), IsCA: true)
         );
         Add("genSelfSignedCert", ofLeaf, LeafOf);
         Add("genSignedCert", [.. ofLeaf, PairType], static all => LeafOf(all) with { Issuer = all[4] as GoStruct });
 
         // Each function has a second form, whose last argument is the key.
-        void Add(string name, GoType[] parameters, Func<object?[], Order> order) =>
+        void Add(string name, GoType[] parameters, Func<object?[], CertificateParameters> parametersOf) =>
             sprig
-                .Add(new TemplateFunction(name, parameters, (_, all) => Issue(order(all), null, inputs)))
+                .Add(new TemplateFunction(name, parameters, (_, all) => Issue(parametersOf(all), null, inputs)))
                 .Add(
                     new TemplateFunction(
                         name + "WithKey",
                         [.. parameters, GoType.String],
-                        (_, all) => Issue(order(all), all[^1] as string, inputs)
+                        (_, all) => Issue(parametersOf(all), all[^1] as string, inputs)
                     )
                 );
     }
@@ -51,8 +51,8 @@ internal static class SprigCertificates
         return new GoStruct(PairType, [certificatePem, keyPem]);
     }
 
-    private static Order LeafOf(object?[] arguments) =>
-        new(Casts.Text(arguments[0]), Casts.Integer(arguments[3]), IsAuthority: false)
+    private static CertificateParameters LeafOf(object?[] arguments) =>
+        new(Casts.Text(arguments[0]), Casts.Integer(arguments[3]), IsCA: false)
         {
             Addresses = [.. TextsOf(arguments[1], "error parsing ip").Select(AddressOf)],
             HostNames = [.. TextsOf(arguments[2], "error processing alternate dns name")],
@@ -69,14 +69,18 @@ internal static class SprigCertificates
             ? address
             : throw new TemplateException($"error parsing ip: {text}");
 
-    private static GoStruct Issue(Order order, string? keyPem, LibraryInputs inputs)
+    private static GoStruct Issue(CertificateParameters parameters, string? keyPem, LibraryInputs inputs)
     {
         try
         {
-            using var issuer = order.Issuer is null ? null : ReadCertificate(Casts.Text(order.Issuer.Values[0]));
-            using var issuerKey = order.Issuer is null ? null : PrivateKey.Read(Casts.Text(order.Issuer.Values[1]));
+            using var issuer = parameters.Issuer is null
+                ? null
+                : ReadCertificate(Casts.Text(parameters.Issuer.Values[0]));
+            using var issuerKey = parameters.Issuer is null
+                ? null
+                : PrivateKey.Read(Casts.Text(parameters.Issuer.Values[1]));
             using var key = keyPem is null ? PrivateKey.Of(RSA.Create(2048)) : PrivateKey.Read(keyPem);
-            var request = RequestOf(order, key.Signer.PublicKey);
+            var request = RequestOf(parameters, key.Signer.PublicKey);
             if (issuer?.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } identifier)
             {
                 request.CertificateExtensions.Add(
@@ -89,7 +93,7 @@ internal static class SprigCertificates
                 issuer?.SubjectName ?? request.SubjectName,
                 (issuerKey ?? key).Signer,
                 now,
-                now.AddDays(order.Days),
+                now.AddDays(parameters.Days),
                 inputs.Entropy.NextBytes(16)
             );
             return new GoStruct(PairType, [certificate.ExportCertificatePem() + "\n", key.Pem]);
@@ -100,19 +104,19 @@ internal static class SprigCertificates
         }
     }
 
-    private static CertificateRequest RequestOf(Order order, PublicKey key)
+    private static CertificateRequest RequestOf(CertificateParameters parameters, PublicKey key)
     {
         var subject = new X500DistinguishedNameBuilder();
-        if (order.Name.Length > 0)
+        if (parameters.Name.Length > 0)
         {
-            subject.AddCommonName(order.Name);
+            subject.AddCommonName(parameters.Name);
         }
 
         var request = new CertificateRequest(subject.Build(), key, HashAlgorithmName.SHA256);
         var extensions = request.CertificateExtensions;
         var usage = X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyEncipherment;
         extensions.Add(
-            new X509KeyUsageExtension(order.IsAuthority ? usage | X509KeyUsageFlags.KeyCertSign : usage, critical: true)
+            new X509KeyUsageExtension(parameters.IsCA ? usage | X509KeyUsageFlags.KeyCertSign : usage, critical: true)
         );
         extensions.Add(
             new X509EnhancedKeyUsageExtension(
@@ -120,18 +124,18 @@ internal static class SprigCertificates
                 critical: false
             )
         );
-        extensions.Add(new X509BasicConstraintsExtension(order.IsAuthority, false, 0, critical: true));
-        if (order.IsAuthority)
+        extensions.Add(new X509BasicConstraintsExtension(parameters.IsCA, false, 0, critical: true));
+        if (parameters.IsCA)
         {
             extensions.Add(new X509SubjectKeyIdentifierExtension(key, critical: false));
         }
 
-        if (order.HostNames.Length + order.Addresses.Length > 0)
+        if (parameters.HostNames.Length + parameters.Addresses.Length > 0)
         {
             var names = new SubjectAlternativeNameBuilder();
-            Array.ForEach(order.HostNames, names.AddDnsName);
-            Array.ForEach(order.Addresses, names.AddIpAddress);
-            extensions.Add(names.Build(critical: order.Name.Length == 0));
+            Array.ForEach(parameters.HostNames, names.AddDnsName);
+            Array.ForEach(parameters.Addresses, names.AddIpAddress);
+            extensions.Add(names.Build(critical: parameters.Name.Length == 0));
         }
 
         return request;
@@ -150,7 +154,7 @@ internal static class SprigCertificates
     }
 
     /// <summary>What a template asks to be certified, for so many days from now.</summary>
-    private sealed record Order(string Name, long Days, bool IsAuthority)
+    private sealed record CertificateParameters(string Name, long Days, bool IsCA)
     {
         public IPAddress[] Addresses { get; init; } = [];
 

@@ -8,7 +8,7 @@ namespace Praetor.Migration.Findings;
 /// <summary>Finds the tokens, policies and names to which Praetor's ACLs apply differently, and what the command's own token may not see.</summary>
 internal static class AclFindings
 {
-    public static IEnumerable<Finding> Of(ClusterFacts cluster, TokenPermissions? permissions) =>
+    public static IEnumerable<Finding> Of(ClusterInventory cluster, TokenPermissions? permissions) =>
         !cluster.HasAcls
             ? []
             :
@@ -96,11 +96,13 @@ internal static class AclFindings
             : null;
     }
 
-    private static IEnumerable<Finding> OfSpellings(ClusterFacts cluster) =>
+    private static IEnumerable<Finding> OfSpellings(ClusterInventory cluster) =>
         from spellings in cluster
             .Services.Select(static it => it.Service)
             .Concat(
-                cluster.Entries.Where(static it => ConfigEntryRights.IsOfService(it.Kind)).Select(static it => it.Name)
+                cluster
+                    .Entries.Where(static it => ConfigEntryPermissions.IsOfService(it.Kind))
+                    .Select(static it => it.Name)
             )
             .Distinct(StringComparer.Ordinal)
             .GroupBy(NameCase.Lower, StringComparer.Ordinal)

@@ -10,7 +10,7 @@ namespace Praetor.Migration.Findings;
 /// <summary>Finds the auth methods and binding rules with which a login would fail or get other permissions.</summary>
 internal static class AuthMethodFindings
 {
-    public static IEnumerable<Finding> Of(ClusterFacts cluster) =>
+    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
         [.. cluster.AuthMethods.Select(OfMethod).OfType<Finding>(), .. OfSelectors(cluster)];
 
     private static Finding? OfMethod(AclAuthMethod method)
@@ -42,7 +42,7 @@ internal static class AuthMethodFindings
         || (config.JwtSupportedAlgs ?? []).Contains("EdDSA");
 
     /// <summary>A Kubernetes login always has all of its fields, so its selectors behave as in Consul.</summary>
-    private static IEnumerable<Finding> OfSelectors(ClusterFacts cluster) =>
+    private static IEnumerable<Finding> OfSelectors(ClusterInventory cluster) =>
         from rule in cluster.BindingRules
         join method in cluster.AuthMethods on rule.AuthMethod equals method.Name
         where method.Type != "kubernetes"

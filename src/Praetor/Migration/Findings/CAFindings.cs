@@ -1,6 +1,6 @@
 using Praetor.Configuration;
 using Praetor.Foundation.Text;
-using Praetor.Mesh.Authority;
+using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 
 namespace Praetor.Migration.Findings;
@@ -59,7 +59,7 @@ internal static class CAFindings
 
         var isServer = local is { Node.Server: true };
         var ofFiles =
-            local is { Node.Server: true } && VaultSettings.Of(local.Connect.Authority).TryGet(out var own, out _)
+            local is { Node.Server: true } && VaultSettings.Of(local.Connect.CA).TryGet(out var own, out _)
                 ? own
                 : null;
         if (VaultSettings.DenialOf(vault, ofFiles) is { } denial)

@@ -1,6 +1,6 @@
 using Praetor.Foundation.Signing;
 using Praetor.Foundation.Text;
-using Praetor.Mesh.Authority;
+using Praetor.Mesh.CA;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
@@ -13,7 +13,7 @@ namespace Praetor.Migration.Findings;
 /// <summary>Finds the config entries that Praetor would reject, or from which it would configure proxies differently.</summary>
 internal static class ConfigEntryFindings
 {
-    public static IEnumerable<Finding> Of(ClusterFacts cluster) =>
+    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
         [
             .. cluster.UndecodableEntries.Select(static it => Rejected(SubjectOf(it.Kind, it.Name), it.Fault)),
             .. cluster.Entries.SelectMany(it => OfEntry(it, cluster.HasAcls)),

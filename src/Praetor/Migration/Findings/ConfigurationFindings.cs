@@ -8,7 +8,11 @@ internal static partial class ConfigurationFindings
 {
     private const string Provider = "provider=";
 
-    public static IEnumerable<Finding> Of(AgentFacts? agent, LocalFacts? local, Func<string, string?> faultOfJoin)
+    public static IEnumerable<Finding> Of(
+        AgentInventory? agent,
+        LocalInventory? local,
+        Func<string, string?> faultOfJoin
+    )
     {
         // The running agent also has the entries from its command line. Consul may have cut a quoted value while it hid the secrets.
         var running = (agent?.JoinEntries ?? []).Select(static entry =>
@@ -29,7 +33,7 @@ internal static partial class ConfigurationFindings
         ];
     }
 
-    private static IEnumerable<Finding> OfFiles(LocalFacts local, Func<string, string?> faultOfJoin)
+    private static IEnumerable<Finding> OfFiles(LocalInventory local, Func<string, string?> faultOfJoin)
     {
         var subject = $"configuration in {local.Paths}";
         if (local.Outcome.Config is not { } config)

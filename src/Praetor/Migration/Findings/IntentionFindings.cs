@@ -12,18 +12,18 @@ internal static class IntentionFindings
 {
     private const string Allow = "allow";
 
-    public static IEnumerable<Finding> Of(ClusterFacts cluster)
+    public static IEnumerable<Finding> Of(ClusterInventory cluster)
     {
         // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were not read.
         var allowsByDefault = cluster.Agent?.AllowsWithoutIntention;
-        var asksAgent =
+        var queriesAgent =
             cluster.Members.Count > 0
             && cluster.Members.All(static it =>
                 MemberVersion.Of(it.Tags) is { } version && version < VersionFindings.IntentionsAreEntries
             );
         return
         [
-            .. allowsByDefault is { } allows && !asksAgent ? OfPrecedence(cluster.Intentions, allows) : [],
+            .. allowsByDefault is { } allows && !queriesAgent ? OfPrecedence(cluster.Intentions, allows) : [],
             .. OfJwts(cluster, allowsByDefault == true),
             .. OfPaths(cluster.Intentions),
         ];
@@ -65,7 +65,7 @@ internal static class IntentionFindings
         );
     }
 
-    private static IEnumerable<Finding> OfJwts(ClusterFacts cluster, bool allowsByDefault)
+    private static IEnumerable<Finding> OfJwts(ClusterInventory cluster, bool allowsByDefault)
     {
         var entries = cluster.IndexEntries();
         foreach (var intention in cluster.Intentions.Where(RequiresJwt))

@@ -9,7 +9,7 @@ internal static class MigrationCheck
 {
     /// <param name="local">Null if the operator has named no configuration files.</param>
     /// <param name="faultOfJoin">Says why Praetor does not support an entry of <c>retry_join</c> that names a provider.</param>
-    public static List<Finding> Of(ClusterFacts cluster, LocalFacts? local, Func<string, string?> faultOfJoin)
+    public static List<Finding> Of(ClusterInventory cluster, LocalInventory? local, Func<string, string?> faultOfJoin)
     {
         var permissions = TokenPermissions.Of(cluster);
         IEnumerable<Finding> findings =

@@ -21,7 +21,7 @@ internal static class RegistrationFindings
 
     private const string Disappears = "The service would disappear from the catalog at the next restart of its agent.";
 
-    public static IEnumerable<Finding> Of(ClusterFacts cluster, TokenPermissions? permissions)
+    public static IEnumerable<Finding> Of(ClusterInventory cluster, TokenPermissions? permissions)
     {
         var entries = cluster.IndexEntries();
         var proxies = cluster.Services.Where(static it => it.Kind != ServiceKinds.Typical).ToList();
@@ -38,7 +38,7 @@ internal static class RegistrationFindings
             .DistinctBy(static it =>
                 (it.Service.Kind, it.Service.Service, it.Service.Proxy.DestinationServiceName, it.Code)
             )
-            .Where(static it => !it.IsAllowedByPraetor(LeastRightsFor(it)))
+            .Where(static it => !it.IsAllowedByPraetor(LeastPermissionsFor(it)))
             .Select(it => FindingOf(it, permissions))
             .OfType<Finding>()
             .Concat(extensions);
@@ -82,7 +82,7 @@ internal static class RegistrationFindings
     }
 
     /// <summary>The permissions of a token that has exactly what Consul requires for the registration.</summary>
-    private static Authorizer LeastRightsFor(Registration registration)
+    private static Authorizer LeastPermissionsFor(Registration registration)
     {
         var text = string.Join(
             '\n',
@@ -149,8 +149,8 @@ internal static class RegistrationFindings
         };
     }
 
-    private static bool WritesAllServices(Authorizer rights) =>
-        rights.AllowsPrefix(AclResource.Service, AclAccess.Write, []);
+    private static bool WritesAllServices(Authorizer authorizer) =>
+        authorizer.AllowsPrefix(AclResource.Service, AclAccess.Write, []);
 
     private static string NamesOf(List<Authorizer> tokens)
     {
@@ -172,10 +172,10 @@ internal static class RegistrationFindings
                 ? [Service.Service, Service.Proxy.DestinationServiceName]
                 : [Service.Service];
 
-        public bool IsAllowedByConsul(Authorizer rights) =>
-            Array.TrueForAll(Names, name => rights.Allows(AclResource.Service, AclAccess.Write, name));
+        public bool IsAllowedByConsul(Authorizer authorizer) =>
+            Array.TrueForAll(Names, name => authorizer.Allows(AclResource.Service, AclAccess.Write, name));
 
-        public bool IsAllowedByPraetor(Authorizer rights) =>
-            (rights.RequireWrite(Service) ?? rights.RequireForCode(Code.Length > 0 ? [Code] : [])) is null;
+        public bool IsAllowedByPraetor(Authorizer authorizer) =>
+            (authorizer.RequireWrite(Service) ?? authorizer.RequireForCode(Code.Length > 0 ? [Code] : [])) is null;
     }
 }

@@ -14,14 +14,14 @@ internal sealed class TokenPermissions
     private readonly ILookup<string, AclPolicy> _policies;
     private readonly string _datacenter;
 
-    private TokenPermissions(AclFacts acls, string datacenter, bool allowsByDefault)
+    private TokenPermissions(AclInventory acls, string datacenter, bool allowsByDefault)
     {
         _ruleSets = new RuleSets(allowsByDefault);
         _roles = acls.Roles.ToLookup(static it => it.ID, StringComparer.Ordinal);
         _policies = acls.Policies.ToLookup(static it => it.ID, StringComparer.Ordinal);
         _datacenter = datacenter;
-        Own = RightsOf(acls.Own);
-        All = [.. acls.Tokens.Select(RightsOf)];
+        Own = PermissionsOf(acls.Own);
+        All = [.. acls.Tokens.Select(PermissionsOf)];
     }
 
     /// <summary>The permissions of the token with which the command runs.</summary>
@@ -30,7 +30,7 @@ internal sealed class TokenPermissions
     public IReadOnlyList<Authorizer> All { get; }
 
     /// <summary>Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, which hides no finding.</summary>
-    public static TokenPermissions? Of(ClusterFacts cluster) =>
+    public static TokenPermissions? Of(ClusterInventory cluster) =>
         cluster.Acls is { } acls
             ? new TokenPermissions(
                 acls,
@@ -51,7 +51,7 @@ internal sealed class TokenPermissions
             }.Where(static it => it.Length > 0)
         );
 
-    private Authorizer RightsOf(AclToken token)
+    private Authorizer PermissionsOf(AclToken token)
     {
         var (sources, _) = RuleSource.Of(
             token,

@@ -12,7 +12,7 @@ internal static class VersionFindings
     private static readonly Version Implemented = new(1, 16);
     private static readonly Version Newer = new(1, 17);
 
-    public static IEnumerable<Finding> Of(ClusterFacts cluster) =>
+    public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
         cluster.Members.Where(static it => !MemberVersion.IsPraetor(it.Tags)).Select(FindingOf).OfType<Finding>();
 
     private static Finding? FindingOf(Member member)

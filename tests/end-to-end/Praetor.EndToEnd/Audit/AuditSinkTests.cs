@@ -28,7 +28,7 @@ public sealed class AuditSinkTests
         await agent.StartAsync("sh", "-c", "mkfifo $0; exec \"$@\" 9<>$0 >$0.out", $"{agent.Folder}/pipe");
         for (var request = 0; request < 200; request++)
         {
-            using var answer = await agent.Http.GetAsync("/v1/kv/" + new string('k', 500));
+            using var response = await agent.Http.GetAsync("/v1/kv/" + new string('k', 500));
         }
 
         await StopAsync(agent);

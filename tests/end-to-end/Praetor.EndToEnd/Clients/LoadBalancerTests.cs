@@ -31,7 +31,7 @@ public sealed class LoadBalancerTests
         await agent.StartAsync();
         var port = Ports.Free();
         await using var nginx = StartNginx(agent, port);
-        await AnswerAsync(port, "502");
+        await RespondAsync(port, "502");
         await using var watch = StartWatch(agent);
 
         await FollowsInstancesAsync(agent, port, "502");
@@ -39,37 +39,41 @@ public sealed class LoadBalancerTests
 
     private static async Task FollowsInstancesAsync(AgentProcess agent, int port, string withoutInstances)
     {
-        await AnswerAsync(port, withoutInstances);
+        await RespondAsync(port, withoutInstances);
         await using var first = await WebInstance.StartAsync(agent, "first");
-        await AnswerAsync(port, "first");
+        await RespondAsync(port, "first");
         await using var second = await WebInstance.StartAsync(agent, "second");
-        await AnswerAsync(port, "first second");
+        await RespondAsync(port, "first second");
         await first.KillAsync();
-        await AnswerAsync(port, "second");
+        await RespondAsync(port, "second");
         await second.DeregisterAsync();
-        await AnswerAsync(port, withoutInstances);
+        await RespondAsync(port, withoutInstances);
     }
 
-    private static async Task AnswerAsync(int port, string wanted)
+    private static async Task RespondAsync(int port, string wanted)
     {
         using var http = new HttpClient();
         http.DefaultRequestHeaders.ConnectionClose = true;
-        await Eventually.HoldsAsync($"requests are answered by {wanted}", AskAsync, answers => answers == wanted);
+        await Eventually.HoldsAsync(
+            $"requests are answered by {wanted}",
+            RequestAsync,
+            responses => responses == wanted
+        );
 
-        async Task<string> AskAsync()
+        async Task<string> RequestAsync()
         {
-            var answers = new SortedSet<string>(StringComparer.Ordinal);
+            var responses = new SortedSet<string>(StringComparer.Ordinal);
             for (var i = 0; i < Requests; i++)
             {
-                using var answer = await http.GetAsync(new Uri($"http://127.0.0.1:{port}/"));
-                answers.Add(
-                    answer.IsSuccessStatusCode
-                        ? await answer.Content.ReadAsStringAsync()
-                        : ((int)answer.StatusCode).ToString(CultureInfo.InvariantCulture)
+                using var response = await http.GetAsync(new Uri($"http://127.0.0.1:{port}/"));
+                responses.Add(
+                    response.IsSuccessStatusCode
+                        ? await response.Content.ReadAsStringAsync()
+                        : ((int)response.StatusCode).ToString(CultureInfo.InvariantCulture)
                 );
             }
 
-            return string.Join(' ', answers);
+            return string.Join(' ', responses);
         }
     }
 

@@ -36,12 +36,12 @@ public sealed class PatroniTests
     /// <summary>Finds the leader as applications do: by the tag that Patroni gives to its service.</summary>
     private static async Task<int> LeaderPortAsync(AgentProcess agent, Func<int, bool> isWanted)
     {
-        var answers = await Eventually.HoldsAsync(
+        var responses = await Eventually.HoldsAsync(
             "the wanted member leads",
             () => Dig.ShortAsync(agent.DnsPort, "primary.orders.service.consul", "SRV"),
-            answers => answers is [var only] && isWanted(PortOf(only))
+            responses => responses is [var only] && isWanted(PortOf(only))
         );
-        return PortOf(answers[0]);
+        return PortOf(responses[0]);
 
         static int PortOf(string srv) => int.Parse(srv.Split(' ')[2], CultureInfo.InvariantCulture);
     }

@@ -83,7 +83,7 @@ public sealed class VictoriaMetricsTests
         FindsAsync(
             http,
             "/api/v1/targets?state=active",
-            static answer => answer["activeTargets"],
+            static response => response["activeTargets"],
             static target => $"{target["labels"]!["instance"]} {target["health"]}",
             targets
         );
@@ -92,7 +92,7 @@ public sealed class VictoriaMetricsTests
         FindsAsync(
             http,
             $"/api/v1/query?nocache=1&query={metric}",
-            static answer => answer["result"],
+            static response => response["result"],
             static series => $"{series["metric"]!["instance"]}",
             instances
         );
@@ -110,10 +110,10 @@ public sealed class VictoriaMetricsTests
             $"{path} shows {text}",
             async () =>
             {
-                var answer = JsonNode.Parse(await http.GetStringAsync(path))!["data"]!;
+                var response = JsonNode.Parse(await http.GetStringAsync(path))!["data"]!;
                 return string.Join(
                     ", ",
-                    list(answer)!.AsArray().Select(each => describe(each!)).Order(StringComparer.Ordinal)
+                    list(response)!.AsArray().Select(each => describe(each!)).Order(StringComparer.Ordinal)
                 );
             },
             found => found == text

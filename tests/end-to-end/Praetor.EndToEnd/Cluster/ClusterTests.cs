@@ -89,11 +89,11 @@ public sealed class ClusterTests
 
     private static async Task<bool> TryPutAsync(AgentProcess agent, int key)
     {
-        using var answer = await agent.Http.PutAsync(
+        using var response = await agent.Http.PutAsync(
             $"/v1/kv/w/{key.ToString(CultureInfo.InvariantCulture)}",
             new StringContent("x")
         );
-        return answer.IsSuccessStatusCode;
+        return response.IsSuccessStatusCode;
     }
 
     private static async Task<AgentProcess> LeaderAsync(AgentProcess[] servers)

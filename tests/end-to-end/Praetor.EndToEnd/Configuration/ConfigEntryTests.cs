@@ -64,10 +64,10 @@ public sealed class ConfigEntryTests : IAsyncLifetime
     {
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/v1/config{target}");
         request.Content = body.Length > 0 ? new StringContent(body, Encoding.UTF8, "application/json") : null;
-        using var answer = await _agent.Http.SendAsync(request);
+        using var response = await _agent.Http.SendAsync(request);
         Assert.StartsWith(
             beginning,
-            $"{(int)answer.StatusCode} {await answer.Content.ReadAsStringAsync()}",
+            $"{(int)response.StatusCode} {await response.Content.ReadAsStringAsync()}",
             StringComparison.Ordinal
         );
     }

@@ -100,7 +100,7 @@ public sealed class HttpKeyTests
     private static async Task<HttpStatusCode> StatusAsync(AgentProcess agent, HttpMethod method, string path)
     {
         using var request = new HttpRequestMessage(method, path);
-        using var answer = await agent.Http.SendAsync(request);
-        return answer.StatusCode;
+        using var response = await agent.Http.SendAsync(request);
+        return response.StatusCode;
     }
 }

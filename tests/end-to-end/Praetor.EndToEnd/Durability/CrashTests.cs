@@ -72,8 +72,8 @@ public sealed class CrashTests
             var (key, value) = ($"{prefix}/{i}", $"{i * 7919}");
             try
             {
-                using var answer = await agent.Http.PutAsync($"/v1/kv/{key}", new StringContent(value));
-                if (!answer.IsSuccessStatusCode || await answer.Content.ReadAsStringAsync() != "true")
+                using var response = await agent.Http.PutAsync($"/v1/kv/{key}", new StringContent(value));
+                if (!response.IsSuccessStatusCode || await response.Content.ReadAsStringAsync() != "true")
                 {
                     return;
                 }

@@ -50,7 +50,7 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
             ),
             .. GrpcPaths().Select(path => Call(path, () => CallGrpcAsync(path))),
             .. Declared("Praetor.Dns/Questions/Lookup.cs", @"sealed record (\w+)")
-                .Select(kind => Call(kind, () => AskAsync(Questions[kind]))),
+                .Select(kind => Call(kind, () => RequestAsync(Questions[kind]))),
         ];
 
     private static (string, Func<Task>) Call(string name, Func<Task> send) => (name, send);
@@ -116,8 +116,8 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
             BinaryPrimitives.WriteInt32BigEndian(frame.AsSpan(1), message.Length);
             using var body = new ByteArrayContent(frame);
             body.Headers.ContentType = new("application/grpc");
-            using var answer = await http.PostAsync("http://server" + path, body);
-            Assert.NotEqual("0", answer.Headers.GetValues("grpc-status").Single());
+            using var response = await http.PostAsync("http://server" + path, body);
+            Assert.NotEqual("0", response.Headers.GetValues("grpc-status").Single());
         }
     }
 
@@ -129,7 +129,7 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
         return new NetworkStream(socket, ownsSocket: true);
     }
 
-    private async Task AskAsync((string Name, string Type) question)
+    private async Task RequestAsync((string Name, string Type) question)
     {
         var (port, (name, type)) = (agents.Client.DnsPort, question);
         await Dig.ShortAsync(port, name, type);

@@ -33,10 +33,10 @@ internal sealed class EncodedCall(
             return ValueTask.FromResult<RpcError?>(RpcError.Invalid(malformed.Message));
         }
 
-        return AnswerAsync(method, decoded);
+        return RespondAsync(method, decoded);
     }
 
-    private async ValueTask<RpcError?> AnswerAsync<TRequest, TReply>(
+    private async ValueTask<RpcError?> RespondAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest decoded
     )

@@ -95,9 +95,9 @@ public sealed class KnownHolesTests(GuardedEstate estate)
             ["key:write:vault"],
             ["key:write:*", "key:read:vault/key"],
         ];
-        foreach (var rights in policies)
+        foreach (var permissions in policies)
         {
-            var token = await Server.IssueAsync(rights);
+            var token = await Server.IssueAsync(permissions);
             (await Server.SendAsync(token.Secret, "DELETE /v1/kv/vault?recurse")).AssertLacks("key:write", "vault");
             (
                 await Server.SendAsync(token.Secret, "PUT /v1/txn", "[{'KV':{'Verb':'delete-tree','Key':'vault'}}]")
@@ -332,9 +332,9 @@ public sealed class KnownHolesTests(GuardedEstate estate)
     {
         var token = await Server.IssueAsync("service:read:billing");
 
-        Assert.Equal(await AskAsync("10.9.8.6"), await AskAsync("10.9.8.7"));
+        Assert.Equal(await RequestAsync("10.9.8.6"), await RequestAsync("10.9.8.7"));
 
-        Task<Reply> AskAsync(string guess) =>
+        Task<Reply> RequestAsync(string guess) =>
             Server.SendAsync(token.Secret, $"GET /v1/catalog/{list}?filter=Address==%22{guess}%22");
     }
 
@@ -478,7 +478,7 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         await client
             .GetStream()
             .WriteAsync(Encoding.ASCII.GetBytes($"{call} HTTP/1.1\r\nHost: localhost\r\n{headers}\r\n\r\n{body}"));
-        using var answer = new StreamReader(client.GetStream());
-        return (await answer.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(60)))!.Split(' ')[1];
+        using var response = new StreamReader(client.GetStream());
+        return (await response.ReadLineAsync().WaitAsync(TimeSpan.FromSeconds(60)))!.Split(' ')[1];
     }
 }

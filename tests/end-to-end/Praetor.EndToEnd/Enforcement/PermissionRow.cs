@@ -37,7 +37,7 @@ internal sealed record PermissionRow(string Line)
 
     public bool IsHttp => Call.Contains(' ', StringComparison.Ordinal);
 
-    public IReadOnlyList<string> Needs => [.. Rights.Where(static right => right[0] != '!')];
+    public IReadOnlyList<string> Needs => [.. Permissions.Where(static right => right[0] != '!')];
 
     public string Otherwise => _columns[2].Split(' ')[0];
 
@@ -48,12 +48,12 @@ internal sealed record PermissionRow(string Line)
 
     public string Body => _columns.ElementAtOrDefault(4) ?? "";
 
-    private string[] Rights => _columns[1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    private string[] Permissions => _columns[1].Split(' ', StringSplitOptions.RemoveEmptyEntries);
 
     /// <summary>All rights there are, except that this one and its substitutes are one level too low.</summary>
     public IEnumerable<string> AllBut(string right)
     {
-        var lowered = Rights
+        var lowered = Permissions
             .Where(static it => it[0] == '!')
             .Select(static it => it[1..])
             .Append(right)

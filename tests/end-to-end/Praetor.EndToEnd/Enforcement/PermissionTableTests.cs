@@ -78,9 +78,9 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
         var subjects = new RowSubjects(agent, node);
         var table = PermissionRow.All.Where(row => row.IsHttp == isHttp).ToList();
         var rows = await Task.WhenAll(table.Select(subjects.CreateAsync));
-        foreach (var rights in rows.SelectMany(static row => row.Needs.Select(row.AllBut)))
+        foreach (var permissions in rows.SelectMany(static row => row.Needs.Select(row.AllBut)))
         {
-            await SecretAsync(rights);
+            await SecretAsync(permissions);
         }
 
         var before = await StateAsync(agent, subjects.Run);
@@ -174,10 +174,11 @@ public sealed partial class PermissionTableTests(GuardedEstate estate)
     private Task<Reply> SendAsync(AgentProcess agent, PermissionRow row, string secret) =>
         row.IsHttp ? agent.SendAsync(secret, row.Call, row.Body) : estate.Calls.SendAsync(secret, row.Call, row.Body);
 
-    private async Task<string> SecretAsync(IEnumerable<string> rights)
+    private async Task<string> SecretAsync(IEnumerable<string> permissions)
     {
-        var key = string.Join(' ', rights);
-        return _secrets.GetValueOrDefault(key) ?? (_secrets[key] = (await estate.Server.IssueAsync(rights)).Secret);
+        var key = string.Join(' ', permissions);
+        return _secrets.GetValueOrDefault(key)
+            ?? (_secrets[key] = (await estate.Server.IssueAsync(permissions)).Secret);
     }
 
     private static Task<string[]> StateAsync(AgentProcess agent, string run) =>

@@ -12,12 +12,12 @@ internal static class TokenRequests
     {
         public async Task<Reply> SendAsync(string token, string call, string body = "")
         {
-            using var answer = await agent.OpenAsync(token, call, body);
-            var isStream = answer.IsSuccessStatusCode && answer.Content.Headers.ContentType is null;
+            using var response = await agent.OpenAsync(token, call, body);
+            var isStream = response.IsSuccessStatusCode && response.Content.Headers.ContentType is null;
             return new Reply(
-                (int)answer.StatusCode,
-                isStream ? "" : await answer.Content.ReadAsStringAsync(),
-                answer.Headers.Contains("X-Consul-Results-Filtered-By-ACLs")
+                (int)response.StatusCode,
+                isStream ? "" : await response.Content.ReadAsStringAsync(),
+                response.Headers.Contains("X-Consul-Results-Filtered-By-ACLs")
             );
         }
 
@@ -50,26 +50,26 @@ internal static class TokenRequests
             );
 
         /// <summary>A token with one policy. Each right is <c>resource:level</c> or <c>resource:level:name</c>; <c>*</c> ends a prefix.</summary>
-        public async Task<IssuedToken> IssueAsync(params IEnumerable<string> rights)
+        public async Task<IssuedToken> IssueAsync(params IEnumerable<string> permissions)
         {
-            var policy = (await agent.ManageAsync("PUT /v1/acl/policy", PolicyOf(rights)))["ID"];
+            var policy = (await agent.ManageAsync("PUT /v1/acl/policy", PolicyOf(permissions)))["ID"];
             var token = await agent.ManageAsync("PUT /v1/acl/token", $"{{'Policies':[{{'ID':'{policy}'}}]}}");
             return new IssuedToken(token["SecretID"], token["AccessorID"], policy);
         }
 
-        public Task ChangeAsync(IssuedToken token, params IEnumerable<string> rights) =>
-            agent.ManageAsync($"PUT /v1/acl/policy/{token.Policy}", PolicyOf(rights));
+        public Task ChangeAsync(IssuedToken token, params IEnumerable<string> permissions) =>
+            agent.ManageAsync($"PUT /v1/acl/policy/{token.Policy}", PolicyOf(permissions));
 
         public Task RevokeAsync(IssuedToken token) => agent.ManageAsync($"DELETE /v1/acl/token/{token.Accessor}");
     }
 
     public static JsonObject Json(string text) => JsonNode.Parse(text.Replace('\'', '"'))!.AsObject();
 
-    private static string PolicyOf(IEnumerable<string> rights) =>
+    private static string PolicyOf(IEnumerable<string> permissions) =>
         new JsonObject
         {
             ["Name"] = $"p{Guid.NewGuid():N}",
-            ["Rules"] = string.Join('\n', rights.Select(RuleOf)),
+            ["Rules"] = string.Join('\n', permissions.Select(RuleOf)),
         }.ToJsonString();
 
     private static string RuleOf(string right) =>

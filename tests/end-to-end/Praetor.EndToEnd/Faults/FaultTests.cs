@@ -114,7 +114,7 @@ public sealed class FaultTests
             await Eventually.HoldsAsync(
                 $"clients are answered {when}",
                 () => Task.FromResult(load.History.Answers - before),
-                answers => answers >= wanted
+                responses => responses >= wanted
             );
         }
     }

@@ -123,8 +123,8 @@ internal sealed class FaultyCluster : IAsyncDisposable
     /// <summary>The first leader of a loaded machine may lose its leadership at once, and then the write is repeated.</summary>
     private async Task<bool> TryPutAsync(string path, string body)
     {
-        using var answer = await Servers[0].Http.PutAsync(path, new StringContent(body));
-        return answer.IsSuccessStatusCode;
+        using var response = await Servers[0].Http.PutAsync(path, new StringContent(body));
+        return response.IsSuccessStatusCode;
     }
 
     private static IEnumerable<(int From, int To)> Paths(int server, bool sends, bool receives)

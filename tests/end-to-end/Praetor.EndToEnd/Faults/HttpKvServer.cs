@@ -16,7 +16,7 @@ internal sealed class HttpKvServer(AgentProcess server) : IKvServer
     public async Task<SeenKey?> ReadAsync(string key) =>
         await SendAsync(HttpMethod.Get, $"kv/{key}?consistent", "") switch
         {
-            { Status: HttpStatusCode.OK } answer => Parse(answer.Body),
+            { Status: HttpStatusCode.OK } response => Parse(response.Body),
             { Status: HttpStatusCode.NotFound } => new SeenKey(null, null, 0),
             _ => null,
         };
@@ -46,8 +46,8 @@ internal sealed class HttpKvServer(AgentProcess server) : IKvServer
         WriteAsync(HttpMethod.Put, $"session/destroy/{session}", "");
 
     private async Task<bool?> WriteAsync(HttpMethod method, string path, string value) =>
-        await SendAsync(method, path, value) is { Status: HttpStatusCode.OK } answer
-            ? answer.Body.Trim() == "true"
+        await SendAsync(method, path, value) is { Status: HttpStatusCode.OK } response
+            ? response.Body.Trim() == "true"
             : null; // An error too may leave open what happened, such as a leadership lost in the middle.
 
     private async Task<(HttpStatusCode Status, string Body)?> SendAsync(HttpMethod method, string path, string body)
@@ -56,8 +56,8 @@ internal sealed class HttpKvServer(AgentProcess server) : IKvServer
         using var request = new HttpRequestMessage(method, $"/v1/{path}") { Content = new StringContent(body) };
         try
         {
-            using var answer = await server.Http.SendAsync(request, timeout.Token);
-            return (answer.StatusCode, await answer.Content.ReadAsStringAsync(timeout.Token));
+            using var response = await server.Http.SendAsync(request, timeout.Token);
+            return (response.StatusCode, await response.Content.ReadAsStringAsync(timeout.Token));
         }
         catch (Exception none) when (none is HttpRequestException or IOException or OperationCanceledException)
         {

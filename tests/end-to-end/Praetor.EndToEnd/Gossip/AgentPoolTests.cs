@@ -228,16 +228,19 @@ public sealed class AgentPoolTests : IAsyncDisposable
 
     private async Task<string> RunAsync(string agent, params string[] words)
     {
-        await using var asked = await EndedAsync(agent, words);
-        Assert.True(asked.ExitCode == 0, $"{string.Join(' ', words)} at {agent}: {asked.Errors}{asked.Output}");
-        return asked.Output;
+        await using var requested = await EndedAsync(agent, words);
+        Assert.True(
+            requested.ExitCode == 0,
+            $"{string.Join(' ', words)} at {agent}: {requested.Errors}{requested.Output}"
+        );
+        return requested.Output;
     }
 
     private async Task<Program> EndedAsync(string agent, params string[] words)
     {
         var http = $"-http-addr=127.0.0.1:{_agents[agent].HttpPort}";
-        var asked = Program.Start(Repository.Binary, [words[0], http, .. words[1..]]);
-        await asked.ExitedAsync(TimeSpan.FromSeconds(60));
-        return asked;
+        var requested = Program.Start(Repository.Binary, [words[0], http, .. words[1..]]);
+        await requested.ExitedAsync(TimeSpan.FromSeconds(60));
+        return requested;
     }
 }

@@ -67,11 +67,11 @@ internal sealed class MixedPool : IAsyncDisposable
         );
 
     /// <summary>Waits for a level; the failure shows every member's log.</summary>
-    public async Task<T> HoldsAsync<T>(string what, Func<Task<T>> ask, Func<T, bool> isWanted)
+    public async Task<T> HoldsAsync<T>(string what, Func<Task<T>> request, Func<T, bool> isWanted)
     {
         try
         {
-            return await Eventually.HoldsAsync(what, ask, isWanted);
+            return await Eventually.HoldsAsync(what, request, isWanted);
         }
         catch (TimeoutException never)
         {

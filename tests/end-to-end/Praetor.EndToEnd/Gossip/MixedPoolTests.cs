@@ -98,9 +98,9 @@ public sealed class MixedPoolTests
             await pool.HoldsAsync(
                 $"all answer {speaker.Name} with {relays} relays",
                 () => speaker.QueryAsync(new Question("who", "all") { Relays = relays }),
-                answers =>
-                    answers.Acks.SequenceEqual(names)
-                    && answers.Answers.Values.SequenceEqual(names.Select(static it => $"answer from {it}"))
+                responses =>
+                    responses.Acks.SequenceEqual(names)
+                    && responses.Answers.Values.SequenceEqual(names.Select(static it => $"answer from {it}"))
             );
         }
     }

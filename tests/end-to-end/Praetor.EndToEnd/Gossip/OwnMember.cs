@@ -20,7 +20,7 @@ internal sealed class OwnMember : IPoolMember
 
     // Answers come in the order of questions: one asks at a time.
     private readonly SemaphoreSlim _turn = new(1);
-    private Channel<string> _answers = Channel.CreateUnbounded<string>();
+    private Channel<string> _responses = Channel.CreateUnbounded<string>();
     private Program? _program;
 
     /// <param name="name">Its name.</param>
@@ -41,13 +41,13 @@ internal sealed class OwnMember : IPoolMember
 
     public async Task StartAsync()
     {
-        _answers = Channel.CreateUnbounded<string>();
+        _responses = Channel.CreateUnbounded<string>();
         _program = Program.Start(
             Binary,
             ["-node", Name, "-bind", Address, .. _flags],
-            onLine: line => Hear(_answers.Writer, line)
+            onLine: line => Hear(_responses.Writer, line)
         );
-        Assert.Equal("ready", await AnswerAsync());
+        Assert.Equal("ready", await RespondAsync());
     }
 
     public Task KillAsync() => Started().KillAsync();
@@ -55,7 +55,7 @@ internal sealed class OwnMember : IPoolMember
     public async Task<SortedDictionary<string, SeenMember>> MembersAsync()
     {
         var members = new SortedDictionary<string, SeenMember>(StringComparer.Ordinal);
-        foreach (var (name, member) in (await AskAsync("members")).AsObject())
+        foreach (var (name, member) in (await RequestAsync("members")).AsObject())
         {
             members[name] = new SeenMember(
                 $"{member!["status"]}",
@@ -83,7 +83,7 @@ internal sealed class OwnMember : IPoolMember
 
     public async Task<SeenAnswers> QueryAsync(Question question)
     {
-        var answer = await AskAsync([
+        var response = await RequestAsync([
             "query",
             question.Name,
             question.Payload,
@@ -91,41 +91,41 @@ internal sealed class OwnMember : IPoolMember
             string.Join(',', question.Nodes),
             .. question.Tags,
         ]);
-        Assert.Null(answer["error"]);
-        var answers = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (from, payload) in answer["answers"]!.AsObject())
+        Assert.Null(response["error"]);
+        var responses = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (from, payload) in response["answers"]!.AsObject())
         {
-            answers[from] = $"{payload}";
+            responses[from] = $"{payload}";
         }
 
-        return new SeenAnswers([.. answer["acks"]!.AsArray().Select(ack => $"{ack}")], answers);
+        return new SeenAnswers([.. response["acks"]!.AsArray().Select(ack => $"{ack}")], responses);
     }
 
     public Task SetTagAsync(string name, string value) => DoAsync("tag", name, value);
 
     public async Task<SeenKeys> ChangeKeysAsync(KeyChange change, string key)
     {
-        var answer = await AskAsync("keys", change.ToString(), key);
+        var response = await RequestAsync("keys", change.ToString(), key);
         var members = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var (listed, count) in answer["keys"]!.AsObject())
+        foreach (var (listed, count) in response["keys"]!.AsObject())
         {
             members[listed] = count!.GetValue<int>();
         }
 
-        return new SeenKeys($"{answer["error"]}", members);
+        return new SeenKeys($"{response["error"]}", members);
     }
 
     public async Task<double?> RoundTripAsync(string one, string other)
     {
-        var answer = await AskAsync("rtt", one, other);
-        return answer.GetValueKind() == JsonValueKind.Number ? answer.GetValue<double>() : null;
+        var response = await RequestAsync("rtt", one, other);
+        return response.GetValueKind() == JsonValueKind.Number ? response.GetValue<double>() : null;
     }
 
     /// <summary>How many packets and streams it has refused, and what it holds of memory.</summary>
     public async Task<(long Refused, long Bytes)> MeasureAsync()
     {
-        var answer = await AskAsync("measure");
-        return (answer["refused"]!.GetValue<long>(), answer["bytes"]!.GetValue<long>());
+        var response = await RequestAsync("measure");
+        return (response["refused"]!.GetValue<long>(), response["bytes"]!.GetValue<long>());
     }
 
     public async ValueTask DisposeAsync()
@@ -138,15 +138,15 @@ internal sealed class OwnMember : IPoolMember
         _turn.Dispose();
     }
 
-    private void Hear(ChannelWriter<string> answers, string? line)
+    private void Hear(ChannelWriter<string> responses, string? line)
     {
         if (line is null)
         {
-            answers.TryComplete();
+            responses.TryComplete();
         }
         else if (line.StartsWith("= ", StringComparison.Ordinal))
         {
-            answers.TryWrite(line[2..]);
+            responses.TryWrite(line[2..]);
         }
         else if (line.StartsWith("! ", StringComparison.Ordinal))
         {
@@ -156,17 +156,17 @@ internal sealed class OwnMember : IPoolMember
 
     private async Task DoAsync(params string[] words)
     {
-        var error = (await AskAsync(words)).GetValue<string>();
+        var error = (await RequestAsync(words)).GetValue<string>();
         Assert.True(error.Length == 0, $"{string.Join(' ', words)} at {Name}: {error}\n{Log}");
     }
 
-    private async Task<JsonNode> AskAsync(params string[] words)
+    private async Task<JsonNode> RequestAsync(params string[] words)
     {
         await _turn.WaitAsync();
         try
         {
             await Started().WriteLineAsync(JsonSerializer.Serialize(words));
-            return JsonNode.Parse(await AnswerAsync())!;
+            return JsonNode.Parse(await RespondAsync())!;
         }
         finally
         {
@@ -174,12 +174,12 @@ internal sealed class OwnMember : IPoolMember
         }
     }
 
-    private async Task<string> AnswerAsync()
+    private async Task<string> RespondAsync()
     {
         using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         try
         {
-            return await _answers.Reader.ReadAsync(deadline.Token);
+            return await _responses.Reader.ReadAsync(deadline.Token);
         }
         catch (Exception missing) when (missing is OperationCanceledException or ChannelClosedException)
         {

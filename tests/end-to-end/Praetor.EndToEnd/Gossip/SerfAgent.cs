@@ -79,8 +79,8 @@ internal sealed class SerfAgent : IPoolMember
             async () =>
             {
                 Assert.False(_program.HasExited, $"{Name} ended:\n{Log}");
-                await using var asked = await EndedAsync(["members"]);
-                return asked.ExitCode;
+                await using var requested = await EndedAsync(["members"]);
+                return requested.ExitCode;
             },
             static code => code == 0
         );
@@ -90,9 +90,9 @@ internal sealed class SerfAgent : IPoolMember
 
     public async Task<SortedDictionary<string, SeenMember>> MembersAsync()
     {
-        var answer = JsonNode.Parse(await RunAsync("members", "-format", "json"));
+        var response = JsonNode.Parse(await RunAsync("members", "-format", "json"));
         var members = new SortedDictionary<string, SeenMember>(StringComparer.Ordinal);
-        foreach (var member in answer!["members"]!.AsArray())
+        foreach (var member in response!["members"]!.AsArray())
         {
             members[$"{member!["name"]}"] = new SeenMember(
                 $"{member["status"]}",
@@ -124,7 +124,7 @@ internal sealed class SerfAgent : IPoolMember
             .. question.Nodes.SelectMany(static node => new[] { "-node", node }),
             .. question.Tags.SelectMany(static tag => new[] { "-tag", tag }),
         ];
-        var answer = JsonNode.Parse(
+        var response = JsonNode.Parse(
             await RunAsync([
                 "query",
                 "-format",
@@ -138,15 +138,15 @@ internal sealed class SerfAgent : IPoolMember
                 question.Payload,
             ])
         );
-        var answers = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var (from, payload) in answer!["Responses"]!.AsObject())
+        var responses = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (from, payload) in response!["Responses"]!.AsObject())
         {
-            answers[from] = $"{payload}";
+            responses[from] = $"{payload}";
         }
 
         return new SeenAnswers(
-            [.. answer["Acks"]!.AsArray().Select(ack => $"{ack}").Order(StringComparer.Ordinal)],
-            answers
+            [.. response["Acks"]!.AsArray().Select(ack => $"{ack}").Order(StringComparer.Ordinal)],
+            responses
         );
     }
 
@@ -155,9 +155,9 @@ internal sealed class SerfAgent : IPoolMember
     public async Task<SeenKeys> ChangeKeysAsync(KeyChange change, string key)
     {
         var flag = change == KeyChange.List ? "-list" : $"-{change.ToString().ToLowerInvariant()}={key}";
-        await using var asked = await EndedAsync(["keys", flag]);
+        await using var requested = await EndedAsync(["keys", flag]);
         var members = new SortedDictionary<string, int>(StringComparer.Ordinal);
-        foreach (var line in change == KeyChange.List ? asked.Output.Split('\n') : [])
+        foreach (var line in change == KeyChange.List ? requested.Output.Split('\n') : [])
         {
             // "  KEY [2/2]"
             var words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries);
@@ -167,14 +167,14 @@ internal sealed class SerfAgent : IPoolMember
             }
         }
 
-        return new SeenKeys(asked.ExitCode == 0 ? "" : asked.Output + asked.Errors, members);
+        return new SeenKeys(requested.ExitCode == 0 ? "" : requested.Output + requested.Errors, members);
     }
 
     public async Task<double?> RoundTripAsync(string one, string other)
     {
         // "Estimated a <-> b rtt: 0.123 ms"
-        await using var asked = await EndedAsync(["rtt", one, other]);
-        var words = asked.Output.Split(' ', StringSplitOptions.RemoveEmptyEntries);
+        await using var requested = await EndedAsync(["rtt", one, other]);
+        var words = requested.Output.Split(' ', StringSplitOptions.RemoveEmptyEntries);
         var at = Array.IndexOf(words, "rtt:");
         return at < 0 ? null : double.Parse(words[at + 1], CultureInfo.InvariantCulture) / 1000;
     }
@@ -190,26 +190,26 @@ internal sealed class SerfAgent : IPoolMember
     /// <summary>What serf's own check of the network says: whether all members answer it.</summary>
     public async Task<string> ReachabilityAsync()
     {
-        await using var asked = await EndedAsync(["reachability"]);
-        return asked.Output;
+        await using var requested = await EndedAsync(["reachability"]);
+        return requested.Output;
     }
 
     private Program Started() => _program ?? throw new InvalidOperationException($"{Name} is not started.");
 
     private async Task<string> RunAsync(params string[] words)
     {
-        await using var asked = await EndedAsync(words);
+        await using var requested = await EndedAsync(words);
         Assert.True(
-            asked.ExitCode == 0,
-            $"serf {string.Join(' ', words)} at {Name}: {asked.Output}{asked.Errors}\n{Log}"
+            requested.ExitCode == 0,
+            $"serf {string.Join(' ', words)} at {Name}: {requested.Output}{requested.Errors}\n{Log}"
         );
-        return asked.Output;
+        return requested.Output;
     }
 
     private async Task<Program> EndedAsync(string[] words)
     {
-        var asked = Program.Start("serf", [words[0], "-rpc-addr", _rpc, .. words[1..]]);
-        await asked.ExitedAsync(TimeSpan.FromSeconds(60));
-        return asked;
+        var requested = Program.Start("serf", [words[0], "-rpc-addr", _rpc, .. words[1..]]);
+        await requested.ExitedAsync(TimeSpan.FromSeconds(60));
+        return requested;
     }
 }

@@ -141,8 +141,8 @@ public sealed partial class RecordedSubscriptionTests
     private static async Task SaveAndRestoreAsync(AgentProcess agent)
     {
         using var archive = new ByteArrayContent(await agent.Http.GetByteArrayAsync("/v1/snapshot"));
-        using var answer = await agent.Http.PutAsync("/v1/snapshot", archive);
-        answer.EnsureSuccessStatusCode();
+        using var response = await agent.Http.PutAsync("/v1/snapshot", archive);
+        response.EnsureSuccessStatusCode();
     }
 
     private static async Task ReplayAsync(AgentProcess agent, int row)

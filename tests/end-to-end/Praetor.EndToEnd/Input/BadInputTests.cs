@@ -32,18 +32,18 @@ public sealed partial class BadInputTests
             foreach (var fault in FaultsOf(method, target))
             {
                 var request = new RawRequest(method, target, fault);
-                var answer = await AnswerAsync(request, address);
-                if (answer.Status >= 400)
+                var response = await RespondAsync(request, address);
+                if (response.Status >= 400)
                 {
                     refused.Add(request);
                 }
 
                 if (
-                    answer.Status != fault.Status && answer.Status != usual.Status && !IsOwnLimit(answer)
-                    || IsBug(answer)
+                    response.Status != fault.Status && response.Status != usual.Status && !IsOwnLimit(response)
+                    || IsBug(response)
                 )
                 {
-                    wrong.Add($"{request}: {answer}; without the fault: {usual.Status}");
+                    wrong.Add($"{request}: {response}; without the fault: {usual.Status}");
                 }
             }
         }
@@ -62,7 +62,7 @@ public sealed partial class BadInputTests
     [Fact]
     public async Task Every_route_that_reads_a_body_times_out_when_it_stops_arriving_and_changes_nothing()
     {
-        await using var agent = new AgentProcess(static _ => WithAllRights());
+        await using var agent = new AgentProcess(static _ => WithAllPermissions());
         await agent.StartAsync();
         await Eventually.HoldsAsync(
             "the leader has created the token",
@@ -82,21 +82,21 @@ public sealed partial class BadInputTests
             }
 
             var usual = await (slow with { Fault = Fault.None }).SendAsync(address);
-            var answer = await AnswerAsync(slow, address);
-            Assert.True(answer.Status == usual.Status, $"{slow}: {answer}; without the fault: {usual.Status}");
+            var response = await RespondAsync(slow, address);
+            Assert.True(response.Status == usual.Status, $"{slow}: {response}; without the fault: {usual.Status}");
         }
 
         Assert.True(reading.Count > 30, $"Only {reading.Count} routes read a body.");
         var before = await StateAtRestAsync(agent);
 
-        var answers = await Task.WhenAll(reading.Select(request => AnswerAsync(request, address)));
+        var responses = await Task.WhenAll(reading.Select(request => RespondAsync(request, address)));
 
-        Assert.All(reading.Zip(answers), static sent => Assert.Equal(Fault.Slow.Status, sent.Second.Status));
+        Assert.All(reading.Zip(responses), static sent => Assert.Equal(Fault.Slow.Status, sent.Second.Status));
         Assert.Equal(before, await StateAsync(agent));
     }
 
     /// <summary>Some routes refuse a request before they read its body if access control is off, or if the token lacks a right.</summary>
-    private static JsonObject WithAllRights() =>
+    private static JsonObject WithAllPermissions() =>
         new()
         {
             ["disable_coordinates"] = true,
@@ -145,7 +145,7 @@ public sealed partial class BadInputTests
             select (method, path.EndsWith('/') ? path + "x" : path);
     }
 
-    private static async Task<RawAnswer> AnswerAsync(RawRequest request, IPEndPoint address)
+    private static async Task<RawAnswer> RespondAsync(RawRequest request, IPEndPoint address)
     {
         try
         {
@@ -158,10 +158,11 @@ public sealed partial class BadInputTests
     }
 
     /// <summary>An event takes any bytes as its payload, but only a few.</summary>
-    private static bool IsOwnLimit(RawAnswer answer) =>
-        answer.Text.Contains("user event exceeds configured limit", StringComparison.Ordinal);
+    private static bool IsOwnLimit(RawAnswer response) =>
+        response.Text.Contains("user event exceeds configured limit", StringComparison.Ordinal);
 
-    private static bool IsBug(RawAnswer answer) => answer.Text.StartsWith("Internal error", StringComparison.Ordinal);
+    private static bool IsBug(RawAnswer response) =>
+        response.Text.StartsWith("Internal error", StringComparison.Ordinal);
 
     /// <summary>What the servers keep, and what the agent does.</summary>
     private static async Task<string> StateAsync(AgentProcess agent)

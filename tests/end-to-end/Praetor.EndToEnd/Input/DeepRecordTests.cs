@@ -26,10 +26,10 @@ public sealed class DeepRecordTests
 
         foreach (var depth in (int[])[61, 62, 100])
         {
-            using var answer = await agent.Http.PutAsync(path, new StringContent(Nested(body, depth)));
+            using var response = await agent.Http.PutAsync(path, new StringContent(Nested(body, depth)));
             Assert.Contains(
                 "nests more than 48 levels",
-                await answer.Content.ReadAsStringAsync(),
+                await response.Content.ReadAsStringAsync(),
                 StringComparison.Ordinal
             );
         }

@@ -29,15 +29,15 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
         using var client = new TcpClient();
         await client.ConnectAsync(agent);
         await using var stream = client.GetStream();
-        using var answered = new CancellationTokenSource(AnswerLimit);
-        var sending = SendRequestAsync(stream, answered.Token);
+        using var responded = new CancellationTokenSource(AnswerLimit);
+        var sending = SendRequestAsync(stream, responded.Token);
         try
         {
-            return await ReadAsync(stream, answered.Token);
+            return await ReadAsync(stream, responded.Token);
         }
         finally
         {
-            await answered.CancelAsync();
+            await responded.CancelAsync();
             await sending;
         }
     }

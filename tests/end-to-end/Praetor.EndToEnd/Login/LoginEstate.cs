@@ -29,13 +29,13 @@ public sealed class LoginEstate : IAsyncLifetime
     internal int AwsPort { get; } = Ports.Free();
 
     /// <summary>The authority of the Kubernetes API server, as PEM.</summary>
-    internal string Authority { get; private set; } = "";
+    internal string CA { get; private set; } = "";
 
     public async ValueTask InitializeAsync()
     {
         _certificates = await CertificateFiles.CreateAsync();
         await _certificates.RunAsync("cert", "create", "-server");
-        Authority = await File.ReadAllTextAsync(_certificates.Authority);
+        CA = await File.ReadAllTextAsync(_certificates.CA);
         _providers = Program.Start(
             "node",
             [

@@ -41,7 +41,7 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
         using var signer = new TokenSigner();
         var account = signer.Sign(new { sub = "system:serviceaccount:shop:web" });
         await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "pod.jwt"), account, Cancel);
-        await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "ca.crt"), estate.Authority, Cancel);
+        await File.WriteAllTextAsync(Path.Combine(estate.Agent.Folder, "ca.crt"), estate.CA, Cancel);
 
         await FollowAsync(
             "-type kubernetes",

@@ -20,7 +20,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
     [InlineData("system:serviceaccount:shop:x/../web", "not a service account")]
     [InlineData("system:node:shop:web", "not a service account")]
     public async Task Kubernetes_reviews_the_token_over_https(string user, string outcome) =>
-        Assert.Contains(outcome, await KubernetesLoginAsync(user, estate.Authority), StringComparison.Ordinal);
+        Assert.Contains(outcome, await KubernetesLoginAsync(user, estate.CA), StringComparison.Ordinal);
 
     [Fact]
     public async Task An_api_server_with_a_certificate_of_another_authority_is_not_trusted()
@@ -28,7 +28,7 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         using var other = await CertificateFiles.CreateAsync();
         var outcome = await KubernetesLoginAsync(
             "system:serviceaccount:shop:web",
-            await File.ReadAllTextAsync(other.Authority, Cancel)
+            await File.ReadAllTextAsync(other.CA, Cancel)
         );
         Assert.Matches("tokenreviews: .*(certificate|cert_chain)", outcome);
     }
@@ -172,13 +172,13 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         );
     }
 
-    private async Task<string> KubernetesLoginAsync(string user, string authority)
+    private async Task<string> KubernetesLoginAsync(string user, string ca)
     {
         using var signer = new TokenSigner();
         var config = new
         {
             Host = $"127.0.0.1:{estate.KubernetesPort}",
-            CACert = authority,
+            CACert = ca,
             ServiceAccountJWT = signer.Sign(new { sub = "reviewer" }),
         };
         var method = await estate.AddMethodAsync(
@@ -221,17 +221,17 @@ public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
         var length = message.Length;
         using var frame = new ByteArrayContent([0, 0, 0, (byte)(length / 256), (byte)(length % 256), .. message]);
         frame.Headers.ContentType = new("application/grpc");
-        using var answer = await client.PostAsync(
+        using var response = await client.PostAsync(
             $"http://127.0.0.1:{estate.Agent.ServerPort}/hashicorp.consul.acl.ACLService/{method}",
             frame,
             Cancel
         );
-        var headers = answer
-            .Headers.Concat(answer.TrailingHeaders)
+        var headers = response
+            .Headers.Concat(response.TrailingHeaders)
             .ToDictionary(static it => it.Key.ToLowerInvariant(), static it => it.Value.Single());
         return (
             $"{headers["grpc-status"]} {headers.GetValueOrDefault("grpc-message")}".Trim(),
-            await answer.Content.ReadAsByteArrayAsync(Cancel)
+            await response.Content.ReadAsByteArrayAsync(Cancel)
         );
     }
 

@@ -116,7 +116,7 @@ public sealed class MainJobTests
         Eventually.HoldsAsync(
             $"dig finds {string.Join(' ', addresses)}",
             () => Dig.ShortAsync(agent.DnsPort, "web.service.consul", "A"),
-            answers => answers.SequenceEqual(addresses)
+            responses => responses.SequenceEqual(addresses)
         );
 
     private static string Join(params int[] ports) => string.Join(',', ports.Order());

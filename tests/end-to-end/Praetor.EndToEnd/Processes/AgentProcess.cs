@@ -95,9 +95,9 @@ internal sealed class AgentProcess : IAsyncDisposable
 
     public async Task<bool> PutAsync(string path, string body)
     {
-        using var answer = await _http.PutAsync(path, new StringContent(body));
-        var text = await answer.Content.ReadAsStringAsync();
-        Assert.True(answer.StatusCode == HttpStatusCode.OK, $"PUT {path}: {(int)answer.StatusCode} {text}");
+        using var response = await _http.PutAsync(path, new StringContent(body));
+        var text = await response.Content.ReadAsStringAsync();
+        Assert.True(response.StatusCode == HttpStatusCode.OK, $"PUT {path}: {(int)response.StatusCode} {text}");
         return text.Trim() is "true" or "";
     }
 

@@ -8,7 +8,7 @@ internal static class Eventually
     private static readonly TimeSpan Between = TimeSpan.FromMilliseconds(50);
 
     /// <summary>Asks until the answer is as wanted; the failure says what did not happen and the last answer.</summary>
-    public static async Task<T> HoldsAsync<T>(string what, Func<Task<T>> ask, Func<T, bool> isWanted)
+    public static async Task<T> HoldsAsync<T>(string what, Func<Task<T>> request, Func<T, bool> isWanted)
     {
         using var deadline = new CancellationTokenSource(Limit);
         using var pause = new PeriodicTimer(Between);
@@ -17,13 +17,13 @@ internal static class Eventually
         {
             try
             {
-                var answer = await ask();
-                if (isWanted(answer))
+                var response = await request();
+                if (isWanted(response))
                 {
-                    return answer;
+                    return response;
                 }
 
-                last = answer;
+                last = response;
             }
             catch (HttpRequestException unreachable)
             {

@@ -98,7 +98,7 @@ public sealed class TraceTests : IAsyncLifetime
     {
         using var request = new HttpRequestMessage(method, path);
         request.Headers.Add("traceparent", $"00-{trace}-{Parent}-{flags}");
-        using var answer = await _client.Http.SendAsync(request);
-        answer.EnsureSuccessStatusCode();
+        using var response = await _client.Http.SendAsync(request);
+        response.EnsureSuccessStatusCode();
     }
 }

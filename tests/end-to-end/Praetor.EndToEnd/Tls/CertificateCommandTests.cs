@@ -22,7 +22,7 @@ public sealed class CertificateCommandTests : IDisposable
         string[] names = ["dc1-server-consul-0", "dc1-server-consul-1", "dc1-client-consul-0", "dc1-cli-consul-0"];
         foreach (var name in names)
         {
-            await Program.RunAsync("openssl", "verify", "-CAfile", _files.Authority, _files.PathOf(name));
+            await Program.RunAsync("openssl", "verify", "-CAfile", _files.CA, _files.PathOf(name));
         }
 
         foreach (var name in names.Prepend("consul-agent-ca"))

@@ -17,7 +17,7 @@ internal sealed class CertificateFiles : IDisposable
         return certificates;
     }
 
-    public string Authority => PathOf("consul-agent-ca");
+    public string CA => PathOf("consul-agent-ca");
 
     /// <summary>The path of a PEM file.</summary>
     public string PathOf(string name) => Path.Combine(Folder, $"{name}.pem");
@@ -34,7 +34,7 @@ internal sealed class CertificateFiles : IDisposable
     public JsonObject FilesOf(string name) =>
         new()
         {
-            ["ca_file"] = Authority,
+            ["ca_file"] = CA,
             ["cert_file"] = PathOf(name),
             ["key_file"] = PathOf($"{name}-key"),
         };

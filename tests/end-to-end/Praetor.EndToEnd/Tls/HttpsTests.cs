@@ -27,7 +27,7 @@ public sealed class HttpsTests
             "--key",
             files.PathOf("dc1-cli-consul-0-key"),
         ];
-        string[] trust = ["--silent", "--fail", "--cacert", files.Authority];
+        string[] trust = ["--silent", "--fail", "--cacert", files.CA];
 
         Assert.Contains(
             "127.0.0.1",
@@ -79,33 +79,33 @@ public sealed class HttpsTests
         var port = Port();
         await using var agent = Agent(files, port, verifiesIncoming: true);
         await agent.StartAsync();
-        var authorities = Directory.CreateDirectory(Path.Combine(agent.Folder, "authorities")).FullName;
-        File.Copy(files.Authority, Path.Combine(authorities, "ca.pem"));
+        var caCertificates = Directory.CreateDirectory(Path.Combine(agent.Folder, "authorities")).FullName;
+        File.Copy(files.CA, Path.Combine(caCertificates, "ca.pem"));
 
-        string[] asked =
+        string[] requested =
         [
             "members",
             $"-http-addr=https://127.0.0.1:{port}",
             $"-client-cert={files.PathOf("dc1-cli-consul-0")}",
             $"-client-key={files.PathOf("dc1-cli-consul-0-key")}",
         ];
-        foreach (var trust in new[] { $"-ca-file={files.Authority}", $"-ca-path={authorities}" })
+        foreach (var trust in new[] { $"-ca-file={files.CA}", $"-ca-path={caCertificates}" })
         {
             var members = await Program.RunAsync(
                 Repository.Binary,
-                [.. asked, trust, "-tls-server-name=server.dc1.consul"]
+                [.. requested, trust, "-tls-server-name=server.dc1.consul"]
             );
             Assert.Contains("alpha", members, StringComparison.Ordinal);
             Assert.Equal(
                 1,
-                await ExitOfAsync(Repository.Binary, [.. asked, trust, "-tls-server-name=server.dc2.consul"])
+                await ExitOfAsync(Repository.Binary, [.. requested, trust, "-tls-server-name=server.dc2.consul"])
             );
         }
 
-        Assert.Equal(1, await ExitOfAsync(Repository.Binary, [.. asked]));
+        Assert.Equal(1, await ExitOfAsync(Repository.Binary, [.. requested]));
         Assert.Contains(
             "alpha",
-            await Program.RunAsync("env", ["CONSUL_HTTP_SSL_VERIFY=false", Repository.Binary, .. asked]),
+            await Program.RunAsync("env", ["CONSUL_HTTP_SSL_VERIFY=false", Repository.Binary, .. requested]),
             StringComparison.Ordinal
         );
     }

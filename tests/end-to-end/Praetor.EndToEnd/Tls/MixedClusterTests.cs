@@ -33,7 +33,7 @@ public sealed class MixedClusterTests
         var (port, http) = (Ports.Free(), Ports.Free());
         string[] tls =
         [
-            $"-tls-ca={files.Authority}",
+            $"-tls-ca={files.CA}",
             $"-tls-cert={files.PathOf("dc1-server-consul-0")}",
             $"-tls-key={files.PathOf("dc1-server-consul-0-key")}",
             "-server-name=server.dc1.consul",
@@ -61,7 +61,7 @@ public sealed class MixedClusterTests
                 async () =>
                 {
                     // The leader hands over; a server that does not lead refuses, and the next round asks again.
-                    using var answer =
+                    using var response =
                         leader == port
                             ? await ours.Http.PostAsync("/v1/operator/raft/transfer-leader", content: null)
                             : await ours.Http.PostAsync($"http://127.0.0.1:{http}/transfer", content: null);

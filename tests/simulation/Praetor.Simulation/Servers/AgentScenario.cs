@@ -40,7 +40,7 @@ public sealed class AgentScenario : ICallTarget
     public static SimulationReport Run(int seed)
     {
         var world = new ServerWorld(seed);
-        var (answers, fromView) = (0, 0);
+        var (responses, fromView) = (0, 0);
         world.Run(async () =>
         {
             await Task.WhenAll(world.Slots.Select(static slot => slot.StartAsync()));
@@ -51,13 +51,13 @@ public sealed class AgentScenario : ICallTarget
                 CancellationToken.None
             );
             var scenario = new AgentScenario(world, agent, seed);
-            answers = await scenario.CheckHistoryAsync();
+            responses = await scenario.CheckHistoryAsync();
             await scenario.CheckAgesAsync(isCutOff: false);
             await scenario.CheckAgesAsync(isCutOff: true);
             fromView = scenario._fromView;
             await agent.Member.StopAsync();
         });
-        return new SimulationReport(world.Time.Steps, answers, 0, fromView);
+        return new SimulationReport(world.Time.Steps, responses, 0, fromView);
     }
 
     /// <summary>Calls through the agent. Half of the reads of keys wait briefly for a change.</summary>
@@ -84,9 +84,9 @@ public sealed class AgentScenario : ICallTarget
             _world.Time,
             CancellationToken.None
         );
-        if (request is KeyRequest asked && result.Error is null && result.Value is QueryMeta reply)
+        if (request is KeyRequest requested && result.Error is null && result.Value is QueryMeta reply)
         {
-            _indexes[$"{asked.Key}"] = reply.Index;
+            _indexes[$"{requested.Key}"] = reply.Index;
         }
 
         return result;

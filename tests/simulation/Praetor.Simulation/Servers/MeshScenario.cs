@@ -25,7 +25,7 @@ public sealed class MeshScenario
     private readonly StateComparer _states;
     private readonly HashSet<(string Signer, ulong Serial)> _leaves = [];
     private readonly Dictionary<string, IndexedCARoots> _published = [];
-    private bool _hasAuthority;
+    private bool _hasCA;
     private bool _hasFaults = true;
     private int _acknowledged;
 
@@ -37,10 +37,10 @@ public sealed class MeshScenario
                 settings with
                 {
                     PrimaryDatacenter = "dc1",
-                    Authority = _hasAuthority ? MeshClient.BuiltIn(256) : null,
+                    CA = _hasCA ? MeshClient.BuiltIn(256) : null,
                 },
         };
-        (_random, _hasAuthority) = (new Random(seed), seed % 2 == 1);
+        (_random, _hasCA) = (new Random(seed), seed % 2 == 1);
         (_mesh, _states) = (new MeshClient(_world), new StateComparer(_world));
         _vault = new SimulatedVault(_world.Issuer, _world.Time);
     }
@@ -61,9 +61,9 @@ public sealed class MeshScenario
         await UpgradeAsync();
         await _mesh.AgreedRootAsync();
         _world.Web.Answer = call =>
-            _vault.Answer(call) is var answer && _hasFaults && _random.Next(50) == 0
+            _vault.Answer(call) is var response && _hasFaults && _random.Next(50) == 0
                 ? throw new IOException("Connection reset")
-                : answer;
+                : response;
         List<Task> clients =
         [
             RepeatAsync(RotateAsync, pauseMax: 4000),
@@ -82,8 +82,8 @@ public sealed class MeshScenario
 
     private async Task UpgradeAsync()
     {
-        var older = _hasAuthority ? [] : _world.Slots.ToArray();
-        _hasAuthority = true;
+        var older = _hasCA ? [] : _world.Slots.ToArray();
+        _hasCA = true;
         _random.Shuffle(older);
         foreach (var slot in older)
         {
@@ -168,9 +168,12 @@ public sealed class MeshScenario
     {
         var before = _published.GetValueOrDefault(datacenter);
         var leaf = before is null ? null : await _mesh.SignAsync(datacenter, before.TrustDomain);
-        if (leaf is not null && _world.Issuer.FactsOf(leaf.CertPEM) is var facts)
+        if (leaf is not null && _world.Issuer.DetailsOf(leaf.CertPEM) is var details)
         {
-            Require(_leaves.Add((facts.AuthorityKeyId, facts.Terms.Serial)), $"a serial number again: {leaf.CertPEM}");
+            Require(
+                _leaves.Add((details.AuthorityKeyId, details.Terms.Serial)),
+                $"a serial number again: {leaf.CertPEM}"
+            );
         }
 
         if (await _mesh.RootsAsync(datacenter) is not { Roots: { } roots } now)
@@ -186,7 +189,7 @@ public sealed class MeshScenario
         if (datacenter == "dc1")
         {
             var crossSigned = (active.IntermediateCerts ?? []).Where(it =>
-                _world.Issuer.FactsOf(it).KeyId == _world.Issuer.FactsOf(active.RootCert).KeyId
+                _world.Issuer.DetailsOf(it).KeyId == _world.Issuer.DetailsOf(active.RootCert).KeyId
             );
             Require(
                 roots.Count == 1 || crossSigned.Any(it => roots.Any(old => !old.Active && _mesh.IsValid(it, old))),

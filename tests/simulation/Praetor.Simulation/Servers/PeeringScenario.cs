@@ -37,7 +37,7 @@ public sealed class PeeringScenario
             Configure = static settings =>
                 settings with
                 {
-                    Authority = MeshClient.BuiltIn(256),
+                    CA = MeshClient.BuiltIn(256),
                     HasGrpcTls = true,
                     LogVerificationInterval = null,
                 },

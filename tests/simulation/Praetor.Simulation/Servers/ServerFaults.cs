@@ -70,14 +70,14 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
         var other = world.Slots.FirstOrDefault(it =>
             it != slot && it.Datacenter == slot.Datacenter && it.Running is not null
         );
-        if (other?.Running is not { } asked)
+        if (other?.Running is not { } requested)
         {
             return;
         }
 
         world.Hanging = slot;
         world.Pools.Network.SideOf = address => address.Equals(slot.Address.Address) ? 1 : 0;
-        var read = asked.CallAsync(KvMethods.Get, new() { Key = "any" }, CancellationToken.None);
+        var read = requested.CallAsync(KvMethods.Get, new() { Key = "any" }, CancellationToken.None);
         await world.UntilAsync($"a read ends while {slot.Name} hangs", () => Task.FromResult(read.IsCompleted));
         await read;
         world.Hanging = null;

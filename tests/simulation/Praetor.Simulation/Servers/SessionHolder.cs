@@ -19,10 +19,10 @@ internal sealed class SessionHolder(ServerWorld world, History history, int numb
     {
         for (var at = 0; !stopping.IsCancellationRequested; at++)
         {
-            var asked = world.Time.Now;
+            var requested = world.Time.Now;
             if (await Server().CreateSessionAsync($"{Ttl.TotalSeconds}s") is { } session)
             {
-                _renewed = asked;
+                _renewed = requested;
                 await Task.WhenAll(
                     ExpireAsync(session),
                     UseAsync(session, string.Create(CultureInfo.InvariantCulture, $"h{number}-{at}"))
@@ -36,14 +36,14 @@ internal sealed class SessionHolder(ServerWorld world, History history, int numb
     {
         for (var step = random.Next(12); step >= 0; step--)
         {
-            var asked = world.Time.Now;
+            var requested = world.Time.Now;
             if (random.Next(2) == 0)
             {
                 await _client.AcquireAsync(Server(), Key, session, $"{name}-{step}");
             }
             else if (await Server().RenewSessionAsync(session))
             {
-                _renewed = asked;
+                _renewed = requested;
             }
         }
     }
@@ -57,7 +57,7 @@ internal sealed class SessionHolder(ServerWorld world, History history, int numb
             await world.Pools.PassAsync(TimeSpan.FromMilliseconds(Math.Ceiling(left.TotalMilliseconds)));
         }
 
-        history.Unanswered(Key, $"the leader, for holder {number}", history.Call(), new KeyAction.EndSession(session));
+        history.Pending(Key, $"the leader, for holder {number}", history.Call(), new KeyAction.EndSession(session));
     }
 
     private SimulatedKvServer Server() => new(world, world.Slots[random.Next(ServerWorld.Count)], random);

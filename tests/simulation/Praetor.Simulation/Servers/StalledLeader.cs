@@ -52,13 +52,13 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
         stalled.Process.Stall(LongStall);
         await world.Pools.PassAsync(LongStall - Ttl);
         var recent = await CreateSessionAsync(world.Slots.First(slot => slot != leader), ttl: "");
-        var answers = await Task.WhenAll(RenewAsync(old), RenewAsync(recent));
-        if (answers[0].TryGet(out var renewed, out _) && renewed.Sessions is [_] && await HasEndedAsync(old))
+        var responses = await Task.WhenAll(RenewAsync(old), RenewAsync(recent));
+        if (responses[0].TryGet(out var renewed, out _) && renewed.Sessions is [_] && await HasEndedAsync(old))
         {
             throw new SafetyException("a deposed leader has confirmed the renewal of a session that has expired");
         }
 
-        if (answers[1].TryGet(out var found, out _) && found.Sessions is null or [])
+        if (responses[1].TryGet(out var found, out _) && found.Sessions is null or [])
         {
             throw new SafetyException("a deposed leader has told a client that its session does not exist");
         }

@@ -53,13 +53,13 @@ internal sealed class SimNetwork(SimCluster cluster)
         {
             ReplyTo = new SimReplyAddress(reply =>
             {
-                var answer = SimWire.EncodeReply(rpc, reply);
+                var response = SimWire.EncodeReply(rpc, reply);
                 Spread(
                     to.Id,
                     request.From,
                     from =>
                     {
-                        if (MessageCodec.ReadReply(request, answer, ServerConfiguration.Empty, out _) is { } arrived)
+                        if (MessageCodec.ReadReply(request, response, ServerConfiguration.Empty, out _) is { } arrived)
                         {
                             from.Step(new RaftInput.Received(arrived));
                         }

@@ -82,7 +82,7 @@ internal sealed class GossipFuzz
                     TakeStream(_rawStreams.Next());
                     break;
                 default:
-                    TakeStream(_streams.Seal(_streamMessages.Next(), isAnswer: false));
+                    TakeStream(_streams.Seal(_streamMessages.Next(), isResponse: false));
                     break;
             }
 
@@ -116,30 +116,30 @@ internal sealed class GossipFuzz
 
     private void TakeStream(byte[] bytes)
     {
-        var isAnswer = _random.Next(2) == 0;
-        var needed = Measure(bytes, isAnswer);
+        var isResponse = _random.Next(2) == 0;
+        var needed = Measure(bytes, isResponse);
         if (needed > bytes.Length)
         {
             // The driver would wait for more, and close the stream when none comes.
             return;
         }
 
-        var message = _streams.Open(bytes.AsSpan(0, needed), isAnswer);
-        if (isAnswer)
+        var message = _streams.Open(bytes.AsSpan(0, needed), isResponse);
+        if (isResponse)
         {
             // Some of these numbers are streams that the core has under way.
-            _member.Step(new SwimInput.StreamAnswered(_random.NextInt64(1, _network.Streams.Sent + 2), message));
+            _member.Step(new SwimInput.StreamResponded(_random.NextInt64(1, _network.Streams.Sent + 2), message));
         }
         else
         {
-            _member.Answer(message);
+            _member.Respond(message);
         }
     }
 
     /// <summary>In two pieces, as a stream may bring it, which must come to what one piece comes to.</summary>
-    private int Measure(byte[] bytes, bool isAnswer)
+    private int Measure(byte[] bytes, bool isResponse)
     {
-        var extent = new StreamExtent(isAnswer);
+        var extent = new StreamExtent(isResponse);
         var first = _random.Next(bytes.Length + 1);
         var needed = extent.Measure(bytes.AsSpan(0, first));
         if (needed > first && needed <= bytes.Length)
@@ -147,7 +147,7 @@ internal sealed class GossipFuzz
             needed = extent.Measure(bytes);
         }
 
-        var atOnce = new StreamExtent(isAnswer).Measure(bytes);
+        var atOnce = new StreamExtent(isResponse).Measure(bytes);
         Invariant.Check(
             needed == atOnce || (needed > bytes.Length && atOnce > bytes.Length),
             "a stream's length does not depend on its pieces"

@@ -11,7 +11,7 @@ internal sealed class GossipMember
 {
     private readonly GossipNetwork _network;
     private readonly SerfEffects _effects = new();
-    private readonly List<StreamAnswer> _answers = [];
+    private readonly List<StreamResponse> _responses = [];
     private TimeSpan _wakesAt = TimeSpan.MaxValue;
     private TimeSpan _stalledUntil;
 
@@ -115,7 +115,7 @@ internal sealed class GossipMember
         Input = input;
         var refusal = Core.Step(input, _network.Now, _effects);
         _network.Perform(this, _effects.Swim);
-        _answers.AddRange(_effects.Swim.Answers);
+        _responses.AddRange(_effects.Swim.Responses);
         Notices.AddRange(_effects.Swim.Notices);
         Joins.AddRange(_effects.Swim.Joins);
         foreach (var line in _effects.Snapshot)
@@ -147,12 +147,12 @@ internal sealed class GossipMember
     }
 
     /// <summary>What it answers on a stream that another opened; null for nothing.</summary>
-    public byte[]? Answer(SwimMessage request)
+    public byte[]? Respond(SwimMessage request)
     {
-        _answers.Clear();
+        _responses.Clear();
         Step(new SwimInput.StreamRequested(1, request));
-        Invariant.Check(_answers.Count <= 1, "a stream is answered once");
-        return _answers is [var answer] ? answer.Message : null;
+        Invariant.Check(_responses.Count <= 1, "a stream is answered once");
+        return _responses is [var response] ? response.Message : null;
     }
 
     public void Join(GossipMember other, bool ignoresOldEvents = false) =>

@@ -118,12 +118,12 @@ internal sealed class GossipNetwork
     public byte[]? Serve(GossipMember to, byte[] request)
     {
         Streams.CountReceived(request);
-        if (to.Answer(_streams.Open(request, isAnswer: false)) is not { } message)
+        if (to.Respond(_streams.Open(request, isResponse: false)) is not { } message)
         {
             return null;
         }
 
-        var bytes = _streams.Seal(message, isAnswer: true);
+        var bytes = _streams.Seal(message, isResponse: true);
         Streams.CountSent(bytes);
         return bytes;
     }
@@ -170,7 +170,7 @@ internal sealed class GossipNetwork
 
     private void Open(GossipMember from, StreamOpen stream)
     {
-        var request = _streams.Seal(stream.Message, isAnswer: false);
+        var request = _streams.Seal(stream.Message, isResponse: false);
         Streams.CountSent(request);
         var exchange = new Exchange(from, stream.Stream);
         from.At(Now + stream.Timeout, () => exchange.End(new SwimInput.StreamFailed(exchange.Stream, "i/o timeout")));
@@ -187,7 +187,7 @@ internal sealed class GossipNetwork
                 stream.To,
                 request,
                 stream.Timeout,
-                answer => exchange.End(new SwimInput.StreamAnswered(exchange.Stream, OpenAnswer(answer)))
+                response => exchange.End(new SwimInput.StreamResponded(exchange.Stream, OpenResponse(response)))
             );
         }
     }
@@ -207,11 +207,11 @@ internal sealed class GossipNetwork
 
         if (Serve(to, request) is { } bytes)
         {
-            At(Now + Travel(), () => Answer(exchange, to, bytes));
+            At(Now + Travel(), () => Respond(exchange, to, bytes));
         }
     }
 
-    private void Answer(Exchange exchange, GossipMember to, byte[] answer)
+    private void Respond(Exchange exchange, GossipMember to, byte[] response)
     {
         var from = exchange.From;
         if (!Reaches(to, from))
@@ -221,20 +221,20 @@ internal sealed class GossipNetwork
 
         if (Now < from.PausedUntil)
         {
-            At(from.PausedUntil, () => Answer(exchange, to, answer));
+            At(from.PausedUntil, () => Respond(exchange, to, response));
             return;
         }
 
         if (!exchange.IsOver)
         {
-            exchange.End(new SwimInput.StreamAnswered(exchange.Stream, OpenAnswer(answer)));
+            exchange.End(new SwimInput.StreamResponded(exchange.Stream, OpenResponse(response)));
         }
     }
 
-    private SwimMessage OpenAnswer(byte[] answer)
+    private SwimMessage OpenResponse(byte[] response)
     {
-        Streams.CountReceived(answer);
-        return _streams.Open(answer, isAnswer: true);
+        Streams.CountReceived(response);
+        return _streams.Open(response, isResponse: true);
     }
 
     private bool Reaches(GossipMember from, GossipMember to) => !to.IsDown && SideOf(from) == SideOf(to);

@@ -96,9 +96,9 @@ internal sealed class GossipPartition
             // An answer says, as the request did, whether it is of a join: members join here only to reconnect.
             SerfInput.Swim { Input: SwimInput.StreamRequested { Message: SwimMessage.PushPull { IsJoin: true } } } =>
                 Way.Reconnect,
-            SerfInput.Swim { Input: SwimInput.StreamAnswered { Message: SwimMessage.PushPull { IsJoin: true } } } =>
+            SerfInput.Swim { Input: SwimInput.StreamResponded { Message: SwimMessage.PushPull { IsJoin: true } } } =>
                 Way.Reconnect,
-            SerfInput.Swim { Input: SwimInput.StreamRequested or SwimInput.StreamAnswered } => Way.PushPull,
+            SerfInput.Swim { Input: SwimInput.StreamRequested or SwimInput.StreamResponded } => Way.PushPull,
             _ => Way.Gossip,
         };
 

@@ -9,5 +9,5 @@ internal interface IGossipOutside
     void Send(GossipMember from, GossipAddress to, byte[] packet);
 
     /// <summary>Says something over a stream; an answer is handed over if one comes in time.</summary>
-    void Exchange(GossipMember from, GossipAddress to, byte[] request, TimeSpan timeout, Action<byte[]> answered);
+    void Exchange(GossipMember from, GossipAddress to, byte[] request, TimeSpan timeout, Action<byte[]> responded);
 }

@@ -24,12 +24,12 @@ public sealed class History
 {
     private readonly ConcurrentQueue<Operation> _operations = new();
     private long _now;
-    private int _answers;
+    private int _responses;
 
     public IReadOnlyCollection<Operation> Operations => _operations;
 
     /// <summary>How many operations were answered.</summary>
-    public int Answers => Volatile.Read(ref _answers);
+    public int Answers => Volatile.Read(ref _responses);
 
     /// <summary>Takes the time of a call, before its request is sent.</summary>
     public long Call() => Interlocked.Increment(ref _now);
@@ -38,10 +38,10 @@ public sealed class History
     public void Answered(string key, string client, long called, KeyAction action)
     {
         _operations.Enqueue(new Operation(key, client, called, Interlocked.Increment(ref _now), action));
-        Interlocked.Increment(ref _answers);
+        Interlocked.Increment(ref _responses);
     }
 
     /// <summary>Records an operation that may have taken effect, or may do so later.</summary>
-    public void Unanswered(string key, string client, long called, KeyAction action) =>
+    public void Pending(string key, string client, long called, KeyAction action) =>
         _operations.Enqueue(new Operation(key, client, called, Returned: null, action));
 }

@@ -16,7 +16,7 @@ public abstract record KeyAction
 
     private static KeyState? Choose(bool isPossible, bool? succeeded, KeyState state, KeyState after)
     {
-        if (succeeded is { } answer && answer != isPossible)
+        if (succeeded is { } response && response != isPossible)
         {
             return null;
         }

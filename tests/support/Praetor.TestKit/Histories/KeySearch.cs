@@ -8,14 +8,14 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
     /// <summary>How many operations a report shows.</summary>
     private const int ShownMax = 40;
 
-    private readonly Operation[] _answered =
+    private readonly Operation[] _responded =
     [
         .. operations
             .Where(static operation => operation.Returned is not null)
             .OrderBy(static operation => operation.Called),
     ];
 
-    private readonly Operation[] _unanswered =
+    private readonly Operation[] _pending =
     [
         .. operations
             .Where(static operation => operation.Returned is null)
@@ -23,7 +23,7 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
     ];
 
     /// <summary>Whether all answers are explained. Unanswered operations that are not in order never took effect.</summary>
-    public bool IsComplete(Configuration configuration) => configuration.First == _answered.Length;
+    public bool IsComplete(Configuration configuration) => configuration.First == _responded.Length;
 
     /// <summary>The configurations one operation further, the most promising last.</summary>
     public IReadOnlyList<Configuration> Successors(Configuration configuration)
@@ -31,21 +31,21 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
         // An operation can be next if it was called before any other that is not in order yet had returned.
         var successors = new List<Configuration>();
         var firstReturn = long.MaxValue;
-        for (var at = configuration.First; at < _answered.Length && _answered[at].Called < firstReturn; at++)
+        for (var at = configuration.First; at < _responded.Length && _responded[at].Called < firstReturn; at++)
         {
             if (IsInOrder(configuration, at))
             {
                 continue;
             }
 
-            firstReturn = Math.Min(firstReturn, _answered[at].Returned ?? long.MaxValue);
-            if (_answered[at].Action.Apply(configuration.State) is not { } after)
+            firstReturn = Math.Min(firstReturn, _responded[at].Returned ?? long.MaxValue);
+            if (_responded[at].Action.Apply(configuration.State) is not { } after)
             {
                 continue;
             }
 
             var next = PutInOrder(configuration, at) with { State = after };
-            if (_answered[at].Action is KeyAction.Read)
+            if (_responded[at].Action is KeyAction.Read)
             {
                 // A read never changes the key, so any order that explains the history still does with the read moved here.
                 return [next];
@@ -56,29 +56,29 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
 
         // Most unanswered operations either took effect at once or never: they are tried when nothing else explains the answers.
         successors.Reverse();
-        successors.InsertRange(0, Unanswered(configuration, firstReturn));
+        successors.InsertRange(0, Pending(configuration, firstReturn));
         return successors;
     }
 
     public Violation Explain(string key, Configuration furthest)
     {
-        var unexplained = _answered[furthest.First];
-        var around = _answered
-            .Concat(_unanswered)
+        var unexplained = _responded[furthest.First];
+        var around = _responded
+            .Concat(_pending)
             .Where(operation => operation.Called <= unexplained.Returned)
             .OrderBy(static operation => operation.Called)
             .TakeLast(ShownMax);
         return new Violation(key, furthest.State, unexplained, [.. around]);
     }
 
-    private IEnumerable<Configuration> Unanswered(Configuration configuration, long firstReturn)
+    private IEnumerable<Configuration> Pending(Configuration configuration, long firstReturn)
     {
-        for (var at = 0; at < _unanswered.Length && _unanswered[at].Called < firstReturn; at++)
+        for (var at = 0; at < _pending.Length && _pending[at].Called < firstReturn; at++)
         {
             var bit = BigInteger.One << at;
             if (
                 (configuration.Effective & bit).IsZero
-                && _unanswered[at].Action.Apply(configuration.State) is { } after
+                && _pending[at].Action.Apply(configuration.State) is { } after
                 && after != configuration.State
             )
             {

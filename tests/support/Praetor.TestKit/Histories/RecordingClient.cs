@@ -55,7 +55,7 @@ public sealed class RecordingClient(string name, History history)
         var succeeded = await write();
         if (succeeded is null)
         {
-            history.Unanswered(key, name, called, action(null));
+            history.Pending(key, name, called, action(null));
         }
         else
         {

@@ -5,14 +5,14 @@ namespace Praetor.TestKit.Network;
 /// <summary>Answers the requests that a server sends to identity providers, and keeps them. By default nothing can be reached.</summary>
 public sealed class SimulatedWeb : IWebClient
 {
-    public Func<WebCall, WebAnswer> Answer { get; set; } = static _ => throw new IOException("Connection refused");
+    public Func<WebCall, WebReply> Answer { get; set; } = static _ => throw new IOException("Connection refused");
 
     /// <summary>Answers are held back until this completes.</summary>
     public Task Released { get; set; } = Task.CompletedTask;
 
     public List<WebCall> Requests { get; } = [];
 
-    public async Task<WebAnswer> SendAsync(WebCall request, CancellationToken cancellationToken)
+    public async Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken)
     {
         Requests.Add(request);
         await Released.WaitAsync(cancellationToken);

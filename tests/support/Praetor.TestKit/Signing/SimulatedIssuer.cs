@@ -26,18 +26,18 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
     public SigningRequest RequestOf(string request) => ValueOf<SigningRequest>(request);
 
     /// <inheritdoc/>
-    public CertificateFacts FactsOf(string certificate) => ValueOf<CertificateFacts>(certificate);
+    public CertificateDetails DetailsOf(string certificate) => ValueOf<CertificateDetails>(certificate);
 
     /// <inheritdoc/>
     public string Sign(CertificatePlan plan, Signer signer) =>
         TextOf(
-            new CertificateFacts
+            new CertificateDetails
             {
                 Fingerprint = FormattableString.Invariant($"{plan.Key.Encoded}/{plan.Terms.Serial}"),
                 Key = plan.Key,
                 KeyId = plan.Key.Encoded,
                 AuthorityKeyId = PublicKeyOf(signer.PrivateKey).Encoded,
-                IsAuthority = plan.Role != CertificateRole.Leaf,
+                IsCA = plan.Role != CertificateRole.Leaf,
                 Names = plan.Names,
                 Terms = plan.Terms,
             }
@@ -45,12 +45,12 @@ public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
 
     /// <inheritdoc/>
     public string CrossSign(string root, CertificateTerms terms, Signer signer) =>
-        Sign(new CertificatePlan(CertificateRole.Root, FactsOf(root).Key, FactsOf(root).Names, terms), signer);
+        Sign(new CertificatePlan(CertificateRole.Root, DetailsOf(root).Key, DetailsOf(root).Names, terms), signer);
 
     /// <inheritdoc/>
     public string? FaultOfChain(string certificate, string root, DateTimeOffset now) =>
-        FactsOf(certificate).AuthorityKeyId != FactsOf(root).KeyId ? "x509: certificate signed by unknown authority"
-        : FactsOf(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
+        DetailsOf(certificate).AuthorityKeyId != DetailsOf(root).KeyId ? "x509: certificate signed by unknown authority"
+        : DetailsOf(certificate).Terms.NotAfter < now ? "x509: certificate has expired"
         : null;
 
     private static string TextOf<T>(T value) => JsonSerializer.Serialize(value) + "\n";

@@ -40,7 +40,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
     /// <summary>Loses a mount with its keys.</summary>
     public void Lose(string mount) => _mounts.Remove(mount);
 
-    public WebAnswer Answer(WebCall call)
+    public WebReply Answer(WebCall call)
     {
         var path = call.Url.AbsolutePath.Split('/')[2..];
         var body = JsonNode.Parse(call.Body ?? "{}")!;
@@ -64,15 +64,15 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
             ("POST", ["sys", "mounts", var name]) => Done(_mounts.TryAdd(name, new Mount())),
             ("DELETE", ["sys", "mounts", var name]) => Done(_mounts.Remove(name)),
             (_, [var name, .. var route]) when _mounts.TryGetValue(name, out var mount) => OfMount(mount, route, body),
-            _ => new WebAnswer(404, []),
+            _ => new WebReply(404, []),
         };
     }
 
-    private static WebAnswer Json(object value) => new(200, JsonSerializer.SerializeToUtf8Bytes(value));
+    private static WebReply Json(object value) => new(200, JsonSerializer.SerializeToUtf8Bytes(value));
 
-    private static WebAnswer Data(object data) => Json(new { data });
+    private static WebReply Data(object data) => Json(new { data });
 
-    private static WebAnswer Done(bool isDone) => new(isDone ? 204 : 400, []);
+    private static WebReply Done(bool isDone) => new(isDone ? 204 : 400, []);
 
     private static string[] Texts(JsonNode? node) =>
         node is JsonArray list
@@ -88,7 +88,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
             Uris = Texts(body["uri_sans"]),
         };
 
-    private WebAnswer OfToken(string token, string verb)
+    private WebReply OfToken(string token, string verb)
     {
         if (!_tokens.TryGetValue(token, out var times))
         {
@@ -115,12 +115,12 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
         );
     }
 
-    private WebAnswer OfMount(Mount mount, string[] route, JsonNode body)
+    private WebReply OfMount(Mount mount, string[] route, JsonNode body)
     {
         switch (string.Join('/', route))
         {
             case "ca/pem" or "ca_chain":
-                return new WebAnswer(200, Encoding.UTF8.GetBytes(mount.Default?.Certificate ?? ""));
+                return new WebReply(200, Encoding.UTF8.GetBytes(mount.Default?.Certificate ?? ""));
             case "root/generate/internal":
                 var own = issuer.NewKey($"{body["key_type"]}", (int)body["key_bits"]!);
                 var plan = new CertificatePlan(
@@ -142,7 +142,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
                 return Done(true);
             case "root/sign-self-issued":
                 var root = $"{body["certificate"]}";
-                return Data(new { certificate = issuer.CrossSign(root, issuer.FactsOf(root).Terms, mount.Default!) });
+                return Data(new { certificate = issuer.CrossSign(root, issuer.DetailsOf(root).Terms, mount.Default!) });
             case "root/sign-intermediate":
                 return Signed(mount, CertificateRole.Intermediate, body);
             case "sign/leaf-cert":
@@ -152,7 +152,7 @@ public sealed class SimulatedVault(ICertificateIssuer issuer, TimeProvider time)
         }
     }
 
-    private WebAnswer Signed(Mount mount, CertificateRole role, JsonNode body)
+    private WebReply Signed(Mount mount, CertificateRole role, JsonNode body)
     {
         var request = issuer.RequestOf($"{body["csr"]}");
         var plan = new CertificatePlan(role, request.Key, CopiesNames ? request.Names : NamesIn(body), Terms(body));

@@ -4,7 +4,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Model.Acl;
 using Xunit;
-using Rights = Praetor.Acl.Authorizer.Authorizer;
+using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tests.Rules;
 
@@ -29,27 +29,30 @@ public sealed class AuthorizerTests
             .Sample(
                 (rules, byDefault) =>
                 {
-                    var rights = Of(byDefault, [.. rules.Select((rule, at) => at % 2 == 0 ? rule.Hcl : rule.Json)]);
+                    var permissions = Of(
+                        byDefault,
+                        [.. rules.Select((rule, at) => at % 2 == 0 ? rule.Hcl : rule.Json)]
+                    );
                     foreach (var access in Accesses)
                     {
                         var allowed = Names.Where(name => Naive(rules, access, name) ?? byDefault).ToHashSet();
                         Assert.Equal(
                             allowed,
-                            Names.Where(name => rights.Allows(AclResource.Key, access, name)).ToHashSet()
+                            Names.Where(name => permissions.Allows(AclResource.Key, access, name)).ToHashSet()
                         );
-                        Assert.Equal(allowed.Count > 0, rights.AllowsAny(AclResource.Key, access));
+                        Assert.Equal(allowed.Count > 0, permissions.AllowsAny(AclResource.Key, access));
                         foreach (var prefix in NamesUpTo(3))
                         {
                             Assert.Equal(
                                 Names
                                     .Where(name => name.StartsWith(prefix, StringComparison.Ordinal))
                                     .All(allowed.Contains),
-                                rights.AllowsPrefix(AclResource.Key, access, Encoding.UTF8.GetBytes(prefix))
+                                permissions.AllowsPrefix(AclResource.Key, access, Encoding.UTF8.GetBytes(prefix))
                             );
                         }
 
-                        Assert.Equal(allowed.Contains("aé"), rights.Explain(AclResource.Key, access, "aé").Allow);
-                        Assert.Equal(byDefault, rights.Allows(AclResource.Node, access, "a"));
+                        Assert.Equal(allowed.Contains("aé"), permissions.Explain(AclResource.Key, access, "aé").Allow);
+                        Assert.Equal(byDefault, permissions.Allows(AclResource.Node, access, "a"));
                     }
                 },
                 iter: 1000
@@ -93,14 +96,14 @@ public sealed class AuthorizerTests
         false
     )]
     [InlineData("namespace 'x' { acl = 'write' } identity 'a' { policy = 'write' }", false, "acl:write:", false)]
-    public void Resources_have_the_rules_of_Consul(string policies, bool byDefault, string question, bool expected)
+    public void Resources_have_the_rules_of_Consul(string policies, bool byDefault, string query, bool expected)
     {
-        var parts = question.Split(':');
-        var rights = Of(byDefault, policies.Replace('\'', '"').Split('|'));
+        var parts = query.Split(':');
+        var permissions = Of(byDefault, policies.Replace('\'', '"').Split('|'));
 
         Assert.Equal(
             expected,
-            rights.Allows(Enum.Parse<AclResource>(parts[0], true), Enum.Parse<AclAccess>(parts[1], true), parts[2])
+            permissions.Allows(Enum.Parse<AclResource>(parts[0], true), Enum.Parse<AclAccess>(parts[1], true), parts[2])
         );
     }
 
@@ -120,10 +123,10 @@ public sealed class AuthorizerTests
     public void Long_name_is_compared_whole()
     {
         var name = new string('é', 1000);
-        var rights = Of(true, new Written(name, false, "deny").Hcl);
+        var permissions = Of(true, new Written(name, false, "deny").Hcl);
 
-        Assert.False(rights.Allows(AclResource.Key, AclAccess.Read, name));
-        Assert.True(rights.Allows(AclResource.Key, AclAccess.Read, name + "x"));
+        Assert.False(permissions.Allows(AclResource.Key, AclAccess.Read, name));
+        Assert.True(permissions.Allows(AclResource.Key, AclAccess.Read, name + "x"));
     }
 
     [Fact]
@@ -136,12 +139,12 @@ public sealed class AuthorizerTests
     [Fact]
     public void Explanation_names_the_rule_its_policy_and_its_role()
     {
-        var rights = Of(
+        var permissions = Of(
             false,
             """key_prefix "" { policy = "write" }""",
             """key_prefix "fo" { policy = "read" } key "x" { policy = "deny" }"""
         );
-        var explained = rights.Explain(AclResource.Key, AclAccess.Write, "foo");
+        var explained = permissions.Explain(AclResource.Key, AclAccess.Write, "foo");
 
         Assert.Equal(
             """The rule key_prefix "fo" (read) of policy "p1" of role "ops" does not allow key:write on "foo".""",
@@ -150,12 +153,12 @@ public sealed class AuthorizerTests
         Assert.Equal([("p1", true), ("p0", false)], explained.Rules?.Select(rule => (rule.SourceName, rule.Decides)));
         Assert.Contains(
             "default policy does not allow operator:read.",
-            rights.Explain(AclResource.Operator, AclAccess.Read, "").Reason,
+            permissions.Explain(AclResource.Operator, AclAccess.Read, "").Reason,
             StringComparison.Ordinal
         );
     }
 
-    private static Rights Of(bool allowsByDefault, params string[] policies) =>
+    private static Permissions Of(bool allowsByDefault, params string[] policies) =>
         new(new RuleSet(policies.SelectMany(Parse), allowsByDefault), "accessor")
         {
             Token = AclToken.Empty,

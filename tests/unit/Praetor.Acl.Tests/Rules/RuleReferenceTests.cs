@@ -3,7 +3,7 @@ using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.TestKit.Documentation;
 using Xunit;
-using Rights = Praetor.Acl.Authorizer.Authorizer;
+using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tests.Rules;
 
@@ -32,7 +32,7 @@ public sealed partial class RuleReferenceTests
         {
             Assert.True(PolicyParser.TryParse(example.Groups["rules"].Value, out var rules, out var error), error);
             Assert.NotEmpty(rules);
-            var authorizer = new Rights(new RuleSet(rules, allowsByDefault: false), "");
+            var authorizer = new Permissions(new RuleSet(rules, allowsByDefault: false), "");
             foreach (Match row in ResultRow().Matches(example.Groups["table"].Value))
             {
                 var resource = Assert.NotNull(AclNames.ResourceOf(row.Groups["resource"].Value));

@@ -45,7 +45,7 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
     {
         Calls.Add(method.Name);
         await Task.Delay(AnswerDelay, time, cancellationToken);
-        object answer = request switch
+        object response = request switch
         {
             _ when Error is not null => Error,
             QueryOptions query when query.Token != Token.SecretID || (FollowersLag && query.AllowStale) =>
@@ -58,6 +58,6 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
             AclPolicyBatchRequest => new AclPolicyBatchReply { Policies = [Policy] },
             _ => WellKnownErrors.PermissionDenied,
         };
-        return answer is string error ? RpcError.Of(error) : (TReply)answer;
+        return response is string error ? RpcError.Of(error) : (TReply)response;
     }
 }

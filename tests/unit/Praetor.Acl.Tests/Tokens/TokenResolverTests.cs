@@ -138,13 +138,13 @@ public sealed class TokenResolverTests
     public void Resolver_is_idle_after_the_last_watch_ends_and_a_later_watch_works() =>
         Run(async tokens =>
         {
-            var rights = (await tokens.ResolveAsync(ScriptedServers.Secret, default)).Value;
-            tokens.Watch(ScriptedServers.Secret, rights).Dispose();
+            var permissions = (await tokens.ResolveAsync(ScriptedServers.Secret, default)).Value;
+            tokens.Watch(ScriptedServers.Secret, permissions).Dispose();
             var steps = _world.Steps;
             await PassAsync(100);
             Assert.InRange(_world.Steps - steps, 1, 10);
 
-            using var watch = tokens.Watch(ScriptedServers.Secret, rights);
+            using var watch = tokens.Watch(ScriptedServers.Secret, permissions);
             _servers.Policy = _servers.Policy with { Rules = "" };
             await PassAsync(1);
             Assert.True(watch.Changed.IsCancellationRequested);
@@ -291,9 +291,9 @@ public sealed class TokenResolverTests
         Run(async tokens =>
         {
             tokens.AgentTokens.Set(AgentTokenKind.AgentRecovery, "rescue");
-            var rights = (await tokens.ResolveAsync("rescue", default)).Value;
-            Assert.True(rights.Allows(AclResource.Agent, AclAccess.Write, "alpha"));
-            Assert.False(rights.Allows(AclResource.Agent, AclAccess.Read, "beta"));
+            var permissions = (await tokens.ResolveAsync("rescue", default)).Value;
+            Assert.True(permissions.Allows(AclResource.Agent, AclAccess.Write, "alpha"));
+            Assert.False(permissions.Allows(AclResource.Agent, AclAccess.Read, "beta"));
             Assert.Empty(_servers.Calls);
 
             tokens.AgentTokens.Set(AgentTokenKind.AgentRecovery, "");
@@ -304,7 +304,8 @@ public sealed class TokenResolverTests
 
     private static async Task<string> ReadableAsync(TokenResolver tokens, string secret = ScriptedServers.Secret) =>
         (await tokens.ResolveAsync(secret, default)).Match(
-            rights => string.Concat("abc".Where(key => rights.Allows(AclResource.Key, AclAccess.Read, $"{key}"))),
+            permissions =>
+                string.Concat("abc".Where(key => permissions.Allows(AclResource.Key, AclAccess.Read, $"{key}"))),
             error => error.Text
         );
 

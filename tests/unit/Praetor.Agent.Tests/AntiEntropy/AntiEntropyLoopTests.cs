@@ -417,7 +417,7 @@ public sealed class AntiEntropyLoopTests
         var catalog = _simulation.Catalog;
         catalog.Node = new Node
         {
-            ID = AntiEntropySimulation.Facts.Id,
+            ID = AntiEntropySimulation.LocalNode.Id,
             Name = "n",
             Address = "10.0.0.2",
         };

@@ -13,7 +13,7 @@ namespace Praetor.Agent.Tests.AntiEntropy;
 /// <summary>The loop, a local state and a naive catalog in one simulated world.</summary>
 internal sealed class AntiEntropySimulation
 {
-    public static readonly NodeFacts Facts = new()
+    public static readonly LocalNode LocalNode = new()
     {
         Id = "00000000-0000-4000-8000-000000000001",
         Name = "n",
@@ -31,7 +31,7 @@ internal sealed class AntiEntropySimulation
         Loop = new AntiEntropyLoop(
             Local,
             Catalog,
-            () => Facts with { IsNameTaken = IsNameTaken },
+            () => LocalNode with { IsNameTaken = IsNameTaken },
             static () => new SyncTokens("default", "agent", "file"),
             static () => 1,
             new SyncSettings(TimeSpan.FromMinutes(1), HoldMax: TimeSpan.FromSeconds(7)),
@@ -93,7 +93,7 @@ internal sealed class AntiEntropySimulation
     public static HealthCheck Check(string id, string serviceId, string status = HealthStatus.Critical) =>
         new()
         {
-            Node = Facts.Name,
+            Node = LocalNode.Name,
             CheckID = id,
             Name = id,
             Status = status,

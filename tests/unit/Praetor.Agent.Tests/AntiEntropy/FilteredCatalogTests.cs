@@ -18,7 +18,7 @@ public sealed class FilteredCatalogTests
 
         var compared = CatalogComparison.Compare(
             view,
-            AntiEntropySimulation.Facts,
+            AntiEntropySimulation.LocalNode,
             new NodeServiceList(),
             [],
             isFiltered

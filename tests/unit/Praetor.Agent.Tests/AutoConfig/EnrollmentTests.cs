@@ -39,7 +39,7 @@ public sealed class EnrollmentTests : IServerLink
 
     public EnrollmentTests() => _signingKey = _issuer.NewKey("ec", 256);
 
-    private CertificateFacts Shown => _issuer.FactsOf(_shown);
+    private CertificateDetails Shown => _issuer.DetailsOf(_shown);
 
     [Fact]
     public void Start_waits_for_a_server_and_keeps_nothing_with_auto_encrypt() =>
@@ -142,13 +142,13 @@ public sealed class EnrollmentTests : IServerLink
         await typeof(EnrollmentTests).Assembly.GetManifestResourceStream(AutoConfigFile.Name)!.CopyToAsync(recorded);
         await ReplacedFile.WriteAsync(_disk, AutoConfigFile.Name, recorded.ToArray());
 
-        var answer = AutoConfigFile.Load(_disk)!;
-        await AutoConfigFile.WriteAsync(_disk, answer);
+        var response = AutoConfigFile.Load(_disk)!;
+        await AutoConfigFile.WriteAsync(_disk, response);
 
         using var file = _disk.OpenRead(AutoConfigFile.Name);
         var written = new byte[file.Length];
         file.ReadAt(0, written);
-        Assert.Equal(("c3", "127.0.0.1:8301"), (answer.Certificate.Agent, answer.Config.Gossip.RetryJoinLAN[0]));
+        Assert.Equal(("c3", "127.0.0.1:8301"), (response.Certificate.Agent, response.Config.Gossip.RetryJoinLAN[0]));
         Assert.Empty(LeavesOf(written).Except(LeavesOf(recorded.ToArray())));
     }
 

@@ -47,19 +47,19 @@ public sealed class AgentCacheTests : IAsyncDisposable
     [Fact]
     public async Task First_request_waits_for_a_server_and_later_ones_do_not()
     {
-        var first = AskAsync("web");
-        var second = AskAsync("web");
+        var first = RequestAsync("web");
+        var second = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         Assert.Equal((5UL, null), IndexAndAge(await first));
         Assert.Equal((5UL, null), IndexAndAge(await second));
 
-        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web")));
+        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
 
     [Fact]
     public async Task Reply_is_kept_up_to_date_by_one_blocking_query()
     {
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
 
@@ -67,14 +67,14 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Equal(5UL, query.Request.MinQueryIndex);
         query.Answer(Services(6));
         Assert.Equal(6UL, (await _servers.NextAsync()).Request.MinQueryIndex);
-        Assert.Equal((6UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web")));
+        Assert.Equal((6UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
 
     /// <summary>Bug: a server that stops answers waiting queries at once, and the cache asked it without a pause until it was gone.</summary>
     [Fact]
     public async Task An_answer_without_news_is_followed_by_a_pause()
     {
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
         (await _servers.NextAsync()).Answer(Services(5));
@@ -93,49 +93,49 @@ public sealed class AgentCacheTests : IAsyncDisposable
     [Fact]
     public async Task Reply_grows_old_while_the_servers_are_down()
     {
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
         (await _servers.NextAsync()).Answer(RpcError.NoLeader);
         var retry = await _servers.NextAsync();
         _clock.Advance(TimeSpan.FromSeconds(3));
-        Assert.Equal((5UL, TimeSpan.FromSeconds(3)), IndexAndAge(await AskAsync("web")));
+        Assert.Equal((5UL, TimeSpan.FromSeconds(3)), IndexAndAge(await RequestAsync("web")));
 
         retry.Answer(Services(7));
         await _servers.NextAsync();
-        Assert.Equal((7UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web")));
+        Assert.Equal((7UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
 
     /// <summary>A token that was revoked must not read from the cache for as long as the cache is used.</summary>
     [Fact]
     public async Task Reply_is_dropped_when_the_token_loses_its_rights()
     {
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
         (await _servers.NextAsync()).Answer(RpcError.PermissionDenied);
 
         // The cache answers until it has taken the refusal in; then it asks a server again.
         var refetch = _servers.NextAsync();
-        Task<CachedReply<IndexedServiceNodes>> asked;
+        Task<CachedReply<IndexedServiceNodes>> requested;
         do
         {
-            asked = AskAsync("web");
-            await Task.WhenAny(asked, refetch);
+            requested = RequestAsync("web");
+            await Task.WhenAny(requested, refetch);
         } while (!refetch.IsCompleted);
 
         (await refetch).Answer(RpcError.PermissionDenied);
-        Assert.Equal(RpcErrorKind.PermissionDenied, (await asked).Result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.PermissionDenied, (await requested).Result.Error?.Kind);
     }
 
     [Fact]
     public async Task Failure_is_not_kept()
     {
-        var failing = AskAsync("web");
+        var failing = RequestAsync("web");
         (await _servers.NextAsync()).Answer(RpcError.NoLeader);
         Assert.Equal(RpcErrorKind.NoLeader, (await failing).Result.Error?.Kind);
 
-        var next = AskAsync("web");
+        var next = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         Assert.Equal((5UL, null), IndexAndAge(await next));
     }
@@ -143,13 +143,13 @@ public sealed class AgentCacheTests : IAsyncDisposable
     [Fact]
     public async Task Client_that_waits_for_a_newer_reply_waits_at_a_server()
     {
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
         var refresh = await _servers.NextAsync();
 
-        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web", minIndex: 4)));
-        var waiting = AskAsync("web", minIndex: 5);
+        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web", minIndex: 4)));
+        var waiting = RequestAsync("web", minIndex: 5);
         (await _servers.NextAsync()).Answer(Services(9));
         Assert.Equal((9UL, null), IndexAndAge(await waiting));
         refresh.Answer(Services(9));
@@ -180,9 +180,9 @@ public sealed class AgentCacheTests : IAsyncDisposable
     {
         for (var round = 0; round < 2; round++)
         {
-            var asked = AskAsync(new string('a', 10_000));
+            var requested = RequestAsync(new string('a', 10_000));
             (await _servers.NextAsync()).Answer(Services(5));
-            Assert.Equal((5UL, null), IndexAndAge(await asked));
+            Assert.Equal((5UL, null), IndexAndAge(await requested));
         }
     }
 
@@ -195,7 +195,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
 
         _clock.Advance(TimeSpan.FromSeconds(15));
 
-        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await AskAsync("web")));
+        Assert.Equal((5UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
         Assert.Null((await FillAsync("hidden", Services(6))).Age);
     }
 
@@ -212,7 +212,7 @@ public sealed class AgentCacheTests : IAsyncDisposable
             _clock.Advance(TimeSpan.FromSeconds(1));
         }
 
-        Assert.NotNull((await AskAsync("b")).Age);
+        Assert.NotNull((await RequestAsync("b")).Age);
         Assert.Null((await FillAsync("a", Services(6))).Age);
     }
 
@@ -222,13 +222,13 @@ public sealed class AgentCacheTests : IAsyncDisposable
     {
         var logged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _log.Logged = logged.SetResult;
-        var first = AskAsync("web");
+        var first = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(5));
         await first;
         (await _servers.NextAsync()).Answered.SetException(new InvalidOperationException("bug"));
         await logged.Task.WaitAsync(Limit);
 
-        var second = AskAsync("web");
+        var second = RequestAsync("web");
         (await _servers.NextAsync()).Answer(Services(6));
 
         Assert.Equal((6UL, null), IndexAndAge(await second));
@@ -245,13 +245,13 @@ public sealed class AgentCacheTests : IAsyncDisposable
     /// <summary>Asks for a reply that the cache lacks, and waits until the cache follows it.</summary>
     private async Task<CachedReply<IndexedServiceNodes>> FillAsync(string service, IndexedServiceNodes reply)
     {
-        var asked = AskAsync(service);
+        var requested = RequestAsync(service);
         (await _servers.NextAsync()).Answer(reply);
         await _servers.NextAsync();
-        return await asked;
+        return await requested;
     }
 
-    private Task<CachedReply<IndexedServiceNodes>> AskAsync(string service, ulong minIndex = 0) =>
+    private Task<CachedReply<IndexedServiceNodes>> RequestAsync(string service, ulong minIndex = 0) =>
         _cache
             .ReadAsync(
                 CatalogMethods.ServiceNodes,
@@ -304,6 +304,6 @@ public sealed class AgentCacheTests : IAsyncDisposable
     {
         public TaskCompletionSource<object> Answered { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        public void Answer(object answer) => Answered.SetResult(answer);
+        public void Answer(object response) => Answered.SetResult(response);
     }
 }

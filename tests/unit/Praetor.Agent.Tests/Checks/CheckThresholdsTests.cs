@@ -12,31 +12,31 @@ public sealed class CheckThresholdsTests
     public void First_result_sets_the_status_regardless_of_the_thresholds()
     {
         var type = new CheckType { SuccessBeforePassing = 3, FailuresBeforeCritical = 3 };
-        Assert.Equal(HealthStatus.Passing, new CheckThresholds(type).Judge(HealthStatus.Passing));
-        Assert.Equal(HealthStatus.Critical, new CheckThresholds(type).Judge(HealthStatus.Critical));
+        Assert.Equal(HealthStatus.Passing, new CheckThresholds(type).Evaluate(HealthStatus.Passing));
+        Assert.Equal(HealthStatus.Critical, new CheckThresholds(type).Evaluate(HealthStatus.Critical));
     }
 
     [Fact]
     public void Failures_count_in_a_row_and_may_warn_first()
     {
         var thresholds = new CheckThresholds(new CheckType { FailuresBeforeWarning = 2, FailuresBeforeCritical = 3 });
-        thresholds.Judge(HealthStatus.Passing);
+        thresholds.Evaluate(HealthStatus.Passing);
 
-        Assert.Null(thresholds.Judge(HealthStatus.Critical));
-        Assert.Equal(HealthStatus.Warning, thresholds.Judge(HealthStatus.Critical));
-        Assert.Equal(HealthStatus.Critical, thresholds.Judge(HealthStatus.Critical));
+        Assert.Null(thresholds.Evaluate(HealthStatus.Critical));
+        Assert.Equal(HealthStatus.Warning, thresholds.Evaluate(HealthStatus.Critical));
+        Assert.Equal(HealthStatus.Critical, thresholds.Evaluate(HealthStatus.Critical));
 
-        thresholds.Judge(HealthStatus.Passing);
-        Assert.Null(thresholds.Judge(HealthStatus.Critical));
+        thresholds.Evaluate(HealthStatus.Passing);
+        Assert.Null(thresholds.Evaluate(HealthStatus.Critical));
     }
 
     [Fact]
     public void Warning_threshold_defaults_to_the_critical_threshold()
     {
         var thresholds = new CheckThresholds(new CheckType { FailuresBeforeCritical = 2 });
-        thresholds.Judge(HealthStatus.Passing);
-        Assert.Null(thresholds.Judge(HealthStatus.Critical));
-        Assert.Equal(HealthStatus.Critical, thresholds.Judge(HealthStatus.Critical));
+        thresholds.Evaluate(HealthStatus.Passing);
+        Assert.Null(thresholds.Evaluate(HealthStatus.Critical));
+        Assert.Equal(HealthStatus.Critical, thresholds.Evaluate(HealthStatus.Critical));
     }
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed class CheckThresholdsTests
                     );
                     for (var i = 0; i < results.Length; i++)
                     {
-                        var judged = thresholds.Judge(results[i] ? HealthStatus.Passing : HealthStatus.Critical);
+                        var judged = thresholds.Evaluate(results[i] ? HealthStatus.Passing : HealthStatus.Critical);
                         var run = results[..(i + 1)].Reverse().TakeWhile(it => it == results[i]).Count();
                         var isStart = run == i + 1;
                         var isEnough = isStart || run >= (results[i] ? successes : failures);

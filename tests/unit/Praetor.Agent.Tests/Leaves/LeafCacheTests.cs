@@ -153,7 +153,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
                 Addresses = [IPAddress.Loopback],
             };
             var leaf = (await _cache.ReadAsync(query, default)).Result.Value;
-            var names = _issuer.FactsOf(leaf.CertPEM).Names;
+            var names = _issuer.DetailsOf(leaf.CertPEM).Names;
             Assert.Equal(["*.ingress.consul", "shop.example", "127.0.0.1"], names.Dns.Concat(names.Addresses));
             Assert.Equal(2UL, await IndexAsync());
             Assert.Same(

@@ -33,10 +33,10 @@ public sealed class QueryWatchTests
         stopping.Cancel();
         await running;
 
-        ValueTask<RpcResult<WatchedAnswer<string>>> Ask(string thing, ulong index, CancellationToken cancellationToken)
+        ValueTask<RpcResult<WatchResult<string>>> Ask(string thing, ulong index, CancellationToken cancellationToken)
         {
             Assert.True(++calls < 10, "there is no pause");
-            return new(new WatchedAnswer<string>(5, "answer"));
+            return new(new WatchResult<string>(5, "answer"));
         }
     }
 

@@ -137,7 +137,7 @@ public sealed class ProxyConfigLoopTests : IServerLink
             view.With(new CheckEntry { Check = AntiEntropySimulation.Check("c", "web-sidecar") })
         );
         var tokens = new SyncTokens("", "", "");
-        var facts = new NodeFacts
+        var node = new LocalNode
         {
             Id = "",
             Name = "own",
@@ -149,8 +149,8 @@ public sealed class ProxyConfigLoopTests : IServerLink
             IsServer = false,
         };
 
-        Assert.Null(SyncPlan.StepOf(PendingSync.OfService("web-sidecar"), view, facts, tokens));
-        Assert.Null(SyncPlan.StepOf(PendingSync.OfCheck("c"), view, facts, tokens));
+        Assert.Null(SyncPlan.StepOf(PendingSync.OfService("web-sidecar"), view, node, tokens));
+        Assert.Null(SyncPlan.StepOf(PendingSync.OfCheck("c"), view, node, tokens));
     }
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

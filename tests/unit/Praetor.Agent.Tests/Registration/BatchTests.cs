@@ -43,17 +43,17 @@ public sealed class BatchTests
         for (var changes = 0; changes < 50; changes++)
         {
             var disk = new SimDisk(new Random(changes));
-            Task<RegistrationFault?>[] answers = [];
+            Task<RegistrationFault?>[] responses = [];
             new RegistrarWorld(disk).Live(async registrar =>
             {
                 disk.ChangesUntilPowerFails = changes;
-                answers = Register(registrar, services);
-                Assert.True(await Record.ExceptionAsync(() => Task.WhenAll(answers)) is null or PowerFailedException);
+                responses = Register(registrar, services);
+                Assert.True(await Record.ExceptionAsync(() => Task.WhenAll(responses)) is null or PowerFailedException);
             });
 
             var view = Restart(disk);
             Assert.All(
-                services.Where((_, i) => answers[i].IsCompletedSuccessfully),
+                services.Where((_, i) => responses[i].IsCompletedSuccessfully),
                 it => Assert.NotNull(view.Service(it.Name))
             );
             Assert.All(view.Services.Keys, id => Assert.Single(view.ChecksOf(id)));
@@ -112,7 +112,7 @@ public sealed class BatchTests
         var outcome = new List<string?>();
         world.Live(async registrar =>
         {
-            var answers = new List<Task<RegistrationFault?>>();
+            var responses = new List<Task<RegistrationFault?>>();
             for (var port = 1; port <= 12; port++)
             {
                 var service = Service($"s{random.Next(4)}", $"c{random.Next(5)}") with
@@ -120,17 +120,17 @@ public sealed class BatchTests
                     Port = port,
                     Connect = random.Next(3) == 0 ? new() { SidecarService = Service("", $"c{random.Next(5)}") } : null,
                 };
-                answers.Add(
+                responses.Add(
                     random.Next(6) == 0
                         ? registrar.DeregisterServiceAsync(service.Name, CancellationToken.None).AsTask()
                         : registrar
                             .RegisterServiceAsync(service, "", random.Next(2) == 0, CancellationToken.None)
                             .AsTask()
                 );
-                await (isAtOnce ? Task.CompletedTask : answers[^1]);
+                await (isAtOnce ? Task.CompletedTask : responses[^1]);
             }
 
-            outcome.AddRange((await Task.WhenAll(answers)).Select(static it => it?.Text));
+            outcome.AddRange((await Task.WhenAll(responses)).Select(static it => it?.Text));
         });
         return [.. outcome, Describe(world.Local.View), Describe(Restart(disk))];
     }

@@ -36,8 +36,8 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         Run(async () =>
         {
             Task<ulong>[] reads = [ReadAsync(index), ReadAsync(index, seconds: 50), ReadAsync(index, seconds: 70)];
-            await AnswerAsync(call: 0, index: 5);
-            await AnswerAsync(call: 1, index: 6);
+            await RespondAsync(call: 0, index: 5);
+            await RespondAsync(call: 1, index: 6);
             Assert.Equal("5 6 6", string.Join(' ', await Task.WhenAll(reads)));
             Assert.Equal(2, _calls.Count);
         });
@@ -60,7 +60,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         {
             var (first, second) = (ReadAsync(0), ReadAsync(0));
             await PassAsync(0.02);
-            await AnswerAsync(call: 1, index: 6);
+            await RespondAsync(call: 1, index: 6);
             Assert.Equal((false, 6UL), (first.IsCompleted, await second));
         });
 
@@ -70,7 +70,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         {
             var (first, second) = (ReadAsync(4), ReadAsync(4));
             _calls[0].Index.SetException(new OperationCanceledException());
-            await AnswerAsync(call: 1, index: 6);
+            await RespondAsync(call: 1, index: 6);
             Assert.Equal((true, 6UL), (first.IsCanceled, await second));
         });
 
@@ -80,11 +80,11 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         {
             var (first, brief, patient) = (ReadAsync(4), ReadAsync(4, seconds: 10), ReadAsync(4, seconds: 100));
             await PassAsync(11);
-            await AnswerAsync(call: 1, index: 4);
+            await RespondAsync(call: 1, index: 4);
             Assert.Equal((0UL, 4UL), (_calls[1].Request.MinQueryIndex, await brief));
             await PassAsync(49);
-            await AnswerAsync(call: 0, index: 4);
-            await AnswerAsync(call: 2, index: 5);
+            await RespondAsync(call: 0, index: 4);
+            await RespondAsync(call: 2, index: 5);
             Assert.Equal(40, _calls[2].Request.MaxQueryTime.ToTimeSpan().TotalSeconds, precision: 1);
             Assert.Equal((4UL, 5UL), (await first, await patient));
         });
@@ -94,8 +94,8 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
         Run(async () =>
         {
             Task[] reads = [ReadAsync(4), ReadAsync(4)];
-            await AnswerAsync(call: 0, index: 2);
-            await AnswerAsync(call: 1, index: 2);
+            await RespondAsync(call: 0, index: 2);
+            await RespondAsync(call: 1, index: 2);
             await Task.WhenAll(reads);
             Assert.Equal(0UL, _calls[1].Request.MinQueryIndex);
         });
@@ -116,7 +116,7 @@ public sealed class SharedCallsTests : IServerLink, IDisposable
 
     private Task PassAsync(double seconds) => Task.Delay(TimeSpan.FromSeconds(seconds), _world, CancellationToken.None);
 
-    private async Task AnswerAsync(int call, ulong index)
+    private async Task RespondAsync(int call, ulong index)
     {
         await PassAsync(0.001);
         _calls[call].Index.SetResult(index);

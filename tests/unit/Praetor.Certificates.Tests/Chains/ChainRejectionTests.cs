@@ -19,10 +19,10 @@ public sealed class ChainRejectionTests : IDisposable
 
     private static readonly DateTimeOffset Now = DateTimeOffset.UtcNow;
 
-    private readonly TestAuthority _root = TestAuthority.Root();
+    private readonly TestCA _root = TestCA.Root();
 
     // It has the same subject as the trusted root certificate, so only the signatures differ.
-    private readonly TestAuthority _forger = TestAuthority.Root();
+    private readonly TestCA _forger = TestCA.Root();
 
     public void Dispose()
     {
@@ -33,7 +33,7 @@ public sealed class ChainRejectionTests : IDisposable
     [Fact]
     public void Leaf_certificate_must_be_signed_by_the_trusted_CA()
     {
-        using var other = TestAuthority.Root("CN=other");
+        using var other = TestCA.Root("CN=other");
 
         Assert.Null(FaultOf([_root.Issue(Host).Certificate]));
         Assert.Equal(UnknownCA, FaultOf([other.Issue(Host).Certificate]));

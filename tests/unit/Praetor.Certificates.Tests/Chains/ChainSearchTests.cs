@@ -12,7 +12,7 @@ public sealed class ChainSearchTests
     [InlineData(99, "x509: signature check attempts limit reached while verifying certificate chain")]
     public void Search_ends_after_100_signatures(int lookAlikes, string? fault)
     {
-        using var root = TestAuthority.Root();
+        using var root = TestCA.Root();
         using var issuer = root.Intermediate();
         var sent = new X509Certificate2Collection();
         for (var count = 0; count < lookAlikes; count++)

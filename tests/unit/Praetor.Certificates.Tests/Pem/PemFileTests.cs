@@ -10,7 +10,7 @@ namespace Praetor.Certificates.Tests.Pem;
 /// <summary>The files that Go reads can be read.</summary>
 public sealed class PemFileTests : IDisposable
 {
-    private readonly TestAuthority _root = TestAuthority.Root();
+    private readonly TestCA _root = TestCA.Root();
     private readonly string _folder = Directory.CreateTempSubdirectory("praetor-pem-").FullName;
 
     [Theory]
@@ -56,7 +56,7 @@ public sealed class PemFileTests : IDisposable
         var skipped = new List<string>();
         using var leaf = X509Certificate2.CreateFromPem(_root.Issue("a").Certificate);
 
-        var trust = AuthorityFiles.TrustOf(
+        var trust = CAFiles.TrustOf(
             ["ca.pem"],
             _ => $"{PemEncoding.WriteString("CERTIFICATE", [1, 2, 3])}\n{_root.Pem}",
             skipped.Add
@@ -74,8 +74,8 @@ public sealed class PemFileTests : IDisposable
         Directory.CreateSymbolicLink(Path.Combine(_folder, "..data"), _folder);
         var link = File.CreateSymbolicLink(Path.Combine(_folder, "ca.pem"), below).FullName;
 
-        Assert.Equal([below, link], AuthorityFiles.Under(_folder));
-        Assert.Equal([below], AuthorityFiles.Under(below));
+        Assert.Equal([below, link], CAFiles.Under(_folder));
+        Assert.Equal([below], CAFiles.Under(below));
     }
 
     public void Dispose()

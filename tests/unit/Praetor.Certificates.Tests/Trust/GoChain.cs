@@ -5,14 +5,14 @@ using Xunit;
 namespace Praetor.Certificates.Tests.Trust;
 
 /// <summary>A chain that <c>chains.go</c> has generated.</summary>
-/// <param name="Authorities">The trusted certificates in PEM form.</param>
+/// <param name="CACertificates">The trusted certificates in PEM form.</param>
 /// <param name="Certificates">The peer's own certificate, and those that it sends with it.</param>
 /// <param name="Key">The key of the first.</param>
 /// <param name="Host">The host that is verified; empty for none.</param>
 /// <param name="IsServer">Whether the peer is the server.</param>
 /// <param name="Error">Why Go refuses the peer; empty if it accepts it.</param>
 internal sealed record GoChain(
-    string Authorities,
+    string CACertificates,
     string Certificates,
     string Key,
     string Host,

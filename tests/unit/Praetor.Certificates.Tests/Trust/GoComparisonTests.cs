@@ -100,7 +100,7 @@ public sealed class GoComparisonTests
         var sent = new X509Certificate2Collection();
         sent.ImportFromPem(chain.Certificates);
         var purpose = chain.IsServer ? CertificatePurpose.Server : CertificatePurpose.Client;
-        return CertificateTrust.FromPem(chain.Authorities) is { } trust
+        return CertificateTrust.FromPem(chain.CACertificates) is { } trust
             ? trust.FaultOf(sent[0], sent.Skip(1), purpose, chain.Host == "" ? null : chain.Host, DateTimeOffset.UtcNow)
             : "no authority";
     }
@@ -108,7 +108,7 @@ public sealed class GoComparisonTests
     /// <summary>Null if an agent would not start with these files, or OpenSSL would not send them.</summary>
     private static async Task<string?[]?> FaultsOfHandshakesAsync(GoChain chain)
     {
-        if (CertificateTrust.FromPem(chain.Authorities) is not { } trust || OwnOf(chain) is not { } own)
+        if (CertificateTrust.FromPem(chain.CACertificates) is not { } trust || OwnOf(chain) is not { } own)
         {
             return null;
         }

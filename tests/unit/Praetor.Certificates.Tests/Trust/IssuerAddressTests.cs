@@ -16,16 +16,16 @@ public sealed class IssuerAddressTests
     [InlineData("none")]
     [InlineData("machine")]
     [InlineData("file")]
-    public async Task Handshake_fetches_no_address_from_a_certificate(string authorities)
+    public async Task Handshake_fetches_no_address_from_a_certificate(string caCertificates)
     {
         using var listener = new TcpListener(IPAddress.Loopback, 0);
         listener.Start();
-        using var root = TestAuthority.Root();
+        using var root = TestCA.Root();
         using var missing = root.Intermediate();
         string[] address = [$"http://{listener.LocalEndpoint}/issuer"];
         var (certificate, key) = missing.Issue("a", new X509AuthorityInformationAccessExtension(address, address));
         var own = OwnCertificate.FromPem(certificate, key);
-        var trust = authorities switch
+        var trust = caCertificates switch
         {
             "none" => null,
             "machine" => CertificateTrust.Machine,

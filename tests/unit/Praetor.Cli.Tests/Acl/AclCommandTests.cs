@@ -139,11 +139,11 @@ public sealed class AclCommandTests
     [InlineData("false", 2)]
     public async Task Explain_names_the_rule_and_exits_with_the_decision(string allow, int exit)
     {
-        var answer =
+        var response =
             $$"""{"Allow":{{allow}},"Rules":[{"Rule":"key","Level":"read","Source":"policy","SourceName":"p","RoleName":"r","Decides":true}]}""";
         var run = await RunAsync(
             "explain -resource key:a:b",
-            Ok("GET /v1/acl/explain?access=read&name=a%3Ab&resource=key", answer)
+            Ok("GET /v1/acl/explain?access=read&name=a%3Ab&resource=key", response)
         );
 
         Assert.Equal(exit, run.Exit);

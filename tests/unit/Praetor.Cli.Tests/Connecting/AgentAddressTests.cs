@@ -1,5 +1,5 @@
-using Praetor.Client;
-using Praetor.Client.Connecting;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;

@@ -1,8 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Praetor.Client;
-using Praetor.Client.Asking;
+using Praetor.RestClient;
+using Praetor.RestClient.Requests;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;
@@ -26,7 +26,7 @@ public sealed class RedirectTests : IDisposable
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var client = new ApiClient(new ClientSettings { Address = _listener.LocalEndpoint.ToString()! });
-        var answering = AnswerAsync(cancellationToken);
+        var responding = RespondAsync(cancellationToken);
 
         var refused = await Assert.ThrowsAsync<ApiException>(() =>
             client.Kv.DeleteTreeAsync("x/..", cancellationToken)
@@ -34,7 +34,7 @@ public sealed class RedirectTests : IDisposable
 
         _isOver = true;
         _listener.Stop();
-        await answering;
+        await responding;
         Assert.Equal(["DELETE /v1/kv/x/..?recurse= HTTP/1.1"], _requests);
         Assert.Equal(
             "Unexpected response code: 301 (redirected to /v1/kv/b; redirects of writes are not followed, and nothing was changed)",
@@ -47,13 +47,13 @@ public sealed class RedirectTests : IDisposable
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var client = new ApiClient(new ClientSettings { Address = _listener.LocalEndpoint.ToString()! });
-        var answering = AnswerAsync(cancellationToken);
+        var responding = RespondAsync(cancellationToken);
 
         await client.Kv.KeysAsync("x//b", "", new ReadOptions(), cancellationToken);
 
         _isOver = true;
         _listener.Stop();
-        await answering;
+        await responding;
         Assert.Equal(["GET /v1/kv/x//b?keys= HTTP/1.1", "GET /v1/kv/b HTTP/1.1"], _requests);
     }
 
@@ -98,11 +98,11 @@ public sealed class RedirectTests : IDisposable
         );
 
         Assert.Equal(Enumerable.Repeat($"{method} token body", requests), server.Requests);
-        Assert.Equal(server.HasAnswered ? null : HttpStatusCode.TemporaryRedirect, ((ApiException?)failure)?.Status);
+        Assert.Equal(server.HasResponded ? null : HttpStatusCode.TemporaryRedirect, ((ApiException?)failure)?.Status);
     }
 
     /// <summary>Redirects every path but that of key b, which is an empty list.</summary>
-    private async Task AnswerAsync(CancellationToken cancellationToken)
+    private async Task RespondAsync(CancellationToken cancellationToken)
     {
         try
         {
@@ -113,10 +113,10 @@ public sealed class RedirectTests : IDisposable
                 var length = await connection.ReceiveAsync(request, cancellationToken);
                 var line = Encoding.ASCII.GetString(request, 0, length).Split("\r\n")[0];
                 _requests.Add(line);
-                var answer = line.Contains(" /v1/kv/b ", StringComparison.Ordinal)
+                var response = line.Contains(" /v1/kv/b ", StringComparison.Ordinal)
                     ? "HTTP/1.1 200 OK\r\nContent-Length: 2\r\nConnection: close\r\n\r\n[]"
                     : "HTTP/1.1 301 Moved\r\nLocation: /v1/kv/b\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
-                await connection.SendAsync(Encoding.ASCII.GetBytes(answer), cancellationToken);
+                await connection.SendAsync(Encoding.ASCII.GetBytes(response), cancellationToken);
             }
         }
         catch (Exception closed) when (_isOver && closed is (SocketException or InvalidOperationException))
@@ -130,7 +130,7 @@ public sealed class RedirectTests : IDisposable
     {
         public List<string> Requests { get; } = [];
 
-        public bool HasAnswered { get; private set; }
+        public bool HasResponded { get; private set; }
 
         protected override async Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
@@ -139,8 +139,8 @@ public sealed class RedirectTests : IDisposable
         {
             var body = await request.Content!.ReadAsStringAsync(cancellationToken);
             Requests.Add($"{request.Method} {request.Headers.GetValues("X-Consul-Token").Single()} {body}");
-            HasAnswered = request.RequestUri!.AbsolutePath == "/b";
-            return new HttpResponseMessage(HasAnswered ? HttpStatusCode.OK : HttpStatusCode.TemporaryRedirect)
+            HasResponded = request.RequestUri!.AbsolutePath == "/b";
+            return new HttpResponseMessage(HasResponded ? HttpStatusCode.OK : HttpStatusCode.TemporaryRedirect)
             {
                 Headers = { Location = new Uri(location, UriKind.RelativeOrAbsolute) },
             };

@@ -3,7 +3,7 @@ using System.Net.Security;
 using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
-using Praetor.Client;
+using Praetor.RestClient;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;
@@ -15,35 +15,35 @@ namespace Praetor.Cli.Tests.Connecting;
 public sealed class TlsTests : IDisposable
 {
     private readonly X509Certificate2 _certificate = SelfSigned("server.dc1.consul");
-    private readonly string _authorityFile = Path.GetTempFileName();
+    private readonly string _caFile = Path.GetTempFileName();
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
 
     public TlsTests()
     {
-        File.WriteAllText(_authorityFile, _certificate.ExportCertificatePem());
+        File.WriteAllText(_caFile, _certificate.ExportCertificatePem());
         _listener.Start();
     }
 
     public void Dispose()
     {
         _listener.Dispose();
-        File.Delete(_authorityFile);
+        File.Delete(_caFile);
         _certificate.Dispose();
     }
 
     [Fact]
     public async Task An_agent_whose_authority_a_file_names_is_trusted()
     {
-        var tls = new ClientTlsSettings { AuthorityFile = _authorityFile, ServerName = "server.dc1.consul" };
+        var tls = new ClientTlsSettings { CAFile = _caFile, ServerName = "server.dc1.consul" };
 
-        Assert.Equal("leader", await AskAsync(tls));
+        Assert.Equal("leader", await RequestAsync(tls));
     }
 
     [Fact]
     public async Task An_agent_of_an_unknown_authority_is_refused()
     {
         var refused = await Assert.ThrowsAsync<ApiException>(() =>
-            AskAsync(new ClientTlsSettings { ServerName = "server.dc1.consul" })
+            RequestAsync(new ClientTlsSettings { ServerName = "server.dc1.consul" })
         );
 
         Assert.EndsWith(
@@ -56,26 +56,26 @@ public sealed class TlsTests : IDisposable
     [Fact]
     public async Task An_agent_with_a_certificate_for_another_name_is_refused()
     {
-        var tls = new ClientTlsSettings { AuthorityFile = _authorityFile, ServerName = "server.dc2.consul" };
+        var tls = new ClientTlsSettings { CAFile = _caFile, ServerName = "server.dc2.consul" };
 
-        await Assert.ThrowsAsync<ApiException>(() => AskAsync(tls));
+        await Assert.ThrowsAsync<ApiException>(() => RequestAsync(tls));
     }
 
     [Fact]
     public async Task Any_agent_is_trusted_where_nothing_is_to_be_verified()
     {
-        Assert.Equal("leader", await AskAsync(new ClientTlsSettings { Verify = false }));
+        Assert.Equal("leader", await RequestAsync(new ClientTlsSettings { Verify = false }));
     }
 
     [Fact]
     public async Task An_agent_without_TLS_is_not_called_a_fault_of_a_certificate()
     {
         using var client = new ApiClient(new ClientSettings { Address = $"https://{_listener.LocalEndpoint}" });
-        var asking = client.Status.LeaderAsync(TestContext.Current.CancellationToken);
+        var requesting = client.Status.LeaderAsync(TestContext.Current.CancellationToken);
         using var connection = await _listener.AcceptSocketAsync();
         await connection.SendAsync("HTTP/1.1 400 Bad Request\r\n\r\n"u8.ToArray());
 
-        var refused = await Assert.ThrowsAsync<ApiException>(() => asking);
+        var refused = await Assert.ThrowsAsync<ApiException>(() => requesting);
 
         Assert.EndsWith("http: server gave HTTP response to HTTPS client", refused.Message, StringComparison.Ordinal);
     }
@@ -86,7 +86,7 @@ public sealed class TlsTests : IDisposable
         var settings = new ClientSettings
         {
             Address = "https://127.0.0.1:1",
-            Tls = new ClientTlsSettings { AuthorityFile = "/nowhere/ca.pem" },
+            Tls = new ClientTlsSettings { CAFile = "/nowhere/ca.pem" },
         };
 
         var refused = Assert.Throws<ApiException>(() => new ApiClient(settings).Dispose());
@@ -94,15 +94,15 @@ public sealed class TlsTests : IDisposable
         Assert.Equal("Error loading CA File: open /nowhere/ca.pem: no such file or directory", refused.Message);
     }
 
-    private async Task<string> AskAsync(ClientTlsSettings tls)
+    private async Task<string> RequestAsync(ClientTlsSettings tls)
     {
         var cancellationToken = TestContext.Current.CancellationToken;
         using var client = new ApiClient(
             new ClientSettings { Address = $"https://{_listener.LocalEndpoint}", Tls = tls }
         );
-        var answering = AnswerOnceAsync(cancellationToken);
+        var responding = AnswerOnceAsync(cancellationToken);
         var leader = await client.Status.LeaderAsync(cancellationToken);
-        await answering;
+        await responding;
         return leader;
     }
 

@@ -1,6 +1,6 @@
 using System.Net.Sockets;
 using System.Text;
-using Praetor.Client;
+using Praetor.RestClient;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;
@@ -21,7 +21,7 @@ public sealed class UnixSocketTests : IDisposable
         listener.Listen();
         using var client = new ApiClient(new ClientSettings { Address = $"unix://{_path}" });
 
-        var asking = client.Status.LeaderAsync(cancellationToken);
+        var requesting = client.Status.LeaderAsync(cancellationToken);
         using var connection = await listener.AcceptAsync(cancellationToken);
         var request = new byte[4096];
         var length = await connection.ReceiveAsync(request, cancellationToken);
@@ -30,7 +30,7 @@ public sealed class UnixSocketTests : IDisposable
             cancellationToken
         );
 
-        Assert.Equal("127.0.0.1:8300", await asking);
+        Assert.Equal("127.0.0.1:8300", await requesting);
         Assert.StartsWith(
             "GET /v1/status/leader HTTP/1.1\r\n",
             Encoding.ASCII.GetString(request, 0, length),

@@ -59,9 +59,9 @@ public sealed class OverviewCommandTests
     [InlineData("operator downgrade-check", "[]", 0)]
     [InlineData("operator raft list-peers", "{}", 0)]
     [InlineData("session list", "[]", 0)]
-    public async Task Empty_table_is_an_empty_list_and_keeps_its_exit_code(string line, string answer, int exit)
+    public async Task Empty_table_is_an_empty_list_and_keeps_its_exit_code(string line, string response, int exit)
     {
-        var run = await CliRun.OfAsync([.. line.Split(' '), "-format=json"], [Answer("", answer)]);
+        var run = await CliRun.OfAsync([.. line.Split(' '), "-format=json"], [Answer("", response)]);
 
         Assert.Equal((exit, "[]\n"), (run.Exit, run.Output));
     }

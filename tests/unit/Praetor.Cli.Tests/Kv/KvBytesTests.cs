@@ -1,7 +1,7 @@
 using System.Net;
 using Praetor.Cli.Tests.Running;
-using Praetor.Client;
 using Praetor.Foundation.Bytes;
+using Praetor.RestClient;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Kv;
@@ -53,9 +53,9 @@ public sealed class KvBytesTests
             WaitIndex = 7,
             WaitTime = TimeSpan.FromSeconds(1.5),
         };
-        var answer = await client.Kv.ListAsync("a", options, TestContext.Current.CancellationToken);
+        var response = await client.Kv.ListAsync("a", options, TestContext.Current.CancellationToken);
 
         Assert.Empty(agent.Surprises);
-        Assert.Empty(answer.Value);
+        Assert.Empty(response.Value);
     }
 }

@@ -1,7 +1,7 @@
 using System.Net;
 using Praetor.Cli.Tests.Running;
-using Praetor.Client;
-using Praetor.Client.Locks;
+using Praetor.RestClient;
+using Praetor.RestClient.Locks;
 using Praetor.TestKit.Clocks;
 using Xunit;
 

@@ -43,13 +43,13 @@ public sealed class ProgressLineTests : IDisposable
 
     private sealed class SlowAgent : HttpMessageHandler
     {
-        private readonly TaskCompletionSource<HttpResponseMessage> _answer = new();
+        private readonly TaskCompletionSource<HttpResponseMessage> _response = new();
 
-        public void Refuse() => _answer.SetResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
+        public void Refuse() => _response.SetResult(new HttpResponseMessage(HttpStatusCode.Forbidden));
 
         protected override Task<HttpResponseMessage> SendAsync(
             HttpRequestMessage request,
             CancellationToken cancellationToken
-        ) => _answer.Task.WaitAsync(cancellationToken);
+        ) => _response.Task.WaitAsync(cancellationToken);
     }
 }

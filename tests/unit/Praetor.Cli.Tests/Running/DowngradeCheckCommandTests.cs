@@ -9,11 +9,11 @@ public sealed class DowngradeCheckCommandTests
     [Theory]
     [InlineData("[]", 0, "No stored record prevents a downgrade")]
     [InlineData("""[{"Kind":"mesh","Name":"mesh","Uses":"HTTP.Incoming"}]""", 2, "mesh  mesh  HTTP.Incoming")]
-    public async Task Exit_code_says_whether_anything_is_in_the_way(string answer, int exit, string words)
+    public async Task Exit_code_says_whether_anything_is_in_the_way(string response, int exit, string words)
     {
         var run = await CliRun.OfAsync(
             ["operator", "downgrade-check"],
-            [new Exchange("GET /v1/praetor/downgrade-check", HttpStatusCode.OK, answer)]
+            [new Exchange("GET /v1/praetor/downgrade-check", HttpStatusCode.OK, response)]
         );
 
         Assert.Equal(exit, run.Exit);

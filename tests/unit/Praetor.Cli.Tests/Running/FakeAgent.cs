@@ -49,16 +49,16 @@ internal sealed class FakeAgent(IReadOnlyList<Exchange> script) : HttpMessageHan
             Surprises.Add($"{made} sent {body} instead of {sent}");
         }
 
-        var answer = new HttpResponseMessage(exchange.Status)
+        var response = new HttpResponseMessage(exchange.Status)
         {
             Content = exchange.Bytes is { } bytes ? new ByteArrayContent(bytes) : new StringContent(exchange.Body),
         };
         if (exchange.Index > 0)
         {
-            answer.Headers.Add("X-Consul-Index", exchange.Index.ToString(CultureInfo.InvariantCulture));
+            response.Headers.Add("X-Consul-Index", exchange.Index.ToString(CultureInfo.InvariantCulture));
         }
 
-        return answer;
+        return response;
     }
 }
 

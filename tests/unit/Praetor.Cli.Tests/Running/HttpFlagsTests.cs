@@ -101,9 +101,9 @@ public sealed class HttpFlagsTests
     public async Task Refused_connection_gives_the_error_text_of_Go()
     {
         // Port 1 of this machine: nothing listens there, and nothing leaves the machine.
-        using var client = new Client.ApiClient(new Client.ClientSettings { Address = "127.0.0.1:1" });
+        using var client = new RestClient.ApiClient(new RestClient.ClientSettings { Address = "127.0.0.1:1" });
 
-        var refused = await Assert.ThrowsAsync<Client.ApiException>(() =>
+        var refused = await Assert.ThrowsAsync<RestClient.ApiException>(() =>
             client.Agent.MembersAsync("_all", ofWan: false, "", TestContext.Current.CancellationToken)
         );
 

@@ -2,8 +2,8 @@ using System.Diagnostics;
 using System.Net;
 using System.Text;
 using Praetor.Cli.Tests.Running;
-using Praetor.Client.Watches;
 using Praetor.Model.Watches;
+using Praetor.RestClient.Watches;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Watches;

@@ -1,9 +1,9 @@
 using System.Net;
 using System.Text;
 using Praetor.Cli.Tests.Running;
-using Praetor.Client;
-using Praetor.Client.Watches;
 using Praetor.Model.Watches;
+using Praetor.RestClient;
+using Praetor.RestClient.Watches;
 using Xunit;
 
 namespace Praetor.Cli.Tests.Watches;

@@ -202,8 +202,8 @@ public sealed class ElectionPaperTests
         }
 
         bench.Receive(Vote("c", 2, isPreVote: true) with { HasNoLeader = isLastLeaderless });
-        var answer = bench.Receive(AskedBy("b", 8, 1, 1, isPreVote: true)).Only<RaftMessage.VoteReply>();
-        Assert.Equal((isFree, !hearsLeader), (answer.IsGranted, answer.HasNoLeader));
+        var response = bench.Receive(AskedBy("b", 8, 1, 1, isPreVote: true)).Only<RaftMessage.VoteReply>();
+        Assert.Equal((isFree, !hearsLeader), (response.IsGranted, response.HasNoLeader));
         Assert.Equal(isFree ? RaftRole.PreCandidate : RaftRole.Follower, bench.Tick(0.1).Core.Role.Kind);
     }
 

@@ -51,7 +51,7 @@ public sealed class OutgoingConnectionTests : IRaftDialer
         Send(connection, Window);
 
         // One reply makes room for one request. It must be written, although the next one has no room yet.
-        for (var answered = 0; answered < Window; answered++)
+        for (var responded = 0; responded < Window; responded++)
         {
             await ReplyAsync(timeout.Token);
             await replies.Reader.ReadAsync(timeout.Token);

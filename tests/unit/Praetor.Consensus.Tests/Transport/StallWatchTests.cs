@@ -13,16 +13,16 @@ public sealed class StallWatchTests
     public void Connection_is_given_up_after_ten_seconds_without_progress_and_not_before()
     {
         var world = new SimWorld(1);
-        var unanswered = Channel.CreateUnbounded<RaftMessage>();
+        var pending = Channel.CreateUnbounded<RaftMessage>();
         world.Run(
             async () =>
             {
                 var isGivenUp = false;
-                using var watch = new StallWatch(unanswered.Reader, () => isGivenUp = true, world);
+                using var watch = new StallWatch(pending.Reader, () => isGivenUp = true, world);
                 await Task.Delay(TimeSpan.FromSeconds(60), world);
                 Assert.False(isGivenUp, "Nothing was sent.");
 
-                unanswered.Writer.TryWrite(new RaftMessage.TimeoutNow(new ServerId("a"), new ServerId("b"), default));
+                pending.Writer.TryWrite(new RaftMessage.TimeoutNow(new ServerId("a"), new ServerId("b"), default));
                 for (var piece = 0; piece < 20; piece++)
                 {
                     await Task.Delay(TimeSpan.FromSeconds(8), world);

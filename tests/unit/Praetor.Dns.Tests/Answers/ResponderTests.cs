@@ -664,12 +664,12 @@ public sealed class ResponderTests
         }
 
         var client = new Client(_catalog, Client.Settings);
-        var orders = Enumerable
+        var commands = Enumerable
             .Range(0, 200)
             .Select(_ => string.Join(' ', client.Ask("web.service.consul", RecordType.A).Answers))
             .Distinct();
 
-        Assert.Equal(6, orders.Count());
+        Assert.Equal(6, commands.Count());
     }
 
     [Fact]

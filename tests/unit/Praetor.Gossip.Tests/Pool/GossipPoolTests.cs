@@ -149,7 +149,7 @@ public sealed class GossipPoolTests
                 3,
                 options => options with { Member = options.Member with { Tags = Tags("name", options.Member.Name) } }
             );
-            var all = AskAsync(
+            var all = RequestAsync(
                 members[0],
                 new PoolQuery
                 {
@@ -160,10 +160,12 @@ public sealed class GossipPoolTests
             );
             foreach (var member in members[..2])
             {
-                var asked = await NextAsync<SerfEvent.Asked>(world, member);
-                Assert.Equal([7], asked.Payload);
-                Assert.Null(await member.Pool.AnswerAsync(asked.Ticket, [8], CancellationToken.None));
-                Assert.NotNull(await member.Pool.AnswerAsync(asked.Ticket, new byte[2000], CancellationToken.None));
+                var requested = await NextAsync<SerfEvent.QueryReceived>(world, member);
+                Assert.Equal([7], requested.Payload);
+                Assert.Null(await member.Pool.RespondAsync(requested.Ticket, [8], CancellationToken.None));
+                Assert.NotNull(
+                    await member.Pool.RespondAsync(requested.Ticket, new byte[2000], CancellationToken.None)
+                );
             }
 
             var outcome = await all;
@@ -171,13 +173,13 @@ public sealed class GossipPoolTests
             Assert.Equal(["node-1", "node-2", "node-3"], outcome.Acks.Order(StringComparer.Ordinal));
             Assert.Equal(
                 ["node-1", "node-2"],
-                outcome.Answers.Select(static it => it.Key).Order(StringComparer.Ordinal)
+                outcome.Responses.Select(static it => it.Key).Order(StringComparer.Ordinal)
             );
             await world.PassAsync(TimeSpan.FromSeconds(1));
-            var late = await NextAsync<SerfEvent.Asked>(world, members[2]);
+            var late = await NextAsync<SerfEvent.QueryReceived>(world, members[2]);
             Assert.Equal(
                 "response is past the deadline",
-                await members[2].Pool.AnswerAsync(late.Ticket, [9], CancellationToken.None)
+                await members[2].Pool.RespondAsync(late.Ticket, [9], CancellationToken.None)
             );
         });
 
@@ -189,7 +191,7 @@ public sealed class GossipPoolTests
                 3,
                 options => options with { Member = options.Member with { Tags = Tags("name", options.Member.Name) } }
             );
-            var byName = await AskAsync(
+            var byName = await RequestAsync(
                 members[0],
                 new PoolQuery
                 {
@@ -199,7 +201,7 @@ public sealed class GossipPoolTests
                 }
             );
             Assert.Equal(["node-2"], byName.Acks);
-            var byTag = await AskAsync(
+            var byTag = await RequestAsync(
                 members[0],
                 new PoolQuery
                 {
@@ -209,7 +211,7 @@ public sealed class GossipPoolTests
                 }
             );
             Assert.Equal(["node-1", "node-3"], byTag.Acks.Order(StringComparer.Ordinal));
-            var large = await AskAsync(members[0], new PoolQuery { Name = "who", Payload = new byte[2000] });
+            var large = await RequestAsync(members[0], new PoolQuery { Name = "who", Payload = new byte[2000] });
             Assert.Equal("query exceeds limit of 1024 bytes", large.Error);
         });
 
@@ -370,8 +372,8 @@ public sealed class GossipPoolTests
             await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
                 members[0].Pool.QueryAsync(new PoolQuery { Name = "who" }, impatient.Token).AsTask()
             );
-            var answered = await AskAsync(members[0], new PoolQuery { Name = "who", WantsAcks = true });
-            Assert.Equal(2, answered.Acks.Count);
+            var responded = await RequestAsync(members[0], new PoolQuery { Name = "who", WantsAcks = true });
+            Assert.Equal(2, responded.Acks.Count);
         });
 
     [Fact]
@@ -442,7 +444,7 @@ public sealed class GossipPoolTests
 
     private static System.Net.IPAddress PoolAddress(int number) => new([10, 0, 0, (byte)number]);
 
-    private static Task<QueryResult> AskAsync(PoolMember member, PoolQuery query) =>
+    private static Task<QueryResult> RequestAsync(PoolMember member, PoolQuery query) =>
         member.Pool.QueryAsync(query, CancellationToken.None).AsTask();
 
     private static async Task<T> NextAsync<T>(PoolWorld world, PoolMember member)

@@ -49,13 +49,13 @@ public sealed class MessageStreamTests
                 new byte[50_000]
             );
             var codec = new StreamCodec(options, new SeededEntropy(new Random(1)));
-            byte[] bytes = [.. codec.Seal(SwimMessageCodec.Encode(state), isAnswer: false), 1, 2, 3];
+            byte[] bytes = [.. codec.Seal(SwimMessageCodec.Encode(state), isResponse: false), 1, 2, 3];
             var budget = new ByteBudget(128 << 20);
             await using var stream = new Pieces(bytes, pieceMax);
             var read = Assert.IsType<SwimMessage.PushPull>(
                 await new MessageStream(codec, budget, IPAddress.Loopback, new AsyncSlots(1)).ReadAsync(
                     stream,
-                    isAnswer: false,
+                    isResponse: false,
                     Same,
                     CancellationToken.None
                 )
@@ -70,14 +70,14 @@ public sealed class MessageStreamTests
     public async Task Message_that_is_cut_off_at_any_byte_fails_and_releases_its_budget()
     {
         var codec = new StreamCodec(new LayerOptions(), new SeededEntropy(new Random(1)));
-        var bytes = codec.Seal(SwimMessageCodec.Encode(new SwimMessage.Ping(7, "node")), isAnswer: false);
+        var bytes = codec.Seal(SwimMessageCodec.Encode(new SwimMessage.Ping(7, "node")), isResponse: false);
         for (var length = 0; length < bytes.Length; length++)
         {
             var budget = new ByteBudget(128 << 20);
             await using var stream = new Pieces(bytes[..length], 3);
             await Assert.ThrowsAsync<TransportException>(() =>
                 new MessageStream(codec, budget, IPAddress.Loopback, new AsyncSlots(1))
-                    .ReadAsync(stream, isAnswer: false, Same, CancellationToken.None)
+                    .ReadAsync(stream, isResponse: false, Same, CancellationToken.None)
                     .AsTask()
             );
             Assert.Equal(0, budget.Held);
@@ -98,7 +98,7 @@ public sealed class MessageStreamTests
                 IPAddress.Loopback,
                 new AsyncSlots(1)
             )
-                .ReadAsync(stream, isAnswer: false, Same, CancellationToken.None)
+                .ReadAsync(stream, isResponse: false, Same, CancellationToken.None)
                 .AsTask()
         );
         Assert.Equal(0, budget.Held);
@@ -120,11 +120,14 @@ public sealed class MessageStreamTests
         using var held = new BudgetClaim(budget, IPAddress.Loopback, bytesFree: 0);
         Assert.True(held.TryResize(budgetBytes));
         var codec = new StreamCodec(Plain, new SeededEntropy(new Random(1)));
-        var bytes = codec.Seal(SwimMessageCodec.EncodeForStream(new SwimMessage.User(Noise(length))), isAnswer: false);
+        var bytes = codec.Seal(
+            SwimMessageCodec.EncodeForStream(new SwimMessage.User(Noise(length))),
+            isResponse: false
+        );
 
         var refusal = await Record.ExceptionAsync(() =>
             new MessageStream(codec, budget, IPAddress.Parse(from), new AsyncSlots(1))
-                .ReadAsync(new Pieces(bytes, bytes.Length), isAnswer: false, Same, CancellationToken.None)
+                .ReadAsync(new Pieces(bytes, bytes.Length), isResponse: false, Same, CancellationToken.None)
                 .AsTask()
         );
 
@@ -136,8 +139,8 @@ public sealed class MessageStreamTests
     {
         var slots = new AsyncSlots(1);
         var codec = new StreamCodec(new LayerOptions(), new SeededEntropy(new Random(1)));
-        var large = codec.Seal(SwimMessageCodec.EncodeForStream(new SwimMessage.User(Noise(4000))), isAnswer: false);
-        var small = codec.Seal(SwimMessageCodec.Encode(new SwimMessage.Ping(1, "node")), isAnswer: false);
+        var large = codec.Seal(SwimMessageCodec.EncodeForStream(new SwimMessage.User(Noise(4000))), isResponse: false);
+        var small = codec.Seal(SwimMessageCodec.Encode(new SwimMessage.Ping(1, "node")), isResponse: false);
         var held = new TaskCompletionSource<SwimMessage>();
         var first = ReadAsync(large, _ => new ValueTask<SwimMessage>(held.Task));
         var second = ReadAsync(large, Same);
@@ -149,7 +152,7 @@ public sealed class MessageStreamTests
 
         Task<SwimMessage> ReadAsync(byte[] bytes, Func<SwimMessage, ValueTask<SwimMessage>> handle) =>
             new MessageStream(codec, new ByteBudget(128 << 20), IPAddress.Loopback, slots)
-                .ReadAsync(new Pieces(bytes, bytes.Length), isAnswer: false, handle, CancellationToken.None)
+                .ReadAsync(new Pieces(bytes, bytes.Length), isResponse: false, handle, CancellationToken.None)
                 .AsTask();
     }
 

@@ -35,8 +35,8 @@ public sealed class PoolPeersTests
             {
                 await using var stream = await stranger.DialAsync(member.Address, CancellationToken.None);
                 await stream.WriteAsync(new byte[] { 77 }, CancellationToken.None);
-                var answer = await ReadAllAsync(stream);
-                var error = Assert.IsType<SwimMessage.Error>(NewCodec().Open(answer, isAnswer: true));
+                var response = await ReadAllAsync(stream);
+                var error = Assert.IsType<SwimMessage.Error>(NewCodec().Open(response, isResponse: true));
                 Assert.Equal("a stream that begins with 77", error.Text);
             }
 

@@ -18,11 +18,11 @@ public sealed class TunnelTests
         {
             var (tunnels, members) = await StartAsync(world);
 
-            var asked = await members[0]
+            var requested = await members[0]
                 .Pool.QueryAsync(new PoolQuery { Name = "q", WantsAcks = true }, CancellationToken.None);
             await world.PassAsync(TimeSpan.FromMinutes(1));
 
-            Assert.Equal(3, asked.Acks.Count);
+            Assert.Equal(3, requested.Acks.Count);
             // The seventh carries the first member's acknowledgement of its own query.
             Assert.Equal(7, tunnels.PacketTunnels);
             // A coordinate is learned only from the answer to a packet.
@@ -60,9 +60,9 @@ public sealed class TunnelTests
             tunnels.HangAll();
             await world.PassAsync(TimeSpan.FromMinutes(1));
 
-            var asked = await members[0]
+            var requested = await members[0]
                 .Pool.QueryAsync(new PoolQuery { Name = "q", WantsAcks = true }, CancellationToken.None);
-            Assert.True(asked.Acks.Count > 1);
+            Assert.True(requested.Acks.Count > 1);
             Assert.All(members, static it => Assert.Equal(3, it.Alive));
         });
 

@@ -63,14 +63,14 @@ public sealed class FloodTests
     public void Query_accepts_no_more_answers_than_the_pool_has_members()
     {
         var member = new GossipMember(_network, 1, SwimProfile.Lan);
-        Assert.Null(member.Step(new SerfInput.Ask(1, "who", null) { Timeout = TimeSpan.FromSeconds(5) }));
-        var asked = Assert.Single(member.Events.OfType<SerfEvent.Asked>()).Ticket;
+        Assert.Null(member.Step(new SerfInput.StartQuery(1, "who", null) { Timeout = TimeSpan.FromSeconds(5) }));
+        var requested = Assert.Single(member.Events.OfType<SerfEvent.QueryReceived>()).Ticket;
         for (var n = 0; n < 100; n++)
         {
-            Hear(member, new SerfMessage.QueryResponse(asked.Time, asked.Id, $"liar-{n}") { Payload = [1] });
+            Hear(member, new SerfMessage.QueryResponse(requested.Time, requested.Id, $"liar-{n}") { Payload = [1] });
         }
 
-        Assert.InRange(member.Events.OfType<SerfEvent.Answered>().Count(), 1, 2);
+        Assert.InRange(member.Events.OfType<SerfEvent.ResponseReceived>().Count(), 1, 2);
     }
 
     [Fact]

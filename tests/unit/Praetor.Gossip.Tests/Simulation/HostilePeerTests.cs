@@ -34,7 +34,7 @@ public sealed class HostilePeerTests
 
             if (round % 10 == 0 && TryDecode(ofStreams.Next(), isStream: true) is { } request)
             {
-                member.Answer(request);
+                member.Respond(request);
             }
 
             network.Run(TimeSpan.FromMilliseconds(20));
@@ -123,14 +123,14 @@ public sealed class HostilePeerTests
             .ToList();
         members[1].Join(members[0]);
         network.Run(TimeSpan.FromSeconds(5));
-        members[0].Step(new SerfInput.Ask(1, InternalQueries.UseKey, [7, 0xff, 0xff]));
+        members[0].Step(new SerfInput.StartQuery(1, InternalQueries.UseKey, [7, 0xff, 0xff]));
         network.Run(TimeSpan.FromSeconds(5));
 
         Assert.All(
-            members[0].Events.OfType<SerfEvent.Answered>(),
+            members[0].Events.OfType<SerfEvent.ResponseReceived>(),
             it => Assert.False(Assert.IsType<SerfMessage.KeyResponse>(SerfReader.Decode(it.Payload)).IsDone)
         );
-        Assert.Equal(2, members[0].Events.OfType<SerfEvent.Answered>().Count());
+        Assert.Equal(2, members[0].Events.OfType<SerfEvent.ResponseReceived>().Count());
     }
 
     private static SwimMessage? TryDecode(byte[] bytes, bool isStream)

@@ -285,7 +285,7 @@ public sealed class PoolTests
         var members = Joined(8, number => number % 2 == 0 ? "web" : "db");
         members[0]
             .Step(
-                new SerfInput.Ask(77, "uptime", null)
+                new SerfInput.StartQuery(77, "uptime", null)
                 {
                     Filters = [QueryFilter.OfTag("role", "^web$")],
                     WantsAcks = true,
@@ -295,9 +295,9 @@ public sealed class PoolTests
         _network.Run(TimeSpan.FromSeconds(1));
         foreach (var member in members)
         {
-            foreach (var asked in member.Events.OfType<SerfEvent.Asked>().ToList())
+            foreach (var requested in member.Events.OfType<SerfEvent.QueryReceived>().ToList())
             {
-                Assert.Null(member.Step(new SerfInput.Answer(asked.Ticket, [(byte)member.Number])));
+                Assert.Null(member.Step(new SerfInput.Response(requested.Ticket, [(byte)member.Number])));
             }
         }
 
@@ -305,9 +305,9 @@ public sealed class PoolTests
         var events = members[0].Events;
         string[] web = ["node-0", "node-2", "node-4", "node-6"];
         Assert.Equal(web, events.OfType<SerfEvent.Acknowledged>().Select(it => it.From).Order());
-        Assert.Equal(web, events.OfType<SerfEvent.Answered>().Select(it => it.From).Order());
+        Assert.Equal(web, events.OfType<SerfEvent.ResponseReceived>().Select(it => it.From).Order());
         Assert.Equal([new SerfEvent.QueryEnded(77)], events.OfType<SerfEvent.QueryEnded>());
-        Assert.Empty(members[1].Events.OfType<SerfEvent.Asked>());
+        Assert.Empty(members[1].Events.OfType<SerfEvent.QueryReceived>());
     }
 
     [Fact]
@@ -316,9 +316,9 @@ public sealed class PoolTests
         var options = new SerfOptions { Name = "n1", Address = GossipMember.AddressOf(1) };
         var core = new SerfCore(options, new Random(1), TimeSpan.Zero);
         var first = new SerfEffects();
-        core.Step(new SerfInput.Ask(1, "q", null) { WantsAcks = true }, TimeSpan.Zero, first);
+        core.Step(new SerfInput.StartQuery(1, "q", null) { WantsAcks = true }, TimeSpan.Zero, first);
         var second = new SerfEffects();
-        core.Step(new SerfInput.Ask(2, "q", null) { WantsAcks = true }, TimeSpan.Zero, second);
+        core.Step(new SerfInput.StartQuery(2, "q", null) { WantsAcks = true }, TimeSpan.Zero, second);
 
         Assert.Single(first.Swim.Packets);
         Assert.Contains(first.Events, it => it is SerfEvent.Member { Change: MemberChange.Joined });
@@ -330,17 +330,20 @@ public sealed class PoolTests
     public void Queries_and_answers_have_their_limits()
     {
         var members = Joined(2);
-        Assert.Equal("query exceeds limit of 1024 bytes", members[0].Step(new SerfInput.Ask(1, "q", new byte[1024])));
-        members[0].Step(new SerfInput.Ask(2, "q", null) { Timeout = TimeSpan.FromSeconds(1) });
+        Assert.Equal(
+            "query exceeds limit of 1024 bytes",
+            members[0].Step(new SerfInput.StartQuery(1, "q", new byte[1024]))
+        );
+        members[0].Step(new SerfInput.StartQuery(2, "q", null) { Timeout = TimeSpan.FromSeconds(1) });
         _network.Run(TimeSpan.FromMilliseconds(500));
-        var ticket = Assert.Single(members[1].Events.OfType<SerfEvent.Asked>()).Ticket;
+        var ticket = Assert.Single(members[1].Events.OfType<SerfEvent.QueryReceived>()).Ticket;
 
         Assert.Equal(
             "response exceeds limit of 1024 bytes",
-            members[1].Step(new SerfInput.Answer(ticket, new byte[1024]))
+            members[1].Step(new SerfInput.Response(ticket, new byte[1024]))
         );
         _network.Run(TimeSpan.FromSeconds(2));
-        Assert.Equal("response is past the deadline", members[1].Step(new SerfInput.Answer(ticket, null)));
+        Assert.Equal("response is past the deadline", members[1].Step(new SerfInput.Response(ticket, null)));
     }
 
     [Fact]
@@ -464,21 +467,29 @@ public sealed class PoolTests
         );
         foreach (var name in new[] { InternalQueries.InstallKey, InternalQueries.UseKey })
         {
-            members[0].Step(new SerfInput.Ask(1, name, SerfCodec.Encode(new SerfMessage.KeyRequest(fresh))));
+            members[0].Step(new SerfInput.StartQuery(1, name, SerfCodec.Encode(new SerfMessage.KeyRequest(fresh))));
             _network.Run(TimeSpan.FromSeconds(5));
         }
 
         members[0]
-            .Step(new SerfInput.Ask(2, InternalQueries.RemoveKey, SerfCodec.Encode(new SerfMessage.KeyRequest(fresh))));
+            .Step(
+                new SerfInput.StartQuery(
+                    2,
+                    InternalQueries.RemoveKey,
+                    SerfCodec.Encode(new SerfMessage.KeyRequest(fresh))
+                )
+            );
         members[0]
-            .Step(new SerfInput.Ask(3, InternalQueries.ListKeys, SerfCodec.Encode(new SerfMessage.KeyRequest([]))));
+            .Step(
+                new SerfInput.StartQuery(3, InternalQueries.ListKeys, SerfCodec.Encode(new SerfMessage.KeyRequest([])))
+            );
         _network.Run(TimeSpan.FromSeconds(5));
 
         Assert.All(rings, ring => Assert.Equal([fresh, old], ring.Keys));
-        var answers = members[0].Events.OfType<SerfEvent.Answered>().ToLookup(it => it.Request);
-        Assert.All(answers[2], it => Assert.Equal("Removing the primary key is not allowed", KeyResponse(it).Text));
-        Assert.All(answers[3], it => Assert.Equal(Convert.ToBase64String(fresh), KeyResponse(it).PrimaryKey));
-        Assert.Equal(3, answers[3].Count());
+        var responses = members[0].Events.OfType<SerfEvent.ResponseReceived>().ToLookup(it => it.Request);
+        Assert.All(responses[2], it => Assert.Equal("Removing the primary key is not allowed", KeyResponse(it).Text));
+        Assert.All(responses[3], it => Assert.Equal(Convert.ToBase64String(fresh), KeyResponse(it).PrimaryKey));
+        Assert.Equal(3, responses[3].Count());
     }
 
     [Theory]
@@ -524,8 +535,8 @@ public sealed class PoolTests
         return trace;
     }
 
-    private static SerfMessage.KeyResponse KeyResponse(SerfEvent.Answered answer) =>
-        Assert.IsType<SerfMessage.KeyResponse>(SerfReader.Decode(answer.Payload));
+    private static SerfMessage.KeyResponse KeyResponse(SerfEvent.ResponseReceived response) =>
+        Assert.IsType<SerfMessage.KeyResponse>(SerfReader.Decode(response.Payload));
 
     private static WireMap<string> Tags(string name, string value) => WireMap.From([KeyValuePair.Create(name, value)]);
 

@@ -40,7 +40,7 @@ internal sealed class SwimBench : ISwimDelegate
 
     public List<StreamOpen> Streams { get; } = [];
 
-    public List<StreamAnswer> Answers { get; } = [];
+    public List<StreamResponse> Answers { get; } = [];
 
     public List<JoinEnd> Joins { get; } = [];
 
@@ -106,7 +106,7 @@ internal sealed class SwimBench : ISwimDelegate
         Core.Step(input, Now, _effects);
         Packets.AddRange(_effects.Packets);
         Streams.AddRange(_effects.Streams);
-        Answers.AddRange(_effects.Answers);
+        Answers.AddRange(_effects.Responses);
         Joins.AddRange(_effects.Joins);
         Notices.AddRange(_effects.Notices);
         _effects.Clear();

@@ -21,9 +21,9 @@ public sealed class CapturedFrameTests
         Assert.NotEmpty(frames);
         foreach (var frame in frames)
         {
-            var isAnswer = frame.Kind == FrameKind.Answer;
+            var isResponse = frame.Kind == FrameKind.Response;
             var messages =
-                frame.Kind == FrameKind.Packet ? packets.Open(frame.Raw) : [streams.Open(frame.Raw, isAnswer)];
+                frame.Kind == FrameKind.Packet ? packets.Open(frame.Raw) : [streams.Open(frame.Raw, isResponse)];
             var encoded = messages.Select(message => Encode(message, frame.Kind)).ToList();
 
             if (frame.Messages.Length > 0)
@@ -39,9 +39,9 @@ public sealed class CapturedFrameTests
     {
         foreach (var frame in Capture.Frames(pool).Where(frame => frame.Kind != FrameKind.Packet))
         {
-            var isAnswer = frame.Kind == FrameKind.Answer;
-            Assert.Equal(frame.Raw.Length, new StreamExtent(isAnswer).Measure(frame.Raw));
-            var piecemeal = new StreamExtent(isAnswer);
+            var isResponse = frame.Kind == FrameKind.Response;
+            Assert.Equal(frame.Raw.Length, new StreamExtent(isResponse).Measure(frame.Raw));
+            var piecemeal = new StreamExtent(isResponse);
             for (var length = 0; length < frame.Raw.Length; length++)
             {
                 Assert.InRange(piecemeal.Measure(frame.Raw.AsSpan(0, length)), length + 1, frame.Raw.Length);
@@ -52,8 +52,8 @@ public sealed class CapturedFrameTests
                 continue;
             }
 
-            Assert.Equal(message.Length, new StreamExtent(isAnswer: true).Measure(message));
-            piecemeal = new StreamExtent(isAnswer: true);
+            Assert.Equal(message.Length, new StreamExtent(isResponse: true).Measure(message));
+            piecemeal = new StreamExtent(isResponse: true);
             for (var length = 0; length < message.Length; length++)
             {
                 Assert.InRange(piecemeal.Measure(message.AsSpan(0, length)), length + 1, message.Length);
@@ -86,7 +86,7 @@ public sealed class CapturedFrameTests
         var codec = new StreamCodec(Capture.Options(pool), new SeededEntropy(new Random(1)));
         foreach (var frame in Capture.Frames(pool).Where(frame => frame.Kind != FrameKind.Packet))
         {
-            Assert.Equal(frame.Raw, codec.Seal(frame.Messages[0], frame.Kind == FrameKind.Answer));
+            Assert.Equal(frame.Raw, codec.Seal(frame.Messages[0], frame.Kind == FrameKind.Response));
         }
     }
 

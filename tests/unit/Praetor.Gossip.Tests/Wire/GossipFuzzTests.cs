@@ -64,11 +64,11 @@ public sealed class GossipFuzzTests
             [.. corpus],
             bytes =>
             {
-                var needed = new StreamExtent(isAnswer: false).Measure(bytes);
+                var needed = new StreamExtent(isResponse: false).Measure(bytes);
                 Assert.True(needed > 0);
                 if (needed <= bytes.Length)
                 {
-                    codec.Open(bytes.AsSpan(0, needed), isAnswer: false);
+                    codec.Open(bytes.AsSpan(0, needed), isResponse: false);
                 }
             },
             StreamBytesMax

@@ -56,10 +56,10 @@ public sealed class LayerTests
         var quiet = new LayerOptions { Keyring = Ring(KeyA), VerifiesOutgoing = false };
 
         var packet = Codec(quiet).Seal([Message], withChecksum: false);
-        var stream = new StreamCodec(quiet, new SeededEntropy(new Random(1))).Seal(Message, isAnswer: false);
+        var stream = new StreamCodec(quiet, new SeededEntropy(new Random(1))).Seal(Message, isResponse: false);
 
         Assert.Single(Codec(new LayerOptions()).Open(packet));
-        Assert.IsType<SwimMessage.Ping>(Streams(new LayerOptions()).Open(stream, isAnswer: false));
+        Assert.IsType<SwimMessage.Ping>(Streams(new LayerOptions()).Open(stream, isResponse: false));
     }
 
     [Fact]
@@ -68,16 +68,16 @@ public sealed class LayerTests
         var plain = new LayerOptions();
         var encrypted = new LayerOptions { Keyring = Ring(KeyA) };
 
-        var fromPlain = Streams(plain).Seal(Message, isAnswer: false);
-        var fromEncrypted = Streams(encrypted).Seal(Message, isAnswer: false);
+        var fromPlain = Streams(plain).Seal(Message, isResponse: false);
+        var fromEncrypted = Streams(encrypted).Seal(Message, isResponse: false);
 
         Assert.Equal(
             "Encryption is configured but remote state is not encrypted",
-            Assert.Throws<GossipFormatException>(() => Streams(encrypted).Open(fromPlain, isAnswer: false)).Message
+            Assert.Throws<GossipFormatException>(() => Streams(encrypted).Open(fromPlain, isResponse: false)).Message
         );
         Assert.Equal(
             "Remote state is encrypted and encryption is not configured",
-            Assert.Throws<GossipFormatException>(() => Streams(plain).Open(fromEncrypted, isAnswer: false)).Message
+            Assert.Throws<GossipFormatException>(() => Streams(plain).Open(fromEncrypted, isResponse: false)).Message
         );
     }
 
@@ -138,7 +138,7 @@ public sealed class LayerTests
                     GossipFault.TooLarge,
                     Assert
                         .Throws<GossipFormatException>(() =>
-                            new StreamExtent(isAnswer: true).Measure(Convert.FromHexString(claim))
+                            new StreamExtent(isResponse: true).Measure(Convert.FromHexString(claim))
                         )
                         .Fault
                 )

@@ -18,10 +18,10 @@ public sealed class AclEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "");
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
-        using var answer = await agent.Client.SendAsync(request, TestContext.Current.CancellationToken);
+        using var response = await agent.Client.SendAsync(request, TestContext.Current.CancellationToken);
 
-        Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
-        Assert.Equal("ACL support disabled", await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+        Assert.Equal("ACL support disabled", await response.Content.ReadAsStringAsync());
     }
 
     [Fact]

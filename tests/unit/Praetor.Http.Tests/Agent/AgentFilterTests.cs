@@ -55,7 +55,7 @@ public sealed class AgentFilterTests
 
     private static async Task<(HttpStatusCode Status, string Text)> GetAsync(ScriptedAgent agent, string path)
     {
-        using var answer = await agent.Client.GetAsync($"/v1/agent/{path}");
-        return (answer.StatusCode, await answer.Content.ReadAsStringAsync());
+        using var response = await agent.Client.GetAsync($"/v1/agent/{path}");
+        return (response.StatusCode, await response.Content.ReadAsStringAsync());
     }
 }

@@ -19,9 +19,9 @@ public sealed class AgentMembershipEndpointsTests
     public async Task Members_endpoint_validates_its_parameters(string query, HttpStatusCode status)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync("/v1/agent/members" + query);
+        using var response = await agent.Client.GetAsync("/v1/agent/members" + query);
 
-        Assert.Equal(status, answer.StatusCode);
+        Assert.Equal(status, response.StatusCode);
     }
 
     [Theory]
@@ -38,10 +38,10 @@ public sealed class AgentMembershipEndpointsTests
     public async Task Failed_membership_operation_is_answered_in_Consuls_words(string path, string words)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.PutAsync("/v1/agent/" + path, null);
+        using var response = await agent.Client.PutAsync("/v1/agent/" + path, null);
 
-        Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
-        Assert.Equal(words, await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.InternalServerError, response.StatusCode);
+        Assert.Equal(words, await response.Content.ReadAsStringAsync());
     }
 
     [Fact]

@@ -40,11 +40,11 @@ public sealed class AgentMetricsEndpointsTests
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
         using var stopping = new CancellationTokenSource();
         var loop = agent.Telemetry.RunAsync(stopping.Token);
-        using var answer = await agent.Client.GetAsync(
+        using var response = await agent.Client.GetAsync(
             "/v1/agent/metrics/stream",
             HttpCompletionOption.ResponseHeadersRead
         );
-        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync());
+        using var lines = new StreamReader(await response.Content.ReadAsStreamAsync());
         var first = lines.ReadLineAsync();
         while (!first.IsCompleted)
         {
@@ -71,25 +71,25 @@ public sealed class AgentMetricsEndpointsTests
         await using var agent = await ScriptedAgent.StartAsync(Enabled, Unasked);
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/agent/metrics" + query);
         request.Headers.TryAddWithoutValidation("Accept", accept);
-        using var answer = await agent.Client.SendAsync(request);
+        using var response = await agent.Client.SendAsync(request);
 
         Assert.Equal(
             MediaTypeHeaderValue.Parse("text/plain; version=0.0.4; charset=utf-8"),
-            answer.Content.Headers.ContentType
+            response.Content.Headers.ContentType
         );
-        Assert.Contains("# TYPE consul_api_http summary\n", await answer.Content.ReadAsStringAsync());
+        Assert.Contains("# TYPE consul_api_http summary\n", await response.Content.ReadAsStringAsync());
     }
 
     [Fact]
     public async Task Prometheus_gets_an_empty_answer_and_the_reason_without_a_retention_time()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync("/v1/agent/metrics?format=prometheus");
+        using var response = await agent.Client.GetAsync("/v1/agent/metrics?format=prometheus");
 
         const string Reason = "Prometheus is not enabled since its retention time is not positive";
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        Assert.Equal("", await answer.Content.ReadAsStringAsync());
-        Assert.Equal(Reason, Assert.Single(answer.Headers.GetValues("X-Consul-Reason")));
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal("", await response.Content.ReadAsStringAsync());
+        Assert.Equal(Reason, Assert.Single(response.Headers.GetValues("X-Consul-Reason")));
     }
 
     private static string Compact(JsonElement element) =>

@@ -10,12 +10,12 @@ public sealed class AgentMonitorEndpointsTests
     public async Task Lines_from_the_level_on_are_streamed_until_the_agent_stops()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync(
+        using var response = await agent.Client.GetAsync(
             "/v1/agent/monitor?loglevel=warn&logjson",
             HttpCompletionOption.ResponseHeadersRead
         );
-        Assert.Null(answer.Content.Headers.ContentType);
-        using var lines = new StreamReader(await answer.Content.ReadAsStreamAsync());
+        Assert.Null(response.Content.Headers.ContentType);
+        using var lines = new StreamReader(await response.Content.ReadAsStreamAsync());
 
         agent.Log.Offer(LogLevel.Information, static _ => "too low\n");
         agent.Log.Offer(LogLevel.Warning, static asJson => asJson ? "{}\n" : "text\n");
@@ -32,9 +32,12 @@ public sealed class AgentMonitorEndpointsTests
     public async Task An_unknown_level_is_refused(string level, string text)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync($"/v1/agent/monitor?loglevel={level}");
+        using var response = await agent.Client.GetAsync($"/v1/agent/monitor?loglevel={level}");
 
-        Assert.Equal((HttpStatusCode.BadRequest, text), (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
+        Assert.Equal(
+            (HttpStatusCode.BadRequest, text),
+            (response.StatusCode, await response.Content.ReadAsStringAsync())
+        );
     }
 
     private static object Unasked(object request) => throw new InvalidOperationException($"asked {request}");

@@ -36,9 +36,9 @@ public sealed class HealthEndpointsTests
         var list = new InstanceList([.. Instances.Select(it => it with { Checks = checks })]);
         await using var agent = await ScriptedAgent.StartAsync("", _ => new IndexedCheckServiceNodes { Nodes = list });
 
-        using var answer = await agent.Client.GetAsync("/v1/health/service/web");
+        using var response = await agent.Client.GetAsync("/v1/health/service/web");
 
-        Assert.Equal(isChunked, answer.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
+        Assert.Equal(isChunked, response.EnsureSuccessStatusCode().Headers.TransferEncodingChunked);
     }
 
     [Fact]
@@ -56,9 +56,12 @@ public sealed class HealthEndpointsTests
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/health/service/web");
             request.Headers.AcceptEncoding.ParseAdd("gzip");
-            using var answer = await agent.Client.SendAsync(request);
-            Assert.Equal(["gzip"], answer.Content.Headers.ContentEncoding);
-            await using var gzip = new GZipStream(await answer.Content.ReadAsStreamAsync(), CompressionMode.Decompress);
+            using var response = await agent.Client.SendAsync(request);
+            Assert.Equal(["gzip"], response.Content.Headers.ContentEncoding);
+            await using var gzip = new GZipStream(
+                await response.Content.ReadAsStreamAsync(),
+                CompressionMode.Decompress
+            );
             using var reader = new StreamReader(gzip);
             Assert.Equal(plain, await reader.ReadToEndAsync());
         }

@@ -34,10 +34,10 @@ public sealed class CoordinateEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("disable_coordinates = true", Unasked);
         using var request = new HttpRequestMessage(new HttpMethod(method), path);
-        using var answer = await agent.Client.SendAsync(request);
+        using var response = await agent.Client.SendAsync(request);
 
-        Assert.Equal(HttpStatusCode.Unauthorized, answer.StatusCode);
-        Assert.Equal("Coordinate support disabled", await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Unauthorized, response.StatusCode);
+        Assert.Equal("Coordinate support disabled", await response.Content.ReadAsStringAsync());
     }
 
     [Theory]
@@ -50,23 +50,23 @@ public sealed class CoordinateEndpointsTests
     public async Task Segment_parameter_filters_the_coordinates(string path, int count)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => Known);
-        using var answer = await agent.Client.GetAsync(path);
-        var text = await answer.Content.ReadAsStringAsync();
+        using var response = await agent.Client.GetAsync(path);
+        var text = await response.Content.ReadAsStringAsync();
 
         Assert.Equal(count, text.Split("\"n1\"").Length - 1);
         Assert.StartsWith("[", text, StringComparison.Ordinal);
-        Assert.Equal("7", Assert.Single(answer.Headers.GetValues("X-Consul-Index")));
+        Assert.Equal("7", Assert.Single(response.Headers.GetValues("X-Consul-Index")));
     }
 
     [Fact]
     public async Task Node_without_a_coordinate_gets_404_without_an_index_header()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => Known with { Coordinates = [] });
-        using var answer = await agent.Client.GetAsync("/v1/coordinate/node/n1");
+        using var response = await agent.Client.GetAsync("/v1/coordinate/node/n1");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.False(answer.Headers.Contains("X-Consul-Index"));
-        Assert.Equal("", await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.False(response.Headers.Contains("X-Consul-Index"));
+        Assert.Equal("", await response.Content.ReadAsStringAsync());
     }
 
     /// <summary>Most clients accept gzip, and Consul's answer to them has the headers that it sets after the status.</summary>
@@ -75,11 +75,11 @@ public sealed class CoordinateEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => Known with { Coordinates = [] });
         agent.Client.DefaultRequestHeaders.Add("Accept-Encoding", "gzip");
-        using var answer = await agent.Client.GetAsync("/v1/coordinate/node/n1");
+        using var response = await agent.Client.GetAsync("/v1/coordinate/node/n1");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal("7", Assert.Single(answer.Headers.GetValues("X-Consul-Index")));
-        Assert.Equal("true", Assert.Single(answer.Headers.GetValues("X-Consul-Knownleader")));
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal("7", Assert.Single(response.Headers.GetValues("X-Consul-Index")));
+        Assert.Equal("true", Assert.Single(response.Headers.GetValues("X-Consul-Knownleader")));
     }
 
     [Theory]
@@ -90,9 +90,9 @@ public sealed class CoordinateEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new EmptyReply());
         using var content = new StringContent(body, Encoding.UTF8, "application/json");
-        using var answer = await agent.Client.PutAsync("/v1/coordinate/update" + query, content);
+        using var response = await agent.Client.PutAsync("/v1/coordinate/update" + query, content);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         var request = Assert.IsType<CoordinateUpdateRequest>(Assert.Single(agent.Requests));
         Assert.Equal((wanted, "n1"), (request.Datacenter, request.Node));
     }
@@ -101,7 +101,7 @@ public sealed class CoordinateEndpointsTests
     public async Task Read_passes_its_wait_and_consistency_options_to_the_server()
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => Known);
-        using var answer = await agent.Client.GetAsync("/v1/coordinate/node/n1?index=5&wait=2s&stale&dc=dc2");
+        using var response = await agent.Client.GetAsync("/v1/coordinate/node/n1?index=5&wait=2s&stale&dc=dc2");
 
         var request = Assert.IsType<NodeSpecificRequest>(Assert.Single(agent.Requests));
         Assert.Equal(("n1", 5UL, true), (request.Node, request.MinQueryIndex, request.AllowStale));

@@ -15,19 +15,19 @@ public sealed class EventEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new EventFireResponse());
         using var content = new StringContent("v1.2", Encoding.UTF8, "text/plain");
-        using var answer = await agent.Client.PutAsync(
+        using var response = await agent.Client.PutAsync(
             "/v1/event/fire/dep%20loy?node=al&service=web&tag=v1&dc=dc2&token=secret",
             content
         );
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        Assert.False(answer.Headers.Contains("X-Consul-Index"));
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.False(response.Headers.Contains("X-Consul-Index"));
         var request = Assert.IsType<EventFireRequest>(Assert.Single(agent.Requests));
         Assert.Equal(("dep loy", "dc2", "secret"), (request.Name, request.Datacenter, request.Token));
         var it = UserEventCodec.Decode(request.Payload, 0);
         Assert.Equal(("dep loy", "al", "web", "v1"), (it.Name, it.NodeFilter, it.ServiceFilter, it.TagFilter));
         Assert.Equal("v1.2"u8.ToArray(), it.Payload);
-        Assert.Contains(it.ID, await answer.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Contains(it.ID, await response.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -38,7 +38,7 @@ public sealed class EventEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new EventFireResponse());
         agent.Client.DefaultRequestHeaders.Add(header, value);
-        using var answer = await agent.Client.PutAsync("/v1/event/fire/deploy", null);
+        using var response = await agent.Client.PutAsync("/v1/event/fire/deploy", null);
 
         Assert.Equal(token, Assert.IsType<EventFireRequest>(Assert.Single(agent.Requests)).Token);
     }
@@ -50,10 +50,10 @@ public sealed class EventEndpointsTests
             "",
             static _ => new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.PermissionDenied)
         );
-        using var answer = await agent.Client.PutAsync("/v1/event/fire/x", null);
+        using var response = await agent.Client.PutAsync("/v1/event/fire/x", null);
 
-        Assert.Equal(HttpStatusCode.Forbidden, answer.StatusCode);
-        Assert.Equal("Permission denied", await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.Forbidden, response.StatusCode);
+        Assert.Equal("Permission denied", await response.Content.ReadAsStringAsync());
     }
 
     [Fact]
@@ -83,10 +83,10 @@ public sealed class EventEndpointsTests
     public async Task Client_waits_no_longer_than_it_asks_and_the_agent_allows(string config, string wait)
     {
         await using var agent = await ScriptedAgent.StartAsync(config, static _ => new EventFireResponse());
-        using var answer = await agent.Client.GetAsync($"/v1/event/list?index=1&{wait}");
+        using var response = await agent.Client.GetAsync($"/v1/event/list?index=1&{wait}");
 
-        Assert.Equal("[]", await answer.Content.ReadAsStringAsync());
-        Assert.Equal("1", Assert.Single(answer.Headers.GetValues("X-Consul-Index")));
+        Assert.Equal("[]", await response.Content.ReadAsStringAsync());
+        Assert.Equal("1", Assert.Single(response.Headers.GetValues("X-Consul-Index")));
     }
 
     private static void Tell(ScriptedAgent agent, ulong time, string name, string id)

@@ -22,9 +22,9 @@ public sealed class EncodedOnceTests
             return check;
         });
         var check = new HealthCheck { Output = new string('a', outputLength) };
-        var answer = new ArrayBufferWriter<byte>();
+        var response = new ArrayBufferWriter<byte>();
 
-        using (var json = new Utf8JsonWriter(answer, GoJson.Compact))
+        using (var json = new Utf8JsonWriter(response, GoJson.Compact))
         {
             json.WriteStartArray();
             encoded.Write(json, check);
@@ -33,7 +33,7 @@ public sealed class EncodedOnceTests
             json.WriteEndArray();
         }
 
-        Assert.Equal(GoJson.EncodeList([check, check, check], GoJson.Compact), answer.WrittenSpan.ToArray());
+        Assert.Equal(GoJson.EncodeList([check, check, check], GoJson.Compact), response.WrittenSpan.ToArray());
         Assert.Equal(encodings, count);
     }
 }

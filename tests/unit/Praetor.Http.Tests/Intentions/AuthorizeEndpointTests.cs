@@ -29,30 +29,30 @@ public sealed class AuthorizeEndpointTests
                 ],
             }
         );
-        using var answer = await AuthorizeAsync(agent, partition);
-        Assert.Equal(expected, (await answer.Content.ReadAsStringAsync()).Trim());
-        Assert.False(answer.Headers.Contains("X-Cache"));
+        using var response = await AuthorizeAsync(agent, partition);
+        Assert.Equal(expected, (await response.Content.ReadAsStringAsync()).Trim());
+        Assert.False(response.Headers.Contains("X-Cache"));
     }
 
     [Fact]
     public async Task Reply_without_a_match_does_not_count_as_no_intentions()
     {
         await using var agent = await ScriptedAgent.StartAsync(NoCache, static _ => new IndexedIntentionMatches());
-        using var answer = await AuthorizeAsync(agent, "");
-        Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
+        using var response = await AuthorizeAsync(agent, "");
+        Assert.Equal(HttpStatusCode.InternalServerError, response.StatusCode);
     }
 
     /// <summary>Bug: a client agent under servers of Consul 1.7 allowed every connection, because they match only names with a namespace.</summary>
     [Fact]
     public async Task Questions_about_intentions_name_the_namespace()
     {
-        var asked = new List<string?>();
+        var requested = new List<string?>();
         await using var agent = await ScriptedAgent.StartAsync(
             NoCache,
             request =>
             {
                 var query = (IntentionQueryRequest)request;
-                asked.AddRange(
+                requested.AddRange(
                     query.Check is { } ends ? [ends.SourceNS, ends.DestinationNS] : [query.Match?.Entries?[0].Namespace]
                 );
                 return query.Check is null ? new IndexedIntentionMatches() : new IntentionCheckResponse();
@@ -63,7 +63,7 @@ public sealed class AuthorizeEndpointTests
         using var matched = await agent.Client.GetAsync("/v1/connect/intentions/match?by=source&name=web");
         using var decided = await agent.Client.GetAsync("/v1/connect/intentions/check?source=web&destination=db");
 
-        Assert.Equal(["default", "default", "default", "default"], asked);
+        Assert.Equal(["default", "default", "default", "default"], requested);
     }
 
     private static async Task<HttpResponseMessage> AuthorizeAsync(ScriptedAgent agent, string partition)

@@ -27,16 +27,16 @@ public sealed class EntryJsonTests
             Entry("e", 0),
         ];
         await using var server = await RunningServer.StartAsync([
-            new Route("/v1/entries", ["GET"], exchange => EntryJson.AnswerAsync(exchange, entries)),
+            new Route("/v1/entries", ["GET"], exchange => EntryJson.RespondAsync(exchange, entries)),
         ]);
         using var client = new HttpClient(
             new SocketsHttpHandler { AutomaticDecompression = encoding.Length > 0 ? DecompressionMethods.GZip : 0 }
         );
 
-        var answer = await client.GetByteArrayAsync($"http://{server.Address}/v1/entries{query}");
+        var response = await client.GetByteArrayAsync($"http://{server.Address}/v1/entries{query}");
 
         var expected = GoJson.EncodeList(entries, query.Length > 0 ? GoJson.Pretty : GoJson.Compact);
-        Assert.Equal(query.Length > 0 ? [.. expected, (byte)'\n'] : expected, answer);
+        Assert.Equal(query.Length > 0 ? [.. expected, (byte)'\n'] : expected, response);
     }
 
     private static DirEntry Entry(string key, int length)

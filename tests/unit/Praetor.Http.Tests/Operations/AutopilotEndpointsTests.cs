@@ -11,12 +11,12 @@ public sealed class AutopilotEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => true);
         using var body = new StringContent("{}");
-        using var answer = await agent.Client.PutAsync("/v1/operator/autopilot/configuration?cas=", body);
+        using var response = await agent.Client.PutAsync("/v1/operator/autopilot/configuration?cas=", body);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Equal(
             "Error parsing cas value: strconv.ParseUint: parsing \"\": invalid syntax",
-            await answer.Content.ReadAsStringAsync()
+            await response.Content.ReadAsStringAsync()
         );
         Assert.Empty(agent.Requests);
     }

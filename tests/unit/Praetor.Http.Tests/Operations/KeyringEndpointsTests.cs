@@ -18,9 +18,9 @@ public sealed class KeyringEndpointsTests
     public async Task Each_HTTP_method_maps_to_its_keyring_operation(string method, string operation)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new KeyringResponses());
-        using var answer = await SendAsync(agent, method, "?relay-factor=5&token=secret");
+        using var response = await SendAsync(agent, method, "?relay-factor=5&token=secret");
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         var request = Assert.IsType<KeyringRequest>(Assert.Single(agent.Requests));
         Assert.Equal((operation, 5, "secret"), (request.Operation, request.RelayFactor, request.Token));
         Assert.Equal(operation == "list" ? "" : Key, request.Key);
@@ -35,10 +35,10 @@ public sealed class KeyringEndpointsTests
     public async Task Invalid_parameters_are_refused_without_calling_a_server(string method, string query, string words)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new KeyringResponses());
-        using var answer = await SendAsync(agent, method, query);
+        using var response = await SendAsync(agent, method, query);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Equal(words, await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal(words, await response.Content.ReadAsStringAsync());
         Assert.Empty(agent.Requests);
     }
 
@@ -62,13 +62,13 @@ public sealed class KeyringEndpointsTests
                 ],
             }
         );
-        using var answer = await SendAsync(agent, "POST", "");
+        using var response = await SendAsync(agent, "POST", "");
 
-        Assert.Equal(HttpStatusCode.InternalServerError, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.InternalServerError, response.StatusCode);
         Assert.Equal(
             "3 errors occurred:\n\t* dc1 (LAN) error: 1/2 nodes reported failure\n\t* n2: no\n"
                 + "\t* dc2 (LAN) error: No path to datacenter\n\n",
-            await answer.Content.ReadAsStringAsync()
+            await response.Content.ReadAsStringAsync()
         );
     }
 

@@ -24,11 +24,11 @@ public sealed class PreparedQueryEndpointsTests
             request.Headers.Add("X-Forwarded-For", forwarded);
         }
 
-        using var answer = await agent.Client.SendAsync(request);
+        using var response = await agent.Client.SendAsync(request);
 
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        var asked = Assert.IsType<PreparedQueryExecuteRequest>(Assert.Single(agent.Requests));
-        Assert.Equal(("a/b", 3, true), (asked.QueryIDOrName, asked.Limit, asked.Connect));
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        var requested = Assert.IsType<PreparedQueryExecuteRequest>(Assert.Single(agent.Requests));
+        Assert.Equal(("a/b", 3, true), (requested.QueryIDOrName, requested.Limit, requested.Connect));
         Assert.Equal(
             new QuerySource
             {
@@ -36,9 +36,9 @@ public sealed class PreparedQueryEndpointsTests
                 Node = "_ip",
                 IP = address,
             },
-            asked.Source
+            requested.Source
         );
-        Assert.Equal(new QuerySource { Datacenter = "dc1", Node = "alpha" }, asked.Agent);
+        Assert.Equal(new QuerySource { Datacenter = "dc1", Node = "alpha" }, requested.Agent);
     }
 
     [Theory]
@@ -55,9 +55,9 @@ public sealed class PreparedQueryEndpointsTests
     public async Task A_parameter_of_another_type_is_refused(string parameter, HttpStatusCode status, string words)
     {
         await using var agent = await StartAsync();
-        using var answer = await agent.Client.GetAsync($"/v1/query/a/execute?{parameter}");
+        using var response = await agent.Client.GetAsync($"/v1/query/a/execute?{parameter}");
 
-        Assert.Equal((status, words), (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
+        Assert.Equal((status, words), (response.StatusCode, await response.Content.ReadAsStringAsync()));
         Assert.Empty(agent.Requests);
     }
 

@@ -18,11 +18,14 @@ public sealed class ProfileEndpointsTests
     public async Task Profiles_are_served_without_the_headers_of_the_API(string name, string type)
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync("/debug/pprof/" + name);
+        using var response = await agent.Client.GetAsync("/debug/pprof/" + name);
 
-        Assert.Equal((HttpStatusCode.OK, type), (answer.StatusCode, answer.Content.Headers.ContentType!.ToString()));
-        Assert.Equal("nosniff", answer.Headers.GetValues("X-Content-Type-Options").Single());
-        Assert.False(answer.Headers.Contains("X-Consul-Default-Acl-Policy"));
+        Assert.Equal(
+            (HttpStatusCode.OK, type),
+            (response.StatusCode, response.Content.Headers.ContentType!.ToString())
+        );
+        Assert.Equal("nosniff", response.Headers.GetValues("X-Content-Type-Options").Single());
+        Assert.False(response.Headers.Contains("X-Consul-Default-Acl-Policy"));
     }
 
     [Fact]
@@ -52,20 +55,20 @@ public sealed class ProfileEndpointsTests
     public async Task An_unknown_profile_is_refused_as_by_Go()
     {
         await using var agent = await ScriptedAgent.StartAsync("", Unasked);
-        using var answer = await agent.Client.GetAsync("/debug/pprof/bogus");
+        using var response = await agent.Client.GetAsync("/debug/pprof/bogus");
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal("Unknown profile\n", await answer.Content.ReadAsStringAsync());
-        Assert.Equal("1", answer.Headers.GetValues("X-Go-Pprof").Single());
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal("Unknown profile\n", await response.Content.ReadAsStringAsync());
+        Assert.Equal("1", response.Headers.GetValues("X-Go-Pprof").Single());
     }
 
     [Fact]
     public async Task Nothing_is_served_unless_it_is_enabled()
     {
         await using var agent = await ScriptedAgent.StartAsync("enable_debug = false", Unasked);
-        using var answer = await agent.Client.GetAsync("/debug/pprof/cmdline");
+        using var response = await agent.Client.GetAsync("/debug/pprof/cmdline");
 
-        Assert.Equal((HttpStatusCode.NotFound, ""), (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
+        Assert.Equal((HttpStatusCode.NotFound, ""), (response.StatusCode, await response.Content.ReadAsStringAsync()));
     }
 
     private static object Unasked(object request) => throw new InvalidOperationException($"asked {request}");

@@ -16,12 +16,12 @@ public sealed class ConsistencyTests
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
         using var request = new HttpRequestMessage(new HttpMethod(method), $"/v1/{path}");
-        using var answer = await agent.Client.SendAsync(request);
+        using var response = await agent.Client.SendAsync(request);
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
         Assert.Equal(
             $"Cannot specify ?{option} with ?consistent, conflicting semantics.",
-            await answer.Content.ReadAsStringAsync()
+            await response.Content.ReadAsStringAsync()
         );
         Assert.Empty(agent.Requests);
     }

@@ -19,7 +19,7 @@ public sealed class FreshnessTests
     public async Task Discovery_may_be_stale_if_it_is_configured(string config, string path, bool isStale)
     {
         await using var agent = await ScriptedAgent.StartAsync(config, Failing);
-        using var answer = await agent.Client.GetAsync($"/v1/{path}");
+        using var response = await agent.Client.GetAsync($"/v1/{path}");
 
         Assert.Equal(isStale, ((QueryOptions)Assert.Single(agent.Requests)).AllowStale);
     }
@@ -32,19 +32,19 @@ public sealed class FreshnessTests
     {
         await using var agent = await ScriptedAgent.StartAsync(
             "",
-            asked => new IndexedServices
+            requested => new IndexedServices
             {
                 Services = new Dictionary<string, IReadOnlyList<string>?>(),
-                LastContact = GoDuration.FromSeconds(((QueryOptions)asked).AllowStale ? age : 0),
+                LastContact = GoDuration.FromSeconds(((QueryOptions)requested).AllowStale ? age : 0),
             }
         );
-        using var answer = await agent.Client.GetAsync($"/v1/{path}");
+        using var response = await agent.Client.GetAsync($"/v1/{path}");
 
         Assert.Equal(requests, agent.Requests.Count);
         var milliseconds = requests == 1 ? age * 1000 : 0;
         Assert.Equal(
             [milliseconds.ToString(CultureInfo.InvariantCulture)],
-            answer.Headers.GetValues("X-Consul-LastContact")
+            response.Headers.GetValues("X-Consul-LastContact")
         );
     }
 
@@ -52,10 +52,10 @@ public sealed class FreshnessTests
     public async Task Cache_is_not_used_if_it_is_switched_off()
     {
         await using var agent = await ScriptedAgent.StartAsync("http_config { use_cache = false }", Failing);
-        using var answer = await agent.Client.GetAsync("/v1/catalog/services?cached");
+        using var response = await agent.Client.GetAsync("/v1/catalog/services?cached");
 
         Assert.False(((QueryOptions)Assert.Single(agent.Requests)).UseCache);
-        Assert.False(answer.Headers.Contains("X-Cache"));
+        Assert.False(response.Headers.Contains("X-Cache"));
     }
 
     private static RpcError Failing(object request) => RpcError.NoLeader;

@@ -14,8 +14,8 @@ public sealed class RateLimitTests
     public async Task The_status_says_whether_another_server_may_answer(string text, HttpStatusCode status)
     {
         await using var agent = await ScriptedAgent.StartAsync("", _ => new RpcError(RpcErrorKind.RateLimited, text));
-        using var answer = await agent.Client.GetAsync("/v1/kv/a");
+        using var response = await agent.Client.GetAsync("/v1/kv/a");
 
-        Assert.Equal((status, text), (answer.StatusCode, await answer.Content.ReadAsStringAsync()));
+        Assert.Equal((status, text), (response.StatusCode, await response.Content.ReadAsStringAsync()));
     }
 }

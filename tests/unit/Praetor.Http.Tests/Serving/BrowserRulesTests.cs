@@ -47,7 +47,7 @@ public sealed class BrowserRulesTests
     private static async Task<int> StatusAsync(ApiSettings settings, string method, string headers)
     {
         await using var server = await RunningServer.StartAsync(
-            [new Route("/v1/a", ["GET", "POST"], static it => it.AnswerAsync(200))],
+            [new Route("/v1/a", ["GET", "POST"], static it => it.RespondAsync(200))],
             settings
         );
         using var request = new HttpRequestMessage(new HttpMethod(method), "/v1/a");
@@ -56,7 +56,7 @@ public sealed class BrowserRulesTests
             request.Headers.Add(header[0], header[1]);
         }
 
-        using var answer = await server.Client.SendAsync(request);
-        return (int)answer.StatusCode;
+        using var response = await server.Client.SendAsync(request);
+        return (int)response.StatusCode;
     }
 }

@@ -17,7 +17,7 @@ public sealed class HttpServerTests
     private static readonly IReadOnlyList<Route> Routes =
     [
         new Route("/v1/echo/", ["GET", "PUT"], EchoAsync),
-        new Route("/v1/big", ["GET"], static exchange => exchange.AnswerTextAsync(200, new string('x', 5_000))),
+        new Route("/v1/big", ["GET"], static exchange => exchange.RespondWithTextAsync(200, new string('x', 5_000))),
         new Route("/v1/copy", ["PUT"], CopyAsync),
         new Route("/v1/fails", ["GET"], static _ => throw new InvalidOperationException("a bug")),
     ];
@@ -26,11 +26,11 @@ public sealed class HttpServerTests
     public async Task Wrong_method_is_refused_with_the_list_of_allowed_methods()
     {
         await using var server = await RunningServer.StartAsync(Routes);
-        using var answer = await server.Client.PostAsync("/v1/echo/x", null);
+        using var response = await server.Client.PostAsync("/v1/echo/x", null);
 
-        Assert.Equal(HttpStatusCode.MethodNotAllowed, answer.StatusCode);
-        Assert.Equal(["OPTIONS", "GET", "PUT"], answer.Content.Headers.Allow);
-        Assert.Equal("method POST not allowed", await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.MethodNotAllowed, response.StatusCode);
+        Assert.Equal(["OPTIONS", "GET", "PUT"], response.Content.Headers.Allow);
+        Assert.Equal("method POST not allowed", await response.Content.ReadAsStringAsync());
     }
 
     [Theory]
@@ -39,10 +39,10 @@ public sealed class HttpServerTests
     public async Task Unknown_path_gets_404_with_a_hint(string path, string text)
     {
         await using var server = await RunningServer.StartAsync(Routes);
-        using var answer = await server.Client.GetAsync(path);
+        using var response = await server.Client.GetAsync(path);
 
-        Assert.Equal(HttpStatusCode.NotFound, answer.StatusCode);
-        Assert.Equal(text, await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.NotFound, response.StatusCode);
+        Assert.Equal(text, await response.Content.ReadAsStringAsync());
     }
 
     [Fact]
@@ -79,10 +79,10 @@ public sealed class HttpServerTests
         await using var server = await RunningServer.StartAsync(Routes);
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/big");
         request.Headers.AcceptEncoding.ParseAdd("gzip");
-        using var answer = await server.Client.SendAsync(request);
+        using var response = await server.Client.SendAsync(request);
 
-        Assert.Equal(["gzip"], answer.Content.Headers.ContentEncoding);
-        Assert.Equal("Accept-Encoding", Assert.Single(answer.Headers.Vary));
+        Assert.Equal(["gzip"], response.Content.Headers.ContentEncoding);
+        Assert.Equal("Accept-Encoding", Assert.Single(response.Headers.Vary));
     }
 
     [Fact]
@@ -135,9 +135,9 @@ public sealed class HttpServerTests
         await using var server = await RunningServer.StartAsync(Routes, new ApiSettings { HeaderBytesMax = 2000 });
         using var request = new HttpRequestMessage(HttpMethod.Get, "/v1/echo/x");
         request.Headers.Add("X-Long", new string('x', length));
-        using var answer = await server.Client.SendAsync(request);
+        using var response = await server.Client.SendAsync(request);
 
-        Assert.Equal(status, answer.StatusCode);
+        Assert.Equal(status, response.StatusCode);
     }
 
     [Fact]
@@ -211,17 +211,17 @@ public sealed class HttpServerTests
         await using var server = await RunningServer.StartAsync(Routes);
         var sent = new byte[3_000_000];
         new Random(1).NextBytes(sent);
-        using var answer = await server.Client.PutAsync("/v1/copy", new ByteArrayContent(sent));
+        using var response = await server.Client.PutAsync("/v1/copy", new ByteArrayContent(sent));
 
-        Assert.Equal("application/gzip", answer.Content.Headers.ContentType?.MediaType);
-        Assert.True(answer.Headers.TransferEncodingChunked);
-        Assert.Equal(sent, await answer.Content.ReadAsByteArrayAsync());
+        Assert.Equal("application/gzip", response.Content.Headers.ContentType?.MediaType);
+        Assert.True(response.Headers.TransferEncodingChunked);
+        Assert.Equal(sent, await response.Content.ReadAsByteArrayAsync());
     }
 
     private static async ValueTask CopyAsync(ApiExchange exchange)
     {
-        await using var answer = exchange.OpenAnswer(200, "application/gzip");
-        await exchange.OpenBody().CopyToAsync(answer, exchange.Aborted);
+        await using var response = exchange.OpenResponse(200, "application/gzip");
+        await exchange.OpenBody().CopyToAsync(response, exchange.Aborted);
     }
 
     private static async ValueTask EchoAsync(ApiExchange exchange)
@@ -229,8 +229,8 @@ public sealed class HttpServerTests
         var body = await exchange.ReadBodyAsync(lengthMax: 100);
         await (
             body.Bytes is null
-                ? exchange.AnswerTooLargeAsync(body, 100)
-                : exchange.AnswerTextAsync(200, exchange.PathRestText())
+                ? exchange.RespondTooLargeAsync(body, 100)
+                : exchange.RespondWithTextAsync(200, exchange.PathRestText())
         );
     }
 }

@@ -78,7 +78,7 @@ public sealed class OverloadTests
     private static async ValueTask ReadAsync(ApiExchange exchange)
     {
         await exchange.ReadBodyAsync(4 << 20);
-        await exchange.AnswerAsync(200);
+        await exchange.RespondAsync(200);
     }
 
     private static async Task<HttpResponseMessage> PutAsync(RunningServer server, string path, int length)

@@ -91,12 +91,12 @@ public sealed class RequestLogTests
         {
             foreach (var target in targets)
             {
-                using var answer = await server.Client.GetAsync(target);
+                using var response = await server.Client.GetAsync(target);
             }
         }
 
         return [.. log.Lines.Where(static line => line.Text.StartsWith("Request ", StringComparison.Ordinal))];
 
-        ValueTask FailAsync(ApiExchange exchange) => exchange.AnswerErrorAsync(error);
+        ValueTask FailAsync(ApiExchange exchange) => exchange.RespondWithErrorAsync(error);
     }
 }

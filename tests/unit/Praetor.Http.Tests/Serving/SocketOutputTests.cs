@@ -22,9 +22,9 @@ public sealed class SocketOutputTests
         using var client = await SendAsync(server, $"{Request}\r\n{Request}Connection: close\r\n\r\n");
         using var reader = new StreamReader(client.GetStream());
 
-        var answers = (await reader.ReadToEndAsync()).Split("HTTP/1.1 200 OK")[1..];
+        var responses = (await reader.ReadToEndAsync()).Split("HTTP/1.1 200 OK")[1..];
 
-        Assert.Equal([Large, Large], answers.Select(static answer => answer.Split("\r\n\r\n")[1]));
+        Assert.Equal([Large, Large], responses.Select(static response => response.Split("\r\n\r\n")[1]));
     }
 
     [Fact]
@@ -46,11 +46,11 @@ public sealed class SocketOutputTests
                 ["GET"],
                 async exchange =>
                 {
-                    var answering = exchange.AnswerTextAsync(200, Large).AsTask();
+                    var responding = exchange.RespondWithTextAsync(200, Large).AsTask();
                     _waits.TrySetResult();
-                    await Task.WhenAny(answering);
+                    await Task.WhenAny(responding);
                     _ended.TrySetResult();
-                    await answering;
+                    await responding;
                 }
             ),
         ]);

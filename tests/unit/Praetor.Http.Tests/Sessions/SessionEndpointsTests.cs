@@ -108,10 +108,10 @@ public sealed class SessionEndpointsTests
     public async Task Value_of_another_type_is_refused_in_Gos_words(string body, string refusal)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "never");
-        using var answer = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));
+        using var response = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));
 
-        Assert.Equal(HttpStatusCode.BadRequest, answer.StatusCode);
-        Assert.Equal("Request decode failed: " + refusal, await answer.Content.ReadAsStringAsync());
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Equal("Request decode failed: " + refusal, await response.Content.ReadAsStringAsync());
         Assert.Empty(agent.Requests);
     }
 
@@ -121,11 +121,11 @@ public sealed class SessionEndpointsTests
     private static async Task<Session> SessionOf(string body)
     {
         await using var agent = await ScriptedAgent.StartAsync("", static _ => "id");
-        using var answer = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));
+        using var response = await agent.Client.PutAsync("/v1/session/create", new StringContent(body, Encoding.UTF8));
 
         Assert.Equal(
             "{\"ID\":\"id\"}",
-            (await answer.Content.ReadAsStringAsync()).ReplaceLineEndings("").Replace(" ", "")
+            (await response.Content.ReadAsStringAsync()).ReplaceLineEndings("").Replace(" ", "")
         );
         return Assert.IsType<SessionRequest>(Assert.Single(agent.Requests)).Session;
     }

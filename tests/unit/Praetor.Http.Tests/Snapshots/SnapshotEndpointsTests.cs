@@ -20,11 +20,11 @@ public sealed class SnapshotEndpointsTests
                 Stream.Null
             )
         );
-        using var answer = await agent.Client.GetAsync("/v1/snapshot?stale&dc=dc2&token=secret");
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
-        Assert.Equal("archive", await answer.Content.ReadAsStringAsync());
-        Assert.Equal("application/x-gzip", answer.Content.Headers.ContentType?.ToString());
-        Assert.Equal("298", Assert.Single(answer.Headers.GetValues("X-Consul-Index")));
+        using var response = await agent.Client.GetAsync("/v1/snapshot?stale&dc=dc2&token=secret");
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+        Assert.Equal("archive", await response.Content.ReadAsStringAsync());
+        Assert.Equal("application/x-gzip", response.Content.Headers.ContentType?.ToString());
+        Assert.Equal("298", Assert.Single(response.Headers.GetValues("X-Consul-Index")));
         Assert.Equal(
             new SnapshotRequest
             {
@@ -42,8 +42,8 @@ public sealed class SnapshotEndpointsTests
         await using var agent = await ScriptedAgent.StartAsync("", static _ => new object());
         var archive = new byte[5_000_000];
         new Random(1).NextBytes(archive);
-        using var answer = await agent.Client.PutAsync("/v1/snapshot", new ByteArrayContent(archive));
-        Assert.Equal(HttpStatusCode.OK, answer.StatusCode);
+        using var response = await agent.Client.PutAsync("/v1/snapshot", new ByteArrayContent(archive));
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
         var (request, received) = Assert.IsType<(SnapshotRequest, byte[])>(Assert.Single(agent.Requests));
         Assert.Equal(SnapshotOp.Restore, request.Op);
         Assert.True(archive.AsSpan().SequenceEqual(received));

@@ -37,10 +37,10 @@ public sealed class TxnEndpointsTests
         await using var agent = await ScriptedAgent.StartAsync("", request => request is TxnRequest ? written : read);
         using var body = new StringContent($$$"""[{"KV":{"Verb":"{{{verb}}}","Key":"k"}}]""");
 
-        using var answer = await agent.Client.PutAsync("/v1/txn", body);
+        using var response = await agent.Client.PutAsync("/v1/txn", body);
 
         var expected = verb == "set" ? GoJson.Encode(written, GoJson.Compact) : GoJson.Encode(read, GoJson.Compact);
-        Assert.Equal(expected, await answer.Content.ReadAsByteArrayAsync());
-        Assert.True(answer.Headers.TransferEncodingChunked);
+        Assert.Equal(expected, await response.Content.ReadAsByteArrayAsync());
+        Assert.True(response.Headers.TransferEncodingChunked);
     }
 }

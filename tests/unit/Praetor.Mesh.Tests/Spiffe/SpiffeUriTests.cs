@@ -10,7 +10,7 @@ public sealed class SpiffeUriTests
     {
         (string Uri, SpiffeId Id)[] cases =
         [
-            ("spiffe://a.consul", new AuthoritySpiffeId("a.consul")),
+            ("spiffe://a.consul", new CASpiffeId("a.consul")),
             ("spiffe://a.consul/ns/default/dc/dc1/svc/web", new ServiceSpiffeId("a.consul", "dc1", "web")),
             ("spiffe://a.consul/ns/default/dc/dc1/svc/a%2Fb%20%C3%A4", new ServiceSpiffeId("a.consul", "dc1", "a/b ä")),
             (

@@ -19,10 +19,10 @@ public sealed class EntryRecordTests
     [Fact]
     public void Recorded_answers_come_back_letter_for_letter()
     {
-        var answers = RecordedJson.Rows("json-entries.jsonl").Select(static row => row.GetProperty("json")).ToList();
-        Assert.Equal(30, answers.Count);
+        var responses = RecordedJson.Rows("json-entries.jsonl").Select(static row => row.GetProperty("json")).ToList();
+        Assert.Equal(30, responses.Count);
         Assert.All(
-            answers,
+            responses,
             static json =>
                 Assert.Equal(
                     json.GetRawText(),

@@ -51,12 +51,12 @@ public sealed class DecoderFuzzTests
 
     private static IEnumerable<(string Type, string Text)> Bodies()
     {
-        var answers = RecordedJson
+        var responses = RecordedJson
             .Rows("json-answers.jsonl")
             .Select(static row => (row.GetProperty("type").GetString()!, row.GetProperty("json").GetRawText()));
         var requests = RecordedJson
             .Rows("json-requests.jsonl")
             .Select(static row => (row.GetProperty("type").GetString()!, row.GetProperty("body").GetString()!));
-        return answers.Concat(requests);
+        return responses.Concat(requests);
     }
 }

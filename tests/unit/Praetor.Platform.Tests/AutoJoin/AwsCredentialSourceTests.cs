@@ -19,13 +19,13 @@ public sealed class AwsCredentialSourceTests : IDisposable
 
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("praetor-aws-");
     private readonly Dictionary<string, string> _environment = [];
-    private readonly Dictionary<string, string> _answers = new() { ["https://ec2."] = "<R/>" };
+    private readonly Dictionary<string, string> _responses = new() { ["https://ec2."] = "<R/>" };
     private readonly RecordedCloud _cloud;
 
     public AwsCredentialSourceTests()
     {
         _environment["HOME"] = _home.FullName;
-        _cloud = new RecordedCloud(_answers);
+        _cloud = new RecordedCloud(_responses);
         Write("credentials", Profiles);
     }
 
@@ -92,12 +92,12 @@ public sealed class AwsCredentialSourceTests : IDisposable
     [InlineData("")]
     [InlineData("<R/>")]
     [InlineData("<AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>")]
-    public async Task A_web_identity_that_sts_does_not_confirm_is_not_replaced_by_other_keys(string? answer)
+    public async Task A_web_identity_that_sts_does_not_confirm_is_not_replaced_by_other_keys(string? response)
     {
         UseWebIdentity();
-        if (answer is not null)
+        if (response is not null)
         {
-            _answers[Sts] = answer;
+            _responses[Sts] = response;
         }
 
         await Assert.ThrowsAsync<AutoJoinException>(SignerAsync);
@@ -141,7 +141,7 @@ public sealed class AwsCredentialSourceTests : IDisposable
     }
 
     private void Grant(string action) =>
-        _answers[Sts] = $"""
+        _responses[Sts] = $"""
             <{action}Response xmlns="https://sts.amazonaws.com/doc/2011-06-15/"><{action}Result><Credentials>
             <AccessKeyId>TEMPORARY</AccessKeyId><SecretAccessKey>hush</SecretAccessKey><SessionToken>T</SessionToken>
             <Expiration>2100-01-01T00:00:00Z</Expiration></Credentials></{action}Result></{action}Response>

@@ -86,11 +86,11 @@ public sealed class JoinProvidersTests : IDisposable
     )]
     public async Task Aws_answer_that_is_an_error_or_broken_or_endless_fails_the_search(
         string url,
-        string answer,
+        string response,
         string start
     )
     {
-        using var cloud = new RecordedCloud(new Dictionary<string, string> { [url] = answer });
+        using var cloud = new RecordedCloud(new Dictionary<string, string> { [url] = response });
 
         var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
             FindAsync(
@@ -165,9 +165,9 @@ public sealed class JoinProvidersTests : IDisposable
     [InlineData("t2", "nothing like JSON")]
     [InlineData("t3", "{}")]
     [InlineData("no/tenant", "{}")]
-    public async Task Azure_search_without_a_token_fails_and_does_not_quote_the_secret(string tenant, string answer)
+    public async Task Azure_search_without_a_token_fails_and_does_not_quote_the_secret(string tenant, string response)
     {
-        using var cloud = new RecordedCloud(new Dictionary<string, string> { ["https://login."] = answer });
+        using var cloud = new RecordedCloud(new Dictionary<string, string> { ["https://login."] = response });
 
         var refused = await Assert.ThrowsAsync<AutoJoinException>(() =>
             FindAsync(

@@ -16,8 +16,8 @@ public sealed class KubernetesAccessTests : IDisposable
     [InlineData(false)]
     public void Yaml_gives_the_current_context_with_certificates_in_it_or_beside_it(bool isEmbedded)
     {
-        using var authority = TestAuthority.Root();
-        var (certificate, key) = authority.Issue("agent");
+        using var ca = TestCA.Root();
+        var (certificate, key) = ca.Issue("agent");
         string Member(string name, string pem)
         {
             File.WriteAllText(Path.Combine(_folder.FullName, name), pem);
@@ -43,7 +43,7 @@ public sealed class KubernetesAccessTests : IDisposable
             - name: k
               cluster:
                 server: https://api:6443
-                {{Member("certificate-authority", authority.Pem)}}
+                {{Member("certificate-authority", ca.Pem)}}
                 extensions:
                 - name: cluster_info
                   extension: {provider: minikube}

@@ -3,7 +3,7 @@ using System.Net;
 namespace Praetor.Platform.Tests.AutoJoin;
 
 /// <summary>Answers requests by the beginning of their URL, which a body follows after a space, and keeps them.</summary>
-internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> answers) : HttpMessageHandler
+internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> responses) : HttpMessageHandler
 {
     public List<string> Requests { get; } = [];
 
@@ -23,7 +23,7 @@ internal sealed class RecordedCloud(IReadOnlyDictionary<string, string> answers)
         );
         Bodies.Add(request.Content is { } content ? await content.ReadAsStringAsync(cancellationToken) : "");
         // The longest match: a page of a list begins as the list does.
-        var known = answers.Where(it => $"{url} {Bodies[^1]}".StartsWith(it.Key, StringComparison.Ordinal));
+        var known = responses.Where(it => $"{url} {Bodies[^1]}".StartsWith(it.Key, StringComparison.Ordinal));
         var found = known.OrderByDescending(static it => it.Key.Length).FirstOrDefault();
         return found.Key is null
             ? new HttpResponseMessage(HttpStatusCode.NotFound) { Content = new StringContent("nothing there") }

@@ -35,8 +35,8 @@ public sealed class SocketTransportTests : TransportContract
         here.TrySend([1], there.LocalAddress);
         Assert.Equal(here.LocalAddress, (await there.ReceiveAsync(new byte[10], CancellationToken.None)).From);
         await using var asks = await here.DialAsync(there.LocalAddress, CancellationToken.None);
-        await using var answers = await there.AcceptAsync(CancellationToken.None);
-        Assert.Equal(here.LocalAddress.Address, answers.RemoteAddress.Address);
+        await using var responses = await there.AcceptAsync(CancellationToken.None);
+        Assert.Equal(here.LocalAddress.Address, responses.RemoteAddress.Address);
     }
 
     [Fact]
@@ -93,8 +93,8 @@ public sealed class SocketTransportTests : TransportContract
         Assert.True(both.TrySend([2], v4.LocalAddress));
         Assert.Equal(port, (await v4.ReceiveAsync(buffer, CancellationToken.None)).From.Port);
         await using var asks = await v4.DialAsync(new IPEndPoint(IPAddress.Loopback, port), CancellationToken.None);
-        await using var answers = await both.AcceptAsync(CancellationToken.None);
-        Assert.Equal(IPAddress.Loopback, answers.RemoteAddress.Address);
+        await using var responses = await both.AcceptAsync(CancellationToken.None);
+        Assert.Equal(IPAddress.Loopback, responses.RemoteAddress.Address);
         await using var back = await both.DialAsync(v4.LocalAddress, CancellationToken.None);
         Assert.Equal(v4.LocalAddress, back.RemoteAddress);
     }

@@ -48,17 +48,17 @@ public sealed class SocketWebClientTests : IDisposable
 
     public void Dispose() => _listener.Dispose();
 
-    private async Task<WebAnswer> ExchangeAsync(string head, TimeSpan elapsed = default, bool isAnonymous = false)
+    private async Task<WebReply> ExchangeAsync(string head, TimeSpan elapsed = default, bool isAnonymous = false)
     {
         var request = new WebCall(new Uri($"http://{_listener.LocalEndpoint}/"))
         {
             Headers = isAnonymous ? [] : [("Authorization", "Bearer secret")],
         };
-        var answer = new SocketWebClient(_clock).SendAsync(request, Cancel);
+        var response = new SocketWebClient(_clock).SendAsync(request, Cancel);
         using var connection = await _listener.AcceptSocketAsync(Cancel);
         await connection.ReceiveAsync(new byte[1024], Cancel);
         await connection.SendAsync(Encoding.ASCII.GetBytes($"HTTP/1.1 {head}\r\n\r\n"), Cancel);
         _clock.Advance(elapsed);
-        return await answer;
+        return await response;
     }
 }

@@ -11,7 +11,7 @@ namespace Praetor.Platform.Tests.Tls;
 /// <summary>What happens when certificate files change while the agent runs.</summary>
 public sealed class AgentCertificatesTests : IDisposable
 {
-    private readonly TestAuthority _root = TestAuthority.Root();
+    private readonly TestCA _root = TestCA.Root();
     private readonly TlsFolder _files = new();
     private readonly LogRecorder _log = new();
     private readonly ManualClock _clock = new();
@@ -124,7 +124,7 @@ public sealed class AgentCertificatesTests : IDisposable
         _log.Dispose();
     }
 
-    private TestAuthority ValidFor(int daysBefore, int daysAfter)
+    private TestCA ValidFor(int daysBefore, int daysAfter)
     {
         _root.Validity = (_clock.GetUtcNow().AddDays(-daysBefore), _clock.GetUtcNow().AddDays(daysAfter));
         return _root;

@@ -19,7 +19,7 @@ public sealed class ServerCertificateTests : IDisposable
     private TlsProtocolSettings Files =>
         new()
         {
-            AuthorityFile = Path.Combine(_folder.FullName, "ca.pem"),
+            CAFile = Path.Combine(_folder.FullName, "ca.pem"),
             CertificateFile = Path.Combine(_folder.FullName, "server.pem"),
         };
 
@@ -30,7 +30,7 @@ public sealed class ServerCertificateTests : IDisposable
     [InlineData(0, "server.dc1.example", true)]
     public async Task Certificate_is_renewed_after_a_month_or_for_another_name(int days, string name, bool isRenewed)
     {
-        var key = NewAuthority();
+        var key = NewCA();
         var first = await RenewAsync(key);
         _clock.Advance(TimeSpan.FromDays(days));
 
@@ -40,7 +40,7 @@ public sealed class ServerCertificateTests : IDisposable
     [Fact]
     public async Task File_with_a_cut_key_is_written_again()
     {
-        var key = NewAuthority();
+        var key = NewCA();
         await RenewAsync(key);
         File.WriteAllText(Files.CertificateFile, File.ReadAllText(Files.CertificateFile)[..^80]);
         await RenewAsync(key);
@@ -51,9 +51,9 @@ public sealed class ServerCertificateTests : IDisposable
     [Fact]
     public async Task New_authority_signs_only_once_its_key_is_there()
     {
-        var old = NewAuthority();
+        var old = NewCA();
         var first = await RenewAsync(old);
-        var next = NewAuthority();
+        var next = NewCA();
 
         Assert.Equal(first, await RenewAsync(old));
         Assert.NotEqual(first, await RenewAsync(next));
@@ -61,11 +61,11 @@ public sealed class ServerCertificateTests : IDisposable
 
     public void Dispose() => _folder.Delete(recursive: true);
 
-    private string NewAuthority()
+    private string NewCA()
     {
-        using var authority = AgentAuthority.Create(new() { Days = 1000 }, _clock.GetUtcNow());
-        using var key = authority.Certificate.GetECDsaPrivateKey()!;
-        File.WriteAllText(Files.AuthorityFile, authority.Certificate.ExportCertificatePem());
+        using var ca = AgentCA.Create(new() { Days = 1000 }, _clock.GetUtcNow());
+        using var key = ca.Certificate.GetECDsaPrivateKey()!;
+        File.WriteAllText(Files.CAFile, ca.Certificate.ExportCertificatePem());
         return key.ExportECPrivateKeyPem();
     }
 

@@ -11,7 +11,7 @@ internal sealed class TlsFolder : IDisposable
     public TlsProtocolSettings Settings =>
         new()
         {
-            AuthorityFile = PathOf("ca.pem"),
+            CAFile = PathOf("ca.pem"),
             CertificateFile = PathOf("cert.pem"),
             KeyFile = PathOf("key.pem"),
             VerifiesIncoming = true,
@@ -30,9 +30,9 @@ internal sealed class TlsFolder : IDisposable
     }
 
     /// <summary>Writes the authority.</summary>
-    public TlsFolder Trusting(string authority)
+    public TlsFolder Trusting(string ca)
     {
-        File.WriteAllText(PathOf("ca.pem"), authority);
+        File.WriteAllText(PathOf("ca.pem"), ca);
         return this;
     }
 

@@ -12,7 +12,7 @@ public sealed class TlsProfileTests : IDisposable
 {
     private const string Name = "server.dc1.consul";
 
-    private readonly TestAuthority _root = TestAuthority.Root();
+    private readonly TestCA _root = TestCA.Root();
     private readonly TlsFolder _server = new();
     private readonly TlsFolder _client = new();
 
@@ -30,7 +30,7 @@ public sealed class TlsProfileTests : IDisposable
     [InlineData(false)]
     public async Task Authority_of_the_mesh_vouches_for_a_client_and_marks_it_as_no_server(bool isOfMesh)
     {
-        using var mesh = TestAuthority.Root("CN=mesh");
+        using var mesh = TestCA.Root("CN=mesh");
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
         _client.With((isOfMesh ? mesh : _root).Issue(Name)).Trusting(_root.Pem);
         var server = TlsProfiles.Load(new TlsSettings { Rpc = _server.Settings, Https = new() });
@@ -47,7 +47,7 @@ public sealed class TlsProfileTests : IDisposable
     [Fact]
     public async Task Authority_of_the_mesh_never_vouches_for_a_server()
     {
-        using var mesh = TestAuthority.Root("CN=mesh");
+        using var mesh = TestCA.Root("CN=mesh");
         _server.With(mesh.Issue(Name)).Trusting(_root.Pem);
         _client.With(_root.Issue(Name)).Trusting(_root.Pem);
         var client = TlsProfiles.Load(new TlsSettings { Rpc = _client.Settings, Https = new() });
@@ -79,7 +79,7 @@ public sealed class TlsProfileTests : IDisposable
     [Fact]
     public async Task Client_of_another_authority_is_refused()
     {
-        using var stranger = TestAuthority.Root();
+        using var stranger = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
         _client.With(stranger.Issue("client.dc1.consul")).Trusting(_root.Pem);
 
@@ -115,7 +115,7 @@ public sealed class TlsProfileTests : IDisposable
     public async Task Certificate_that_only_names_the_intermediate_authority_is_refused()
     {
         using var intermediate = _root.Intermediate();
-        using var forger = TestAuthority.Root("CN=intermediate");
+        using var forger = TestCA.Root("CN=intermediate");
         _server.With(intermediate.Issue(Name)).Trusting(intermediate.Pem);
         _client.With(forger.Issue("client.dc1.consul")).Trusting(intermediate.Pem);
 
@@ -128,7 +128,7 @@ public sealed class TlsProfileTests : IDisposable
     [Fact]
     public async Task Certificate_with_the_issuer_and_serial_number_of_the_authority_is_refused()
     {
-        using var forger = TestAuthority.Root();
+        using var forger = TestCA.Root();
         _server.With(_root.Issue(Name)).Trusting(_root.Pem);
         _client.With(forger.IssueWithSerialOf(_root, Name)).Trusting(_root.Pem);
 

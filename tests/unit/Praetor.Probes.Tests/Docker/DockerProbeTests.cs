@@ -1,8 +1,8 @@
-using Praetor.Client.Connecting;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 using Praetor.Probes.Docker;
+using Praetor.RestClient.Connecting;
 using Xunit;
 
 namespace Praetor.Probes.Tests.Docker;

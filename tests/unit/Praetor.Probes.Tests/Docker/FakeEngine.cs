@@ -95,7 +95,7 @@ internal sealed class FakeEngine : IAsyncDisposable
                 }
 
                 Requests.Add($"{line} {new string(body)}".TrimEnd());
-                if (await AnswerAsync(connection, line))
+                if (await RespondAsync(connection, line))
                 {
                     return;
                 }
@@ -108,7 +108,7 @@ internal sealed class FakeEngine : IAsyncDisposable
     }
 
     /// <returns>Whether the connection ends with the answer.</returns>
-    private async Task<bool> AnswerAsync(NetworkStream connection, string line)
+    private async Task<bool> RespondAsync(NetworkStream connection, string line)
     {
         if (Replaced is var (request, status, body) && line.Contains(request, StringComparison.Ordinal))
         {

@@ -29,11 +29,11 @@ public sealed class AccessRulesTests
             }
 
             var rules = new AccessRules(rbac);
-            foreach (var caller in Names.Select(static it => new Caller(it, null)))
+            foreach (var caller in Names.Select(static it => new DownstreamIdentity(it, null)))
             {
                 foreach (var (path, header) in Names.SelectMany(static path => Names.Select(header => (path, header))))
                 {
-                    var request = new RequestFacts("GET", $"{path}?a", new HeaderDictionary { ["x"] = header });
+                    var request = new RequestAttributes("GET", $"{path}?a", new HeaderDictionary { ["x"] = header });
                     var matches = rbac.Policies.Values.Any(it =>
                         it.Principals.Any(who => Holds(who, caller.Uri, header))
                         && it.Permissions.Any(what => Holds(what, path))
@@ -52,11 +52,11 @@ public sealed class AccessRulesTests
     public void Second_connection_of_a_caller_does_not_evaluate_the_rules_again()
     {
         var rules = new AccessRules(new RBAC { Action = RBAC.Types.Action.Deny });
-        var (first, second) = (new Caller("web", null), new Caller("web", null));
-        Assert.Null(rules.DenialOf(first, "db", RequestFacts.None));
+        var (first, second) = (new DownstreamIdentity("web", null), new DownstreamIdentity("web", null));
+        Assert.Null(rules.DenialOf(first, "db", RequestAttributes.None));
 
         var before = GC.GetAllocatedBytesForCurrentThread();
-        rules.DenialOf(second, "db", RequestFacts.None);
+        rules.DenialOf(second, "db", RequestAttributes.None);
 
         Assert.Equal(0, GC.GetAllocatedBytesForCurrentThread() - before);
     }

@@ -27,9 +27,9 @@ public sealed class RegexBudgetTests
     public void Request_is_denied_if_a_regular_expression_exceeds_its_budget(int length, bool isDenied)
     {
         var rules = new AccessRules(TestTables.Json.Parse<RBAC>(DenyRule));
-        var request = new RequestFacts("GET", "/", new HeaderDictionary { ["x-a"] = new string('a', length) });
+        var request = new RequestAttributes("GET", "/", new HeaderDictionary { ["x-a"] = new string('a', length) });
 
-        var denial = rules.DenialOf(Caller.Anonymous, "web", request);
+        var denial = rules.DenialOf(DownstreamIdentity.Anonymous, "web", request);
 
         Assert.Equal(isDenied, denial is not null);
     }

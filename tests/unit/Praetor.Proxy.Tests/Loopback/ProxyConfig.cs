@@ -25,7 +25,7 @@ internal sealed class ProxyConfig
             foreach (var resource in response?["resources"]?.AsArray() ?? [])
             {
                 var name = $"{resource?["name"]}";
-                var isWanted = type != ResourceTypes.Listeners || name.StartsWith(listener, StringComparison.Ordinal);
+                var isWanted = type != TypeUrls.Listeners || name.StartsWith(listener, StringComparison.Ordinal);
                 if (isWanted && resource?["value"] is JsonObject value)
                 {
                     value["@type"] = type;

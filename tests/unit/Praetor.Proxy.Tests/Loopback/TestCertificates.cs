@@ -26,11 +26,11 @@ internal static class TestCertificates
     public const string Domain = "11111111-2222-3333-4444-555555555555.consul";
     public const string PeerDomain = "66666666-7777-8888-9999-aaaaaaaaaaaa.consul";
 
-    private static readonly TestAuthority Root = TestAuthority.Root();
-    private static readonly TestAuthority PeerRoot = TestAuthority.Root("CN=peer");
+    private static readonly TestCA Root = TestCA.Root();
+    private static readonly TestCA PeerRoot = TestCA.Root("CN=peer");
 
     // It has the same name as the real root certificate, so only the signature tells the two apart.
-    private static readonly TestAuthority ForeignRoot = TestAuthority.Root();
+    private static readonly TestCA ForeignRoot = TestCA.Root();
 
     public static string RootPemOf(string domain) => domain == PeerDomain ? PeerRoot.Pem : Root.Pem;
 
@@ -70,7 +70,7 @@ internal static class TestCertificates
         return WithIssuer(intermediate, name);
     }
 
-    private static (string, string) WithIssuer(TestAuthority issuer, string name)
+    private static (string, string) WithIssuer(TestCA issuer, string name)
     {
         var (certificate, key) = issuer.Issue(name);
         return ($"{certificate}\n{issuer.Pem}", key);

@@ -28,7 +28,7 @@ internal sealed class TestProxy : IAsyncDisposable
     private readonly IPEndPoint _address;
     private readonly Background _loops;
     private readonly HttpServers _servers;
-    private readonly MeshProxy _proxy;
+    private readonly RunningProxy _proxy;
     private Task<Received>? _stopped;
 
     private TestProxy(SslServerAuthenticationOptions? applicationTls)
@@ -41,7 +41,7 @@ internal sealed class TestProxy : IAsyncDisposable
         // A loop that fails logs its exception, which DisposeAsync reports.
         _loops = new Background(_log.CreateLogger<Background>(), static (_, _) => { });
         _servers = new HttpServers(log, Clock);
-        _proxy = new MeshProxy(
+        _proxy = new RunningProxy(
             new IdleSource(),
             new ProxyServices(Clock, logger, Web, new AccessLogWriter(log)),
             _servers,
@@ -81,8 +81,8 @@ internal sealed class TestProxy : IAsyncDisposable
     /// <summary>Adds or replaces resources, and returns the reason for each resource that the proxy rejects.</summary>
     public List<string> Apply(ProxyConfig config) =>
         [
-            .. from type in ResourceTypes.All
-            let address = type == ResourceTypes.Listeners ? _address : Application.Address
+            .. from type in TypeUrls.All
+            let address = type == TypeUrls.Listeners ? _address : Application.Address
             from fault in _proxy.Tables.Apply(type, config.ResourcesOf(type, address), removed: [])
             select fault,
         ];

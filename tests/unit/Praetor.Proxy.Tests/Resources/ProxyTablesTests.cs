@@ -120,11 +120,8 @@ public sealed class ProxyTablesTests
     [Fact]
     public void Session_subscribes_to_the_endpoints_of_its_clusters_and_a_second_one_tells_its_versions()
     {
-        var first = new DeltaSession(_proxy.Tables);
-        Assert.Equal(
-            [ResourceTypes.Clusters, ResourceTypes.Listeners],
-            first.Begin(new()).Select(static it => it.TypeUrl)
-        );
+        var first = new DeltaClientSession(_proxy.Tables);
+        Assert.Equal([TypeUrls.Clusters, TypeUrls.Listeners], first.Begin(new()).Select(static it => it.TypeUrl));
         Resource[] clusters =
         [
             .. "ab".Select(static name =>
@@ -138,13 +135,13 @@ public sealed class ProxyTablesTests
         var added = first.Take(
             new()
             {
-                TypeUrl = ResourceTypes.Clusters,
+                TypeUrl = TypeUrls.Clusters,
                 Nonce = "1",
                 Resources = { clusters },
             }
         );
-        var removed = first.Take(new() { TypeUrl = ResourceTypes.Clusters, RemovedResources = { "a" } });
-        var again = new DeltaSession(_proxy.Tables).Begin(new());
+        var removed = first.Take(new() { TypeUrl = TypeUrls.Clusters, RemovedResources = { "a" } });
+        var again = new DeltaClientSession(_proxy.Tables).Begin(new());
 
         Assert.Equal(["a", "b"], added[0].ResourceNamesSubscribe);
         Assert.Equal(("1", null), (added[1].ResponseNonce, added[1].ErrorDetail));
@@ -168,7 +165,7 @@ public sealed class ProxyTablesTests
             .. paths.Select(path =>
                 Assert
                     .IsType<RouteEntry>(
-                        routes?.Find(new RequestFacts("GET", path, new HeaderDictionary { ["host"] = "a" }))
+                        routes?.Find(new RequestAttributes("GET", path, new HeaderDictionary { ["host"] = "a" }))
                     )
                     .Reply?.Status
             ),

@@ -77,7 +77,7 @@ public sealed class RecordedResourcesTests
             .SelectMany(ResourcesOf)
             .Where(static it => !it.Resource_.Value.ToStringUtf8().Contains("CERTIFICATE", StringComparison.Ordinal))
             .Select(static it =>
-                (byte[])[(byte)ResourceTypes.All.ToList().IndexOf(it.Resource_.TypeUrl), .. it.Resource_.Value]
+                (byte[])[(byte)TypeUrls.All.ToList().IndexOf(it.Resource_.TypeUrl), .. it.Resource_.Value]
             )
             .ToList();
 
@@ -85,7 +85,7 @@ public sealed class RecordedResourcesTests
             corpus,
             static bytes =>
             {
-                var type = ResourceTypes.All[bytes.FirstOrDefault() % ResourceTypes.All.Count];
+                var type = TypeUrls.All[bytes.FirstOrDefault() % TypeUrls.All.Count];
                 var packed = new Any { TypeUrl = type, Value = ByteString.CopyFrom([.. bytes.Skip(1)]) };
                 var proxy = new TestTables();
                 var faults = proxy.Tables.Apply(type, [new Resource { Name = "any", Resource_ = packed }], []);
@@ -131,7 +131,7 @@ public sealed class RecordedResourcesTests
 
     private static (string, string) NewLeaf()
     {
-        using var authority = TestAuthority.Root();
+        using var authority = TestCA.Root();
         return authority.Issue("web");
     }
 }

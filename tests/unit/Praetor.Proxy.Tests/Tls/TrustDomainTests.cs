@@ -18,8 +18,8 @@ public sealed class TrustDomainTests
     [InlineData("north.consul", false)]
     public async Task Roots_of_a_peer_vouch_only_for_its_own_domain(string claimed, bool isAccepted)
     {
-        using var east = TestAuthority.Root("CN=east");
-        using var west = TestAuthority.Root("CN=west");
+        using var east = TestCA.Root("CN=east");
+        using var west = TestCA.Root("CN=west");
         var uri = $"spiffe://{claimed}/ns/default/dc/dc1/svc/web";
         var (certificate, key) = west.Issue(uri);
         var client = new TlsClient { Trust = null, Certificate = OwnCertificate.FromPem(certificate, key) };
@@ -40,7 +40,7 @@ public sealed class TrustDomainTests
         }
     }
 
-    private static DownstreamTls ListenerOf(TestAuthority east, TestAuthority west)
+    private static DownstreamTls ListenerOf(TestCA east, TestCA west)
     {
         var (certificate, key) = east.Issue("api");
         var domains = new SPIFFECertValidatorConfig();

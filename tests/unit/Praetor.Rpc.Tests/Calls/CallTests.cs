@@ -417,17 +417,17 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var asked = Assert.IsType<KeyRequest>(request);
+        var requested = Assert.IsType<KeyRequest>(request);
         _traced.Add(Spans.Current is not null);
-        if (asked.MinQueryIndex > 0)
+        if (requested.MinQueryIndex > 0)
         {
             using var registration = cancellationToken.Register(_cancelled.SetResult);
             _waiting.SetResult();
             await Task.Delay(Timeout.Infinite, cancellationToken);
         }
 
-        return asked.Key.IsEmpty
+        return requested.Key.IsEmpty
             ? RpcError.PermissionDenied
-            : (TReply)(object)new IndexedDirEntries { Entries = [new DirEntry { Key = asked.Key }] };
+            : (TReply)(object)new IndexedDirEntries { Entries = [new DirEntry { Key = requested.Key }] };
     }
 }

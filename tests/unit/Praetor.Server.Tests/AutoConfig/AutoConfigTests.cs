@@ -7,7 +7,7 @@ using Praetor.Server.AutoConfig;
 using Praetor.Server.Tests.Running;
 using Praetor.TestKit.Login;
 using Xunit;
-using static Praetor.Server.Tests.Authority.TestAuthorities;
+using static Praetor.Server.Tests.CA.TestCAs;
 
 namespace Praetor.Server.Tests.AutoConfig;
 
@@ -128,7 +128,7 @@ public sealed class AutoConfigTests : IAsyncLifetime
                     DefaultPolicy = "deny",
                     InitialManagement = Management,
                 },
-                Authority = Config(),
+                CA = Config(),
                 AllowsAutoEncrypt = true,
                 AutoConfig = new AutoConfigSettings(jwt, ["value.name == \"${node}\""]),
             }

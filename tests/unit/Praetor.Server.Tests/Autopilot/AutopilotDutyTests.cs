@@ -26,8 +26,8 @@ public sealed class AutopilotDutyTests
             async () =>
             {
                 // Any server answers, since it asks the leader.
-                var asked = group.Servers[1].Link;
-                var result = await asked.CallAsync(OperatorMethods.ServerHealth, new DCSpecificRequest(), default);
+                var requested = group.Servers[1].Link;
+                var result = await requested.CallAsync(OperatorMethods.ServerHealth, new DCSpecificRequest(), default);
                 return result.TryGet(out health, out _)
                     && health is { Healthy: true, Servers: [_, { Voter: true }, _] };
             }

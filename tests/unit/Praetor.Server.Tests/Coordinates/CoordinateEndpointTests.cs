@@ -129,16 +129,16 @@ public sealed class CoordinateEndpointTests
         var index = 0UL;
         while (true)
         {
-            var answer = await server.CallAsync(
+            var response = await server.CallAsync(
                 CoordinateMethods.ListNodes,
                 new DCSpecificRequest { MinQueryIndex = index }
             );
-            if (answer.Coordinates!.Count >= count)
+            if (response.Coordinates!.Count >= count)
             {
-                return answer;
+                return response;
             }
 
-            index = answer.Index;
+            index = response.Index;
         }
     }
 
@@ -152,6 +152,6 @@ public sealed class CoordinateEndpointTests
             }
         );
 
-    private static IEnumerable<(string, double)> Places(IndexedCoordinates answer) =>
-        answer.Coordinates!.Select(place => (place.Node, place.Coord!.Vec![0]));
+    private static IEnumerable<(string, double)> Places(IndexedCoordinates response) =>
+        response.Coordinates!.Select(place => (place.Node, place.Coord!.Vec![0]));
 }

@@ -21,14 +21,17 @@ public sealed class KeyringEndpointTests
     public async Task A_key_is_replaced_in_both_pools_step_by_step()
     {
         await using var server = await StartAsync();
-        Assert.Equal(["WAN " + First, "dc1 (LAN) " + First], Shown(await AskAsync(server, "list")));
+        Assert.Equal(["WAN " + First, "dc1 (LAN) " + First], Shown(await RequestAsync(server, "list")));
 
-        await AskAsync(server, "install", Second);
-        Assert.Equal([$"WAN {First} {Second}", $"dc1 (LAN) {First} {Second}"], Shown(await AskAsync(server, "list")));
+        await RequestAsync(server, "install", Second);
+        Assert.Equal(
+            [$"WAN {First} {Second}", $"dc1 (LAN) {First} {Second}"],
+            Shown(await RequestAsync(server, "list"))
+        );
 
-        await AskAsync(server, "use", Second);
-        await AskAsync(server, "remove", First);
-        Assert.Equal(["WAN " + Second, "dc1 (LAN) " + Second], Shown(await AskAsync(server, "list")));
+        await RequestAsync(server, "use", Second);
+        await RequestAsync(server, "remove", First);
+        Assert.Equal(["WAN " + Second, "dc1 (LAN) " + Second], Shown(await RequestAsync(server, "list")));
     }
 
     [Fact]
@@ -44,7 +47,10 @@ public sealed class KeyringEndpointTests
         client.Cancel();
         await call;
 
-        Assert.Equal([$"WAN {First} {Second}", $"dc1 (LAN) {First} {Second}"], Shown(await AskAsync(server, "list")));
+        Assert.Equal(
+            [$"WAN {First} {Second}", $"dc1 (LAN) {First} {Second}"],
+            Shown(await RequestAsync(server, "list"))
+        );
     }
 
     [Theory]
@@ -60,7 +66,7 @@ public sealed class KeyringEndpointTests
     )
     {
         await using var server = await StartAsync();
-        var responses = await AskAsync(server, operation, key);
+        var responses = await RequestAsync(server, operation, key);
 
         Assert.Equal([true, false], responses.Select(static it => it.IsWan));
         Assert.All(responses, it => Assert.Equal(error, it.Error));
@@ -102,7 +108,7 @@ public sealed class KeyringEndpointTests
         );
 
         Assert.Equal(words, result.Error?.Text);
-        Assert.Equal(["WAN " + First, "dc1 (LAN) " + First], Shown(await AskAsync(server, "list")));
+        Assert.Equal(["WAN " + First, "dc1 (LAN) " + First], Shown(await RequestAsync(server, "list")));
     }
 
     [Theory]
@@ -117,7 +123,7 @@ public sealed class KeyringEndpointTests
         network.Deliver(MemberPackets.Alive("beta.dc2", "127.0.0.2", RunningServer.Tags("dc2"), 1));
         await Eventually(() => wan.View.Members.Length == 2);
 
-        var responses = await AskAsync(server, "list");
+        var responses = await RequestAsync(server, "list");
         Assert.Equal(shown, Shown(responses).Last());
         Assert.Equal(isReachable ? "" : "Remote DC has no server currently reachable", responses[^1].Error);
         Assert.True(elsewhere.Asked?.Forwarded);
@@ -140,7 +146,7 @@ public sealed class KeyringEndpointTests
     private static GossipPool PoolOf(string name, SilentTransport? network, Keyring? keys) =>
         LonePool.Of(name, RunningServer.Tags("dc1"), TimeProvider.System, keys, network);
 
-    private static async Task<IReadOnlyList<KeyringResponse>> AskAsync(
+    private static async Task<IReadOnlyList<KeyringResponse>> RequestAsync(
         RunningServer server,
         string operation,
         string key = ""

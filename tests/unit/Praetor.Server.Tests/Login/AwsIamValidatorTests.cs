@@ -74,9 +74,9 @@ public sealed class AwsIamValidatorTests
     [InlineData("{\"Subject\":\"" + Caller + "\"}")]
     [InlineData("<Other>" + Caller + "</Other>")]
     [InlineData("<!DOCTYPE a [<!ENTITY b SYSTEM 'file:///etc/passwd'>]>" + Caller)]
-    public Task CVE_2020_16250_an_identity_inside_another_answer_is_refused(string answer)
+    public Task CVE_2020_16250_an_identity_inside_another_answer_is_refused(string response)
     {
-        _world.Web.Answer = _ => Xml(answer);
+        _world.Web.Answer = _ => Xml(response);
         return EndsAsync("body of GetCallerIdentity is invalid", () => LoginAsync(Token()));
     }
 
@@ -124,7 +124,7 @@ public sealed class AwsIamValidatorTests
     [InlineData(1, 403, "403")]
     public Task Failures_of_the_service_are_retried_as_configured(int retries, int status, string? refusal)
     {
-        _world.Web.Answer = _ => _world.Web.Requests.Count == 1 ? new WebAnswer(status, []) : Xml(Caller);
+        _world.Web.Answer = _ => _world.Web.Requests.Count == 1 ? new WebReply(status, []) : Xml(Caller);
         // Runs up to the pause without waiting, because the simulated network answers at once.
         var login = EndsAsync(refusal, () => LoginAsync(Token(), $"'MaxRetries':{retries}"));
         _world.Clock.Advance(TimeSpan.FromSeconds(1));
@@ -142,7 +142,7 @@ public sealed class AwsIamValidatorTests
             }
         );
 
-    private static WebAnswer Xml(string body) => new(200, Encoding.UTF8.GetBytes(body));
+    private static WebReply Xml(string body) => new(200, Encoding.UTF8.GetBytes(body));
 
     private Task<LoginIdentity> LoginAsync(string token, string config = "") =>
         _world

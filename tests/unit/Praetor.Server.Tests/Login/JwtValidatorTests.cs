@@ -193,14 +193,14 @@ public sealed class JwtValidatorTests : IDisposable
     [Fact]
     public async Task Concurrent_logins_share_a_fetch_and_its_keys_outlast_an_outage()
     {
-        var (validator, answered) = (Published(_signer.Jwk()), new TaskCompletionSource());
-        _world.Web.Released = answered.Task;
+        var (validator, responded) = (Published(_signer.Jwk()), new TaskCompletionSource());
+        _world.Web.Released = responded.Task;
         var logins = Enumerable.Range(0, 5).Select(_ => validator.ValidateAsync(_signer.Sign(Claims), Cancel)).ToList();
-        answered.SetResult();
+        responded.SetResult();
         await Task.WhenAll(logins);
         Assert.Single(_world.Web.Requests);
 
-        _world.Web.Answer = static _ => new WebAnswer(503, []);
+        _world.Web.Answer = static _ => new WebReply(503, []);
         _world.Clock.Advance(TimeSpan.FromMinutes(30));
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
         Assert.Equal(2, _world.Web.Requests.Count);
@@ -226,8 +226,8 @@ public sealed class JwtValidatorTests : IDisposable
     public async Task While_the_provider_fails_one_login_a_minute_waits_for_it()
     {
         var (validator, token) = (await FailingAsync(), _signer.Sign(Claims));
-        var answered = new TaskCompletionSource();
-        _world.Web.Released = answered.Task;
+        var responded = new TaskCompletionSource();
+        _world.Web.Released = responded.Task;
         Assert.True(validator.ValidateAsync(token, Cancel).IsCompletedSuccessfully);
 
         _world.Clock.Advance(TimeSpan.FromMinutes(1));
@@ -235,7 +235,7 @@ public sealed class JwtValidatorTests : IDisposable
         Assert.True(validator.ValidateAsync(token, Cancel).IsCompletedSuccessfully);
 
         Publish(_other.Jwk());
-        answered.SetResult();
+        responded.SetResult();
         await EndsAsync(ClaimRules.BadSignature, () => retry);
     }
 
@@ -278,7 +278,7 @@ public sealed class JwtValidatorTests : IDisposable
     {
         var validator = Published(_signer.Jwk());
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
-        _world.Web.Answer = static _ => new WebAnswer(503, []);
+        _world.Web.Answer = static _ => new WebReply(503, []);
         _world.Clock.Advance(TimeSpan.FromMinutes(5));
         await validator.ValidateAsync(_signer.Sign(Claims), Cancel);
         return validator;

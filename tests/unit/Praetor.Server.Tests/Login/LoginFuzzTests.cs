@@ -51,11 +51,11 @@ public sealed class LoginFuzzTests
         );
 
     [Fact]
-    [FuzzTarget(typeof(AwsAnswer))]
+    [FuzzTarget(typeof(AwsResponse))]
     public void Broken_aws_answers_are_refused() =>
         DecoderFuzz.Run(
             [Encoding.UTF8.GetBytes(AwsIamValidatorTests.Caller)],
             static bytes =>
-                AwsPrincipal.Of(AwsAnswer.Read(bytes)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "") is not null
+                AwsPrincipal.Of(AwsResponse.Read(bytes)?.ResultOf("GetCallerIdentity")?.Text("Arn") ?? "") is not null
         );
 }

@@ -119,13 +119,13 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     public async Task A_login_fails_if_its_auth_method_changes_while_the_provider_is_asked()
     {
         using var other = new TokenSigner();
-        var answered = new TaskCompletionSource();
+        var responded = new TaskCompletionSource();
         Assert.Null(await BindAsync("service", "web"));
-        _server.Web.Released = answered.Task;
+        _server.Web.Released = responded.Task;
         var login = LoginAsync("ann");
 
         Assert.Null(await SetAsync(Method("jwt", new { JWTValidationPubKeys = other.Pem })));
-        answered.SetResult();
+        responded.SetResult();
 
         Assert.Equal("the auth method was changed during the login; try again", (await login).Error?.Text);
         Assert.StartsWith("no known key", (await LoginAsync("ann")).Error?.Text, StringComparison.Ordinal);

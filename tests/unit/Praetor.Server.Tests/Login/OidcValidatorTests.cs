@@ -23,7 +23,7 @@ public sealed class OidcValidatorTests : IDisposable
     private readonly OidcValidator _validator;
     private string _metadata = "";
     private string _idToken = "";
-    private WebAnswer _user = Json(
+    private WebReply _user = Json(
         new
         {
             sub = "ann",
@@ -110,7 +110,7 @@ public sealed class OidcValidatorTests : IDisposable
     [Fact]
     public Task A_login_fails_without_the_user_information()
     {
-        _user = new WebAnswer(500, []);
+        _user = new WebReply(500, []);
         return EndsAsync("idp.test/user returned status 500", async () => await FinishAsync(await BeginAsync()));
     }
 

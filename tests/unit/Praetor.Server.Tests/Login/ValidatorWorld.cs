@@ -57,7 +57,7 @@ internal sealed class ValidatorWorld
         return all;
     }
 
-    public static WebAnswer Json(object body) => new(200, JsonSerializer.SerializeToUtf8Bytes(body));
+    public static WebReply Json(object body) => new(200, JsonSerializer.SerializeToUtf8Bytes(body));
 
     /// <summary>Asserts that the task is refused for the reason, or succeeds if that is null.</summary>
     public static async Task EndsAsync(string? reason, Func<Task> act)

@@ -181,7 +181,7 @@ public sealed class MachineTests : IAsyncLifetime
                     InitialManagement = Management,
                 },
             },
-            seams => seams with { AuthorityKey = "the key", Time = _clock, Loggers = _log }
+            seams => seams with { CAKey = "the key", Time = _clock, Loggers = _log }
         );
         foreach (var secret in new[] { ForClients, ForServers })
         {

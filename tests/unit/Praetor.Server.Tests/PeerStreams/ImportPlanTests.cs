@@ -164,7 +164,7 @@ public sealed class ImportPlanTests
     {
         using (var transaction = _store.Begin(1))
         {
-            transaction.SetSystemMetadata(new() { Key = ServerFacts.VirtualIPs, Value = "true" });
+            transaction.SetSystemMetadata(new() { Key = FeatureFlags.VirtualIPs, Value = "true" });
             transaction.Commit();
         }
 

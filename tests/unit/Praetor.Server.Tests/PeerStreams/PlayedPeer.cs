@@ -53,7 +53,7 @@ internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
         {
             Datacenter = datacenter,
             HasGrpcTls = true,
-            Authority = new() { Provider = "consul", ClusterID = cluster },
+            CA = new() { Provider = "consul", ClusterID = cluster },
         };
         world.Run(
             async () =>

@@ -105,10 +105,10 @@ public sealed class StreamReplayTests
                 await peer.DialAsync([.. RequestsOf(row).Select(it => it is PeerOpen open ? Own(open) : it)]);
                 await peer.PassAsync(seconds: 1);
 
-                var answers = row.GetProperty("responses")
+                var responses = row.GetProperty("responses")
                     .EnumerateArray()
                     .Select(static it => Convert.FromHexString(it.Text("hex")));
-                Assert.Equal(RequestsAmong(answers.Select(PlayedPeer.Decode)), RequestsAmong(peer.Received));
+                Assert.Equal(RequestsAmong(responses.Select(PlayedPeer.Decode)), RequestsAmong(peer.Received));
                 if (row.GetProperty("status") is { ValueKind: JsonValueKind.Object } status)
                 {
                     Assert.Equal(

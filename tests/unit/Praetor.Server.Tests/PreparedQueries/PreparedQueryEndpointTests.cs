@@ -57,7 +57,7 @@ public sealed class PreparedQueryEndpointTests
         bool hasTargets,
         string from,
         int count,
-        string asked
+        string requested
     )
     {
         var network = new SilentTransport(new IPEndPoint(IPAddress.Loopback, 8302));
@@ -94,7 +94,7 @@ public sealed class PreparedQueryEndpointTests
         );
 
         Assert.Equal((from, count), (reply.Datacenter, reply.Failovers));
-        Assert.Equal(asked, string.Join(' ', elsewhere.Asked.Select(static request => request.Datacenter)));
+        Assert.Equal(requested, string.Join(' ', elsewhere.Asked.Select(static request => request.Datacenter)));
         Assert.All(elsewhere.Asked, static request => Assert.Equal(5, request.Limit));
     }
 

@@ -50,17 +50,17 @@ public sealed class RequestPathTests
     public void Requests_that_wait_for_a_leader_are_retried_at_different_times()
     {
         var world = new SimWorld(seed: 1);
-        TimeSpan[] answered = [];
+        TimeSpan[] responded = [];
         world.Run(
             async () =>
             {
                 await using var server = await RunningServer.StartAsync(world, new MemoryDisk());
-                answered = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => AnsweredAtAsync(server)));
+                responded = await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => AnsweredAtAsync(server)));
             },
             limit: TimeSpan.FromMinutes(1)
         );
 
-        Assert.InRange(answered.Max() - answered.Min(), TimeSpan.FromMilliseconds(2), TimeSpan.FromSeconds(1));
+        Assert.InRange(responded.Max() - responded.Min(), TimeSpan.FromMilliseconds(2), TimeSpan.FromSeconds(1));
 
         async Task<TimeSpan> AnsweredAtAsync(RunningServer server)
         {
@@ -125,9 +125,9 @@ public sealed class RequestPathTests
         var third = await group.StartAsync(new GroupServerOptions("c", 8403));
         await group.UntilAsync("all vote", () => third.Raft is { Leader: not null, Configuration.VoterCount: 3 });
 
-        var (hung, asked) = first.Raft.IsLeader ? (first, second) : (group.Leader!, first); // There is one: see above.
+        var (hung, requested) = first.Raft.IsLeader ? (first, second) : (group.Leader!, first); // There is one: see above.
         group.HungAddress = hung.Options.Address;
-        var waiting = asked.Link.CallAsync(CatalogMethods.ListNodes, new DCSpecificRequest(), default).AsTask();
+        var waiting = requested.Link.CallAsync(CatalogMethods.ListNodes, new DCSpecificRequest(), default).AsTask();
         await group.KillAsync(hung);
 
         Assert.True((await waiting.WaitAsync(TimeSpan.FromMinutes(1))).TryGet(out _, out var error), error?.Text);

@@ -104,7 +104,7 @@ public sealed class ServerDirectoryTests
 
             var directory = new ServerDirectory(own.Pool, wan: null, "dc1") { RaftPeers = () => peers };
 
-            Assert.Equal(isPeer, directory.HasServerWithoutFacts());
+            Assert.Equal(isPeer, directory.HasServerWithoutFeatures());
             Assert.Equal(isPeer ? old.Name : null, directory.ConsulServer(inAnyDatacenter: false));
         });
 

@@ -105,7 +105,7 @@ internal sealed class RunningServer : IAsyncDisposable
         };
 
     /// <summary>The same with the service mesh.</summary>
-    public static ServerSettings WithMesh { get; } = Settings with { Authority = new() { Provider = "consul" } };
+    public static ServerSettings WithMesh { get; } = Settings with { CA = new() { Provider = "consul" } };
 
     /// <summary>Starts one, and waits until it has done what a new leader does.</summary>
     /// <param name="servers">What the pool between datacenters knows.</param>

@@ -32,14 +32,14 @@ public sealed class StateHashTests
     }
 
     /// <summary>Compares the servers until all answer: one that has just joined may get a snapshot behind the checkpoint.</summary>
-    private static async Task<StateComparison> CompareAsync(ServerGroup group, GroupServer asked)
+    private static async Task<StateComparison> CompareAsync(ServerGroup group, GroupServer requested)
     {
         StateComparison? comparison = null;
         await group.UntilAsync(
             "all servers tell their hash",
             async () =>
             {
-                var result = await asked.Link.CallAsync(
+                var result = await requested.Link.CallAsync(
                     VerificationMethods.CompareStates,
                     new DCSpecificRequest(),
                     default

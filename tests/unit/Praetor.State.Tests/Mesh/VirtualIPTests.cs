@@ -17,7 +17,7 @@ public sealed class VirtualIPTests
 
     public VirtualIPTests()
     {
-        foreach (var fact in (string[])[ServerFacts.VirtualIPs, ServerFacts.GatewayVirtualIPs])
+        foreach (var fact in (string[])[FeatureFlags.VirtualIPs, FeatureFlags.GatewayVirtualIPs])
         {
             _state.Apply(it => it.SetSystemMetadata(new SystemMetadataEntry { Key = fact, Value = "true" }));
         }

@@ -274,8 +274,8 @@ internal sealed record Query(
     private static IEnumerable<KeyValuePair<string, T>> Below<T>(SortedDictionary<string, T> entries, string prefix) =>
         entries.Where(pair => pair.Key.StartsWith(prefix, StringComparison.Ordinal));
 
-    private static (ulong, string) Answer<T>(Indexed<T> answer, Func<T, string> text) =>
-        (answer.Index, text(answer.Value));
+    private static (ulong, string) Answer<T>(Indexed<T> response, Func<T, string> text) =>
+        (response.Index, text(response.Value));
 
     private static string Join<T>(IEnumerable<T> parts, Func<T, string> text) => string.Join("; ", parts.Select(text));
 

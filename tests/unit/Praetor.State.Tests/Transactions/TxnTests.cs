@@ -21,24 +21,24 @@ public sealed class TxnTests
     [Fact]
     public void Operations_see_what_those_before_them_wrote_and_writes_answer_without_values()
     {
-        var answer = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Get, "k"), Kv(KvOp.DeleteTree, "t/"), Kv(KvOp.GetTree, "t/"));
-        Assert.Null(answer.Errors);
-        Assert.Equal([null, "v"], answer.Results!.Select(result => ValueOf(result.KV!)));
-        Assert.All(answer.Results!, result => Assert.Equal(_state.Index, result.KV!.ModifyIndex));
+        var response = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Get, "k"), Kv(KvOp.DeleteTree, "t/"), Kv(KvOp.GetTree, "t/"));
+        Assert.Null(response.Errors);
+        Assert.Equal([null, "v"], response.Results!.Select(result => ValueOf(result.KV!)));
+        Assert.All(response.Results!, result => Assert.Equal(_state.Index, result.KV!.ModifyIndex));
         Assert.Empty(_state.Now.KvList(null, "t/").Value);
     }
 
     [Fact]
     public void Failed_transaction_reports_every_error_and_writes_nothing()
     {
-        var answer = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Cas, "a", index: 9), Kv(KvOp.CheckIndex, "a", index: 9));
-        Assert.Null(answer.Results);
+        var response = Run(Kv(KvOp.Set, "k"), Kv(KvOp.Cas, "a", index: 9), Kv(KvOp.CheckIndex, "a", index: 9));
+        Assert.Null(response.Results);
         Assert.Equal(
             [
                 (1, "failed to set key \"a\", index is stale"),
                 (2, "failed index check for key \"a\", current modify index 2 != 9"),
             ],
-            answer.Errors!.Select(error => (error.OpIndex, error.What))
+            response.Errors!.Select(error => (error.OpIndex, error.What))
         );
         Assert.Null(_state.Now.KvGet(null, "k").Value);
     }
@@ -69,8 +69,8 @@ public sealed class TxnTests
     {
         _state.CreateSession("x", "n");
         _state.CreateSession("y", "n");
-        var answer = Run(Kv(KvOp.Lock, "a", session: "x"), Kv(KvOp.Lock, "a", session: "y"));
-        Assert.Equal("failed to lock key \"a\", lock is already held", Assert.Single(answer.Errors!).What);
+        var response = Run(Kv(KvOp.Lock, "a", session: "x"), Kv(KvOp.Lock, "a", session: "y"));
+        Assert.Equal("failed to lock key \"a\", lock is already held", Assert.Single(response.Errors!).What);
         Assert.Equal("x", Assert.Single(Run(Kv(KvOp.Lock, "a", session: "x")).Results!).KV!.Session);
         Assert.Equal("x", Assert.Single(Run(Kv(KvOp.CheckSession, "a", session: "x")).Results!).KV!.Session);
     }
@@ -124,13 +124,13 @@ public sealed class TxnTests
 
     private TxnResponse Run(params TxnOp[] operations)
     {
-        var answer = new TxnResponse();
+        var response = new TxnResponse();
         _state.Apply(transaction =>
         {
-            answer = transaction.Txn(operations);
-            return answer.Errors is null ? WriteOutcome.Done : WriteOutcome.Refused("errors");
+            response = transaction.Txn(operations);
+            return response.Errors is null ? WriteOutcome.Done : WriteOutcome.Refused("errors");
         });
-        return answer;
+        return response;
     }
 
     private string Fails(TxnOp operation) => Assert.Single(Run(operation).Errors!).What;

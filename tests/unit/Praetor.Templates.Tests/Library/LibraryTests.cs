@@ -93,12 +93,10 @@ public sealed class LibraryTests
             .Split('|');
         using var leaf = X509Certificate2.CreateFromPem(pems[1], pems[2]);
         var reader = new Org.BouncyCastle.X509.X509CertificateParser();
-        using var authority = X509Certificate2.CreateFromPem(pems[0]);
+        using var ca = X509Certificate2.CreateFromPem(pems[0]);
 
         Assert.True(
-            reader
-                .ReadCertificate(leaf.RawData)
-                .IsSignatureValid(reader.ReadCertificate(authority.RawData).GetPublicKey())
+            reader.ReadCertificate(leaf.RawData).IsSignatureValid(reader.ReadCertificate(ca.RawData).GetPublicKey())
         );
         Assert.True(leaf.MatchesHostname("a.example.test") && leaf.MatchesHostname("10.0.0.1"));
         Assert.Equal(("CN=ca", SampleLibrary.Now.AddDays(2)), (leaf.Issuer, new DateTimeOffset(leaf.NotAfter)));

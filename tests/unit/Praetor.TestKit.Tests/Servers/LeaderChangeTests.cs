@@ -16,7 +16,7 @@ public sealed class LeaderChangeTests
         AclDatacenter.Run(
             async servers =>
             {
-                var asked = servers.World.Slots.First(slot => slot != servers.Leader);
+                var requested = servers.World.Slots.First(slot => slot != servers.Leader);
                 var query = new KeyRequest
                 {
                     Key = "a",
@@ -24,13 +24,13 @@ public sealed class LeaderChangeTests
                     MaxQueryTime = GoDuration.FromSeconds(60),
                 };
                 var waiting = Assert
-                    .IsType<PraetorServer>(asked.Running?.Server)
+                    .IsType<PraetorServer>(requested.Running?.Server)
                     .Link.CallAsync(KvMethods.Get, query, default);
 
                 for (var change = 0; change < 4; change++)
                 {
                     await servers.World.Pools.PassAsync(TimeSpan.FromSeconds(10));
-                    var next = servers.World.Slots.Single(slot => slot != asked && slot != servers.Leader);
+                    var next = servers.World.Slots.Single(slot => slot != requested && slot != servers.Leader);
                     await servers.CallAsync(OperatorMethods.TransferLeader, new() { ID = next.Id.Value });
                 }
 
@@ -46,7 +46,7 @@ public sealed class LeaderChangeTests
             async servers =>
             {
                 await servers.CallAsync(KvMethods.Get, new() { Key = "a" });
-                var asked = servers.World.Running.Single(it => it.Server == servers.Follower).Address.Address;
+                var requested = servers.World.Running.Single(it => it.Server == servers.Follower).Address.Address;
                 var query = new KeyRequest
                 {
                     Key = "a",
@@ -56,7 +56,7 @@ public sealed class LeaderChangeTests
                 var waiting = servers.TryAsync(KvMethods.Get, query);
                 await servers.World.Pools.PassAsync(TimeSpan.FromSeconds(1));
 
-                servers.World.Pools.Network.SideOf = address => address.Equals(asked) ? 1 : 0;
+                servers.World.Pools.Network.SideOf = address => address.Equals(requested) ? 1 : 0;
 
                 await servers.World.UntilAsync("the query ends", () => Task.FromResult(waiting.IsCompleted));
                 Assert.Equal(WellKnownErrors.NoLeader, (await waiting).Error?.Text);
@@ -72,10 +72,10 @@ public sealed class LeaderChangeTests
             {
                 await servers.CallAsync(KvMethods.Get, new() { Key = "a" });
                 var leader = servers.Leader;
-                var asked = servers.Follower;
+                var requested = servers.Follower;
                 (servers.World.Hanging, servers.World.RaftBytesPerSecond) = (leader, 1);
 
-                var write = asked.Link.CallAsync(KvMethods.Apply, new() { Entry = new() { Key = "a" } }, default);
+                var write = requested.Link.CallAsync(KvMethods.Apply, new() { Entry = new() { Key = "a" } }, default);
 
                 await servers.World.UntilAsync("the write ends", () => Task.FromResult(write.IsCompleted));
                 Assert.Contains(

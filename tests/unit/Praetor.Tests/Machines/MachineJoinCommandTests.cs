@@ -49,7 +49,7 @@ public sealed class MachineJoinCommandTests
         var admission = "";
         _world.Run(
             async () =>
-                admission = await MachineJoinCommand.AskServersAsync(
+                admission = await MachineJoinCommand.QueryServersAsync(
                     [.. Enumerable.Range(1, servers).Select(static port => new IPEndPoint(IPAddress.Loopback, port))],
                     server => Task.FromResult(reply(server)),
                     _lines.Add,

@@ -27,10 +27,10 @@ public sealed class PinnedServerTests : IDisposable
     private const string WrongPin = "does not match the CA in the join token";
     private const string UnknownCA = "certificate signed by unknown authority";
 
-    private readonly TestAuthority _pinned = TestAuthority.Root();
+    private readonly TestCA _pinned = TestCA.Root();
 
     // It has the same subject as the pinned CA, and another key.
-    private readonly TestAuthority _attacker = TestAuthority.Root();
+    private readonly TestCA _attacker = TestCA.Root();
 
     public void Dispose()
     {
@@ -52,7 +52,7 @@ public sealed class PinnedServerTests : IDisposable
         var result = await JoinAsync(server);
 
         Assert.Null(result.Error);
-        Assert.Equal(_pinned.Pem, result.Value.Authorities);
+        Assert.Equal(_pinned.Pem, result.Value.CACertificates);
         Assert.Equal([("", ""), (Secret, "new-node")], server.Requests);
     }
 
@@ -115,7 +115,7 @@ public sealed class PinnedServerTests : IDisposable
         Assert.Equal(RpcErrorKind.Invalid, result.Error?.Kind);
     }
 
-    private async Task<RpcResult<(Admission Admission, string Authorities)>> JoinAsync(RecordingServer server)
+    private async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(RecordingServer server)
     {
         var options = new ServerPortOptions
         {
@@ -172,7 +172,7 @@ public sealed class PinnedServerTests : IDisposable
         {
             var received = Assert.IsType<MachineRequest>(request);
             Requests.Enqueue((received.Token, received.Node));
-            object[] replies = [new MachineAuthorities { Pem = bundle }, new Admission()];
+            object[] replies = [new MachineCACertificates { Pem = bundle }, new Admission()];
             return new(RpcResult.Of(replies.OfType<TReply>().Single()));
         }
     }

@@ -43,8 +43,8 @@ public sealed class RbacRulesTests
         {
             var random = new Random(seed);
             var intentions = Some(random, 8, () => IntentionOf(random));
-            var rules = new Rendering<RBAC>(snapshot =>
-                new RbacRules(snapshot, "", issuers).Of(intentions, Patterned)
+            var rules = new Rendering<RBAC>(context =>
+                new RbacRules(context, "", issuers).Of(intentions, Patterned)
             ).In(allowsByDefault);
             Assert.Null(EnvoyRules.FaultOf(rules, unpacks: true));
             foreach (var request in Some(random, 60, () => RequestOf(random, isHttp)))
@@ -74,8 +74,8 @@ public sealed class RbacRulesTests
     public void Peer_gains_nothing_by_a_further_name_in_its_leaf(bool isHttp, string name)
     {
         Intention local = new() { SourceName = "web", Action = "allow" };
-        var rules = new Rendering<RBAC>(snapshot =>
-            new RbacRules(snapshot, "", isHttp ? new Dictionary<string, string>() : null).Of(
+        var rules = new Rendering<RBAC>(context =>
+            new RbacRules(context, "", isHttp ? new Dictionary<string, string>() : null).Of(
                 [local, local with { SourcePeer = "east" }],
                 Patterned
             )

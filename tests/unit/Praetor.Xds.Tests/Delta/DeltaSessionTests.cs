@@ -27,7 +27,7 @@ public sealed class DeltaSessionTests
 
         var clusters = Expect(ResourceType.Cluster, "db");
         Assert.Null(_session.Next());
-        Answer(clusters);
+        QueryResult(clusters);
         Expect(ResourceType.Listener, "in");
     }
 
@@ -36,7 +36,7 @@ public sealed class DeltaSessionTests
     {
         _session.Offer(SetOf("db"), isPartial: false);
 
-        Answer(new DeltaResponse(Expect(ResourceType.Cluster, "db")) { Nonce = "other" });
+        QueryResult(new DeltaResponse(Expect(ResourceType.Cluster, "db")) { Nonce = "other" });
 
         Assert.Null(_session.Next());
     }
@@ -59,8 +59,8 @@ public sealed class DeltaSessionTests
 
         var added = Expect(ResourceType.Cluster, "cache");
         Assert.Empty(added.Removed);
-        Answer(added);
-        Answer(Expect(ResourceType.Listener, "in"));
+        QueryResult(added);
+        QueryResult(Expect(ResourceType.Listener, "in"));
 
         Assert.Equal(["db"], Expect(ResourceType.Cluster).Removed);
     }
@@ -70,9 +70,9 @@ public sealed class DeltaSessionTests
     {
         Settle(SetOf("db"));
         _session.Offer(SetOf("cache"), isPartial: false);
-        Answer(Expect(ResourceType.Cluster, "cache"));
+        QueryResult(Expect(ResourceType.Cluster, "cache"));
 
-        Answer(Expect(ResourceType.Listener, "in"), new Rejection { Message = "port in use" });
+        QueryResult(Expect(ResourceType.Listener, "in"), new Rejection { Message = "port in use" });
 
         Assert.Null(_session.Next());
         Assert.Contains("port in use", Assert.Single(_session.Rejections).Reason, StringComparison.Ordinal);
@@ -84,8 +84,8 @@ public sealed class DeltaSessionTests
     {
         Settle(SetOf("db"));
         _session.Offer(SetOf("wrong"), isPartial: false);
-        Answer(Expect(ResourceType.Cluster, "wrong"), new Rejection { Message = "invalid" });
-        Answer(Expect(ResourceType.Listener, "in"));
+        QueryResult(Expect(ResourceType.Cluster, "wrong"), new Rejection { Message = "invalid" });
+        QueryResult(Expect(ResourceType.Listener, "in"));
 
         _session.Offer(SetOf("wrong"), isPartial: false);
 
@@ -101,7 +101,7 @@ public sealed class DeltaSessionTests
         var wrong = Expect(ResourceType.Cluster, "wrong");
         _session.Offer(SetOf("cache"), isPartial: false);
 
-        Answer(wrong, new Rejection { Message = "invalid" });
+        QueryResult(wrong, new Rejection { Message = "invalid" });
 
         Expect(ResourceType.Cluster, "cache");
     }
@@ -113,7 +113,7 @@ public sealed class DeltaSessionTests
         var more = SetOf("db");
         more.Add(new Listener { Name = "valid" }, []);
         _session.Offer(more, isPartial: false);
-        Answer(Expect(ResourceType.Listener, "valid"), new Rejection { Message = "another one is invalid" });
+        QueryResult(Expect(ResourceType.Listener, "valid"), new Rejection { Message = "another one is invalid" });
 
         _session.Offer(SetOf("db"), isPartial: false);
 
@@ -160,7 +160,7 @@ public sealed class DeltaSessionTests
                 reconnect.Subscribe.Clear();
                 reconnect.Subscribe.Add(reconnect.InitialVersions.Keys);
                 Assert.InRange(reconnect.CalculateSize(), 0, ReconnectRequest.LengthMax);
-                Answer(response);
+                QueryResult(response);
             }
         }
     }
@@ -181,7 +181,7 @@ public sealed class DeltaSessionTests
         _session.Receive(new DeltaRequest { TypeUrl = ResourceType.Route.Url(), Subscribe = { "routes" } });
         Settle(SetOf("db"));
         _session.Offer(SetOf("cache"), isPartial: false);
-        Answer(Expect(ResourceType.Cluster, "cache"));
+        QueryResult(Expect(ResourceType.Cluster, "cache"));
 
         Expect(ResourceType.Listener, "in");
 
@@ -238,7 +238,7 @@ public sealed class DeltaSessionTests
         _session.Offer(resources, isPartial: false);
         while (_session.Next() is { } response && isAcknowledged)
         {
-            Answer(response);
+            QueryResult(response);
         }
 
         return
@@ -263,7 +263,7 @@ public sealed class DeltaSessionTests
         _session.Offer(resources, isPartial: false);
         while (_session.Next() is { } response)
         {
-            Answer(response);
+            QueryResult(response);
         }
     }
 
@@ -275,7 +275,7 @@ public sealed class DeltaSessionTests
         return response;
     }
 
-    private void Answer(DeltaResponse response, Rejection? rejection = null) =>
+    private void QueryResult(DeltaResponse response, Rejection? rejection = null) =>
         _session.Receive(
             new DeltaRequest
             {

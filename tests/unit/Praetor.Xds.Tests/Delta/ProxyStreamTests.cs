@@ -71,7 +71,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
                 var server = ServerOf(lone, gateway.World);
                 using var stream = new ProxyStream(server, Secret);
                 var first = await Task.WhenAny(
-                    server.Facts.RunAsync(CancellationToken.None),
+                    server.Graph.RunAsync(CancellationToken.None),
                     stream.RunAsync(gateway, gateway, CancellationToken.None),
                     Task.Delay(TimeSpan.FromHours(1), gateway.World)
                 );

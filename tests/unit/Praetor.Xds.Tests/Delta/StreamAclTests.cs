@@ -109,7 +109,7 @@ public sealed class StreamAclTests
                 using var stream = new ProxyStream(server, secret);
                 var first = await Task.WhenAny(
                     server.Tokens.RunAsync(CancellationToken.None),
-                    server.Facts.RunAsync(CancellationToken.None),
+                    server.Graph.RunAsync(CancellationToken.None),
                     stream.RunAsync(call, call, CancellationToken.None),
                     Task.Delay(TimeSpan.FromMinutes(1), world)
                 );

@@ -172,8 +172,8 @@ public sealed class ExtensionPassTests
         );
         var plain = With().Resources;
 
-        var state = new GivenFacts([]).StateOf(
-            new Rendering<ResourceSet>(snapshot => ExtensionPass.Apply(snapshot, proxy, envoy: null, plain))
+        var state = new GivenNodes([]).StateOf(
+            new Rendering<ResourceSet>(context => ExtensionPass.Apply(context, proxy, envoy: null, plain))
         );
 
         Assert.Equal(changes, !plain.IsSameAs(Assert.IsType<ResourceSet>(state.Value)));

@@ -45,10 +45,10 @@ public sealed class RandomExtensionTests
     [Fact]
     public void No_extension_makes_the_renderer_throw_or_vary_or_weakens_the_proxy()
     {
-        var (facts, changed) = (new GivenFacts([]), 0);
+        var (keys, changed) = (new GivenNodes([]), 0);
         for (var seed = 0; seed < 120; seed++)
         {
-            var service = GivenFacts.Choose<NodeService>(Registration, new Random(seed));
+            var service = GivenNodes.Choose<NodeService>(Registration, new Random(seed));
             service = service with { Proxy = service.Proxy with { MutualTlsMode = seed % 2 == 0 ? "permissive" : "" } };
 
             var extended = Render(service);
@@ -66,7 +66,7 @@ public sealed class RandomExtensionTests
 
         ResourceSet Render(NodeService service) =>
             Assert.IsType<ResourceSet>(
-                facts.StateOf(new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }).Value
+                keys.StateOf(new ProxyResources(new ProxyRegistration(service)) { EnvoyVersion = new(1, 26, 0) }).Value
             );
     }
 

@@ -214,7 +214,7 @@ public sealed class ApiProxyTests
 
         static T Decode<T>(string text)
             where T : IJsonRecord<T> =>
-            GivenFacts.Choose<T>(
+            GivenNodes.Choose<T>(
                 Regex.Replace(text, @"JWT (\w+)", "'JWT':{'Providers':[{'Name':'$1'}]}"),
                 new Random(0)
             );

@@ -68,11 +68,11 @@ public sealed class RandomGatewayTests
         for (var seed = 0; seed < 100; seed++)
         {
             var random = new Random(seed);
-            var facts = FactsOf(random);
-            var service = GivenFacts.Choose<NodeService>(Registration, random) with { Kind = kind };
+            var keys = DetailsOf(random);
+            var service = GivenNodes.Choose<NodeService>(Registration, random) with { Kind = kind };
             var proxy = new ProxyResources(new ProxyRegistration(service));
 
-            var (first, second) = (facts.StateOf(proxy), facts.StateOf(proxy));
+            var (first, second) = (keys.StateOf(proxy), keys.StateOf(proxy));
 
             Assert.True(
                 first.Value is ResourceSet resources && resources.IsSameAs(Assert.IsType<ResourceSet>(second.Value)),
@@ -112,7 +112,7 @@ public sealed class RandomGatewayTests
                 : action.WeightedClusters?.Clusters.Select(it => it.Name) ?? [action.Cluster];
     }
 
-    private static GivenFacts FactsOf(Random random)
+    private static GivenNodes DetailsOf(Random random)
     {
         EntryReference[] routes =
         [
@@ -156,9 +156,9 @@ public sealed class RandomGatewayTests
                 random
             ),
         ];
-        return new GivenFacts(entries)
+        return new GivenNodes(entries)
         {
-            Links = [.. Enumerable.Range(0, 3).Select(_ => GivenFacts.Choose<GatewayService>(Link, random))],
+            Links = [.. Enumerable.Range(0, 3).Select(_ => GivenNodes.Choose<GatewayService>(Link, random))],
             Hosts = random.GetItems(["10.0.0.1", "::1", "x.org", ""], random.Next(3)),
         };
     }

@@ -14,11 +14,11 @@ using Xunit;
 namespace Praetor.Xds.Tests.Gateways;
 
 /// <summary>The decoded resources and the notes of the gateway <c>gw</c>.</summary>
-internal sealed class RenderedGateway(FactState state)
+internal sealed class RenderedGateway(NodeState state)
 {
-    public RenderedGateway(string kind, GivenFacts facts, string meshGatewayMode = "")
+    public RenderedGateway(string kind, GivenNodes keys, string meshGatewayMode = "")
         : this(
-            facts.StateOf(
+            keys.StateOf(
                 new ProxyResources(
                     new ProxyRegistration(
                         new NodeService
@@ -50,10 +50,10 @@ internal sealed class RenderedGateway(FactState state)
 
     public List<Secret> Secrets => All<Secret>(ResourceType.Secret);
 
-    /// <summary>From the text of <see cref="GivenFacts.Choose"/>.</summary>
+    /// <summary>From the text of <see cref="GivenNodes.Choose"/>.</summary>
     public static ConfigEntry Entry<T>(string kind, string text, Random? random = null)
         where T : IJsonRecord<T>, IWireRecord<T> =>
-        ConfigEntry.Of(kind, GivenFacts.Choose<T>(text, random ?? new Random(0)));
+        ConfigEntry.Of(kind, GivenNodes.Choose<T>(text, random ?? new Random(0)));
 
     public static HttpConnectionManager ManagerOf(FilterChain chain) =>
         chain.Filters[^1].TypedConfig.Unpack<HttpConnectionManager>();

@@ -12,7 +12,7 @@ public sealed class ServerRoutesTests
     [Fact]
     public void Datacenter_that_only_a_federation_state_names_is_reached_without_a_call_to_it()
     {
-        var gateway = Render("1", denies: static fact => fact is MeshGatewaysQuery { Datacenter: "dc3" });
+        var gateway = Render("1", denies: static key => key is MeshGatewaysQuery { Datacenter: "dc3" });
 
         Assert.Equal(
             [
@@ -40,7 +40,7 @@ public sealed class ServerRoutesTests
     public void Gateway_that_finds_no_server_says_what_its_token_needs() =>
         Assert.Contains(
             "the token needs service:read",
-            Render("1", denies: static fact => fact is ServerNodesQuery).Notes,
+            Render("1", denies: static key => key is ServerNodesQuery).Notes,
             StringComparison.Ordinal
         );
 
@@ -55,7 +55,7 @@ public sealed class ServerRoutesTests
             .Where(static it => it.Contains("server.", StringComparison.Ordinal))
             .Order(StringComparer.Ordinal);
 
-    private static RenderedGateway Render(string mark, Func<Fact, bool> denies)
+    private static RenderedGateway Render(string mark, Func<NodeKey, bool> denies)
     {
         var service = new NodeService
         {
@@ -65,7 +65,7 @@ public sealed class ServerRoutesTests
             Port = 8443,
             Meta = new SortedList<string, string> { ["consul-wan-federation"] = mark },
         };
-        var facts = new GivenFacts([]) { Hosts = ["10.0.0.2"], Denies = denies };
-        return new(facts.StateOf(new ProxyResources(new ProxyRegistration(service))));
+        var keys = new GivenNodes([]) { Hosts = ["10.0.0.2"], Denies = denies };
+        return new(keys.StateOf(new ProxyResources(new ProxyRegistration(service))));
     }
 }

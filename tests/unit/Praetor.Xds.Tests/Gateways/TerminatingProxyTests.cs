@@ -18,7 +18,7 @@ public sealed class TerminatingProxyTests
     [InlineData(false)]
     public void Service_whose_leaf_or_intentions_are_denied_is_left_out_alone(bool isLeaf)
     {
-        Fact denied = isLeaf ? new ServiceLeafQuery("a") : new IntentionsQuery("a");
+        NodeKey denied = isLeaf ? new ServiceLeafQuery("a") : new IntentionsQuery("a");
 
         var gateway = new RenderedGateway(Kind, new([]) { Links = Links("a", "b"), Denies = denied.Equals });
 
@@ -34,11 +34,11 @@ public sealed class TerminatingProxyTests
             ConfigEntryKinds.ServiceResolver,
             "{'Name':'a','LoadBalancer':{'Policy':'least_request','LeastRequestConfig':{'ChoiceCount':1}}}"
         );
-        var facts = new GivenFacts([resolver]) { Links = Links("a", "b") };
-        var part = new LinkEntrances(new("gw", new(new(), "", default)), facts.Links[0]);
+        var keys = new GivenNodes([resolver]) { Links = Links("a", "b") };
+        var part = new LinkEntrances(new("gw", new(new(), "", default)), keys.Links[0]);
 
-        Assert.Empty(Assert.IsType<List<Entrance>>(facts.StateOf(part).Value));
-        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, facts)));
+        Assert.Empty(Assert.IsType<List<Entrance>>(keys.StateOf(part).Value));
+        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, keys)));
     }
 
     [Fact]

@@ -112,7 +112,7 @@ public sealed class UntrustedPeerTests
             ConfigEntryKinds.ServiceDefaults,
             $"{{'Name':'a','Protocol':'{protocol}'}}"
         );
-        var facts = new GivenFacts([defaults])
+        var keys = new GivenNodes([defaults])
         {
             Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east")] : null,
         };
@@ -120,7 +120,7 @@ public sealed class UntrustedPeerTests
             $$"""{'Kind':'mesh-gateway','ID':'gw','Service':'gw','Port':8443,'Proxy':{'Config':{'protocol':'{{own}}'} } }"""
         );
         var gateway = new RenderedGateway(
-            facts.StateOf(new Xds.Resources.ProxyResources(new ProxyRegistration(service)))
+            keys.StateOf(new Xds.Resources.ProxyResources(new ProxyRegistration(service)))
         );
 
         Assert.Equal(
@@ -136,12 +136,12 @@ public sealed class UntrustedPeerTests
             ConfigEntryKinds.ServiceDefaults,
             "{'Name':'a','Protocol':'http'}"
         );
-        var facts = new GivenFacts([http])
+        var keys = new GivenNodes([http])
         {
             Peers = it => it is ExportsQuery ? (PeerService[])[new("a", "east"), new("b", "east")] : null,
             Denies = it => it is MeshGatewayLeafQuery,
         };
-        var gateway = new RenderedGateway(ServiceKinds.MeshGateway, facts);
+        var gateway = new RenderedGateway(ServiceKinds.MeshGateway, keys);
 
         Assert.Equal(["b.default.default.east.external.td.consul", "*.dc2.internal.td.consul"], NamesOf(gateway));
         Assert.Contains("the leaf certificate of mesh gateways", gateway.Notes, StringComparison.Ordinal);
@@ -214,7 +214,7 @@ public sealed class UntrustedPeerTests
         Assert.Equal("gateway.east.test", HostOf(gateway.Clusters.Single(it => it.Name == servers[1].ServerName)));
     }
 
-    private static Func<Fact, object?> Importing(string host, PeerTerms terms) =>
+    private static Func<NodeKey, object?> Importing(string host, PeerTerms terms) =>
         query =>
             query switch
             {
@@ -227,8 +227,8 @@ public sealed class UntrustedPeerTests
                 _ => null,
             };
 
-    private static RenderedGateway MeshGateway(Func<Fact, object?> peers, params ConfigEntry[] entries) =>
-        new(ServiceKinds.MeshGateway, new GivenFacts(entries) { Peers = peers });
+    private static RenderedGateway MeshGateway(Func<NodeKey, object?> peers, params ConfigEntry[] entries) =>
+        new(ServiceKinds.MeshGateway, new GivenNodes(entries) { Peers = peers });
 
     private static IEnumerable<string> NamesOf(RenderedGateway gateway) =>
         gateway.Listeners[0].FilterChains.SelectMany(it => it.FilterChainMatch?.ServerNames ?? []);

@@ -33,7 +33,7 @@ public sealed class ClusterNameTests
             """
         );
         var proxy = new RenderedGateway(
-            new GivenFacts([Resolver]).StateOf(new ProxyResources(new ProxyRegistration(service)))
+            new GivenNodes([Resolver]).StateOf(new ProxyResources(new ProxyRegistration(service)))
         );
 
         var other = first == "shop" ? second : first;
@@ -51,7 +51,7 @@ public sealed class ClusterNameTests
     {
         var gateway = new RenderedGateway(
             ServiceKinds.MeshGateway,
-            new GivenFacts([Resolver])
+            new GivenNodes([Resolver])
             {
                 Hosts = ["10.0.0.1"],
                 Peers = it => it is ServiceNamesQuery ? (string[])[first, second] : null,

@@ -19,12 +19,12 @@ public sealed class LargeProxyTests
         "'Kind':'connect-proxy','Proxy':{'DestinationServiceName':'web','LocalServicePort':80,'Mode':'transparent'}";
     private const string Terminating = "'Kind':'terminating-gateway'";
 
-    private static readonly Site Site = new("dc1", AllowsByDefault: false, []);
+    private static readonly AgentSettings AgentSettings = new("dc1", AllowsByDefault: false, []);
     private static readonly string[] Large = [.. Enumerable.Range(0, 90).Select(static it => $"evil{it}")];
 
-    private readonly Dictionary<Fact, FactState> _states = [];
+    private readonly Dictionary<NodeKey, NodeState> _states = [];
     private readonly List<ConfigEntry> _entries = [];
-    private Func<Fact, FactState, FactState> _change = static (_, made) => made;
+    private Func<NodeKey, NodeState, NodeState> _change = static (_, made) => made;
     private string[] _names = [.. Large, "good"];
 
     [Theory]
@@ -47,10 +47,10 @@ public sealed class LargeProxyTests
     [InlineData(true)]
     public void Faulty_or_huge_upstreams_affect_neither_the_inbound_listener_nor_other_upstreams(bool isHuge)
     {
-        _change = (fact, made) =>
-            !IsEntryOfLarge(fact) ? made
+        _change = (key, made) =>
+            !IsEntryOfLarge(key) ? made
             : isHuge ? made with { Bytes = 1 << 30 }
-            : new FactState().Failed(fact, "invalid");
+            : new NodeState().Failed(key, "invalid");
 
         var state = Render(Transparent);
 
@@ -61,7 +61,7 @@ public sealed class LargeProxyTests
     [Fact]
     public void Sidecar_whose_upstreams_are_too_large_in_sum_gets_intentions_and_its_leaf_certificate()
     {
-        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+        _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 20 } : made;
         var rejections = Rejections.TotalOf(RejectionReason.ProxySize);
 
         var state = Render(Transparent);
@@ -78,7 +78,7 @@ public sealed class LargeProxyTests
         const string Fields =
             "'Upstreams':[{'DestinationName':'good','LocalBindPort':1}],'EnvoyExtensions':[{'Name':'builtin/ext-authz','Required':true,"
             + "'Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'good'}}}}}}]";
-        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+        _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 20 } : made;
 
         var state = Render($"{Transparent[..^1]},{Fields}}}");
 
@@ -89,7 +89,7 @@ public sealed class LargeProxyTests
     [Fact]
     public void Terminating_gateway_that_is_too_large_does_not_keep_old_intentions()
     {
-        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 20 } : made;
+        _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 20 } : made;
 
         var resources = Assert.IsType<ResourceSet>(Render(Terminating).Value);
 
@@ -119,7 +119,7 @@ public sealed class LargeProxyTests
     public void One_huge_linked_service_does_not_close_a_terminating_gateway()
     {
         _names = [Large[0], "good"];
-        _change = static (fact, made) => IsEntryOfLarge(fact) ? made with { Bytes = 1 << 30 } : made;
+        _change = static (key, made) => IsEntryOfLarge(key) ? made with { Bytes = 1 << 30 } : made;
 
         Assert.Equal(["good"], ServicesOf(Render(Terminating)));
     }
@@ -130,8 +130,8 @@ public sealed class LargeProxyTests
         const string Extension =
             "{'Name':'builtin/property-override','Required':true,'Arguments':{'Patches':[{'Op':'add','Path':'/respect_dns_ttl','Value':true,"
             + "'ResourceFilter':{'ResourceType':'cluster','TrafficDirection':'outbound'}}]}}";
-        _change = static (fact, made) =>
-            fact is RootsQuery ? made with { Value = new TrustRoots("td.consul", new string('r', 30_000)) } : made;
+        _change = static (key, made) =>
+            key is RootsQuery ? made with { Value = new TrustRoots("td.consul", new string('r', 30_000)) } : made;
         FailOverToAll(Large[..20]);
 
         var state = Render($"{Transparent[..^1]},'EnvoyExtensions':[{Extension}]}}");
@@ -139,13 +139,13 @@ public sealed class LargeProxyTests
         AssertInboundIsCurrent(state);
     }
 
-    private static bool IsEntryOfLarge(Fact fact) =>
-        fact is ChainQuery or EntriesQuery && fact.Subject.Contains("\"evil", StringComparison.Ordinal);
+    private static bool IsEntryOfLarge(NodeKey key) =>
+        key is ChainQuery or EntriesQuery && key.Subject.Contains("\"evil", StringComparison.Ordinal);
 
-    private static IEnumerable<string> ServicesOf(FactState state) =>
+    private static IEnumerable<string> ServicesOf(NodeState state) =>
         Assert.IsType<ResourceSet>(state.Value)[ResourceType.Assignment].Keys.Select(static it => it.Split('.')[0]);
 
-    private static void AssertInboundIsCurrent(FactState state)
+    private static void AssertInboundIsCurrent(NodeState state)
     {
         var listener = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener]["public_listener:0.0.0.0:9"];
         var text = Encoding.Latin1.GetString(listener.Message.Resource.Value.Span);
@@ -169,13 +169,13 @@ public sealed class LargeProxyTests
         );
     }
 
-    private FactState Render(string proxy, int ports = 1)
+    private NodeState Render(string proxy, int ports = 1)
     {
         var services = string.Join(',', _names.Select(static it => $"{{'Name':'{it}'}}"));
         var listeners = Enumerable
             .Range(1, ports)
             .Select(it => $"{{'Port':{it},'Protocol':'http','Services':[{services}]}}");
-        var facts = new GivenFacts([
+        var keys = new GivenNodes([
             .. _entries,
             ConfigEntry.Of(
                 ConfigEntryKinds.ProxyDefaults,
@@ -207,11 +207,13 @@ public sealed class LargeProxyTests
         };
         return StateOf(new ProxyResources(new(Json<NodeService>($"{{'ID':'p','Service':'p','Port':9,{proxy}}}"))));
 
-        FactState StateOf(Fact fact) =>
-            _states.GetValueOrDefault(fact)
+        NodeState StateOf(NodeKey key) =>
+            _states.GetValueOrDefault(key)
             ?? (
-                _states[fact] =
-                    fact is IPart ? Snapshot.Render(fact, Site, StateOf, new()) : _change(fact, facts.StateOf(fact))
+                _states[key] =
+                    key is IDerived
+                        ? RenderContext.Render(key, AgentSettings, StateOf, new())
+                        : _change(key, keys.StateOf(key))
             );
     }
 }

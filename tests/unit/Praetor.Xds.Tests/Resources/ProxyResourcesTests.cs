@@ -13,8 +13,8 @@ public sealed class ProxyResourcesTests
 {
     private const int PartBytes = 4 * 1024 * 1024;
 
-    private readonly Site _site = new("dc1", AllowsByDefault: false, []);
-    private GivenFacts _facts = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
+    private readonly AgentSettings _site = new("dc1", AllowsByDefault: false, []);
+    private GivenNodes _watches = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
 
     [Fact]
     public void Instances_of_one_service_leave_room_for_those_of_others()
@@ -26,7 +26,7 @@ public sealed class ProxyResourcesTests
                 .Append("'DestinationName':'good'")
         );
 
-        var state = StateOf(proxy, (fact, made) => fact is LoadAssignment ? made with { Bytes = PartBytes } : made);
+        var state = StateOf(proxy, (key, made) => key is LoadAssignment ? made with { Bytes = PartBytes } : made);
 
         Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
     }
@@ -75,12 +75,12 @@ public sealed class ProxyResourcesTests
         var entry = RenderedSidecar.Json<IngressGateway>(
             "{'Name':'gw','Listeners':[{'Port':80,'Protocol':'tcp','Services':[{'Name':'good'}]}]}"
         );
-        _facts = new([ConfigEntry.Of(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
+        _watches = new([ConfigEntry.Of(ConfigEntryKinds.IngressGateway, entry)]) { Hosts = ["10.0.0.1"] };
         var gateway = new NodeService { Kind = ServiceKinds.IngressGateway, Service = "gw" };
 
         var state = StateOf(
             new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
-            static (fact, made) => fact is BackendPart ? made with { IsWaiting = true } : made
+            static (key, made) => key is BackendPart ? made with { IsWaiting = true } : made
         );
 
         Assert.Equal(["good:0.0.0.0:80"], NamesOf(state, ResourceType.Listener));
@@ -108,15 +108,15 @@ public sealed class ProxyResourcesTests
         );
     }
 
-    private static Func<Fact, FactState, FactState> Late(Func<Fact, bool> isLate) =>
-        (fact, made) => isLate(fact) ? new FactState { IsWaiting = true } : made;
+    private static Func<NodeKey, NodeState, NodeState> Late(Func<NodeKey, bool> isLate) =>
+        (key, made) => isLate(key) ? new NodeState { IsWaiting = true } : made;
 
-    private static IEnumerable<string> NamesOf(FactState state, ResourceType type) =>
+    private static IEnumerable<string> NamesOf(NodeState state, ResourceType type) =>
         Assert.IsType<ResourceSet>(state.Value)[type].Keys;
 
-    private FactState StateOf(Fact fact, Func<Fact, FactState, FactState> change) =>
+    private NodeState StateOf(NodeKey key, Func<NodeKey, NodeState, NodeState> change) =>
         change(
-            fact,
-            fact is IPart ? Snapshot.Render(fact, _site, it => StateOf(it, change), new()) : _facts.StateOf(fact)
+            key,
+            key is IDerived ? RenderContext.Render(key, _site, it => StateOf(it, change), new()) : _watches.StateOf(key)
         );
 }

@@ -4,7 +4,7 @@ using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Snapshots;
 using Xunit;
-using static Praetor.Xds.Tests.GivenFacts;
+using static Praetor.Xds.Tests.GivenNodes;
 
 namespace Praetor.Xds.Tests.Resources;
 
@@ -65,7 +65,7 @@ public sealed class RandomSidecarTests
             ];
             var proxy = new ProxyResources(new ProxyRegistration(Choose<NodeService>(Registration, random)));
 
-            var (first, second) = (new GivenFacts(entries).StateOf(proxy), new GivenFacts(entries).StateOf(proxy));
+            var (first, second) = (new GivenNodes(entries).StateOf(proxy), new GivenNodes(entries).StateOf(proxy));
 
             Assert.True(
                 first.Value is not null || first.Notes.Count > 0,

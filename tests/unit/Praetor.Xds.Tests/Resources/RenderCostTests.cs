@@ -17,14 +17,14 @@ public sealed class RenderCostTests
     private static readonly string Upstreams =
         $"'Upstreams':[{Listed(300, it => $"{{'DestinationName':'evil','Datacenter':'d{it}','LocalBindPort':{it}}}")},{{'DestinationName':'good','LocalBindPort':999}}]";
 
-    private readonly Dictionary<Fact, FactState> _states = [];
-    private GivenFacts _facts = new([]);
-    private Func<Fact, FactState, FactState> _change = static (_, made) => made;
+    private readonly Dictionary<NodeKey, NodeState> _states = [];
+    private GivenNodes _watches = new([]);
+    private Func<NodeKey, NodeState, NodeState> _change = static (_, made) => made;
 
     [Fact]
     public void Upstreams_that_are_too_large_do_not_affect_other_upstreams()
     {
-        _change = static (fact, made) => fact is ChainQuery { Service: "evil" } ? made with { Bytes = 5 << 20 } : made;
+        _change = static (key, made) => key is ChainQuery { Service: "evil" } ? made with { Bytes = 5 << 20 } : made;
 
         var state = Render(Upstreams);
 
@@ -34,7 +34,7 @@ public sealed class RenderCostTests
 
     [Fact]
     public void A_part_that_has_become_costly_is_news_for_its_readers() =>
-        Assert.False(new FactState { Bytes = 1000 }.IsSameAs(new FactState { Bytes = 4000 }, new RootsQuery()));
+        Assert.False(new NodeState { Bytes = 1000 }.IsSameAs(new NodeState { Bytes = 4000 }, new RootsQuery()));
 
     [Fact]
     public void A_long_setting_counts_for_each_upstream()
@@ -61,7 +61,7 @@ public sealed class RenderCostTests
         var defaults = Json<ServiceDefaults>(
             "{'Name':'web','RateLimits':{'InstanceLevel':{'Routes':[" + routes + "]}}}"
         );
-        _facts = new([ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, defaults)]);
+        _watches = new([ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, defaults)]);
 
         var state = Render(Http);
 
@@ -79,7 +79,7 @@ public sealed class RenderCostTests
         var resolver = Json<ServiceResolver>(
             $$"""{'Name':'evil','Subsets':{ {{subsets}} },'Failover':{'*':{'Policy':{'Mode':'{{mode}}'},'Targets':[{{targets}}]} } }"""
         );
-        _facts = new([ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, resolver)]);
+        _watches = new([ConfigEntry.Of(ConfigEntryKinds.ServiceResolver, resolver)]);
 
         AssertTooLarge(Render("'Upstreams':[{'DestinationName':'evil','LocalBindPort':1}]"));
         Assert.Equal(0, CountOf<InstancesQuery>());
@@ -91,7 +91,7 @@ public sealed class RenderCostTests
         const string Extension =
             "{'Name':'builtin/ext-authz','Arguments':{'Config':{'GrpcService':{'Target':{'Service':{'Name':'none'}}}}}}";
         Intention[] intentions = [new() { SourceName = new string('s', 400_000), Action = "allow" }];
-        _change = (fact, made) => fact is IntentionsQuery ? made with { Value = intentions } : made;
+        _change = (key, made) => key is IntentionsQuery ? made with { Value = intentions } : made;
 
         AssertTooLarge(Render($"'EnvoyExtensions':[{Listed(100, _ => Extension)}]"));
     }
@@ -107,7 +107,7 @@ public sealed class RenderCostTests
             + upgrades
             + "]}}]}]}";
         Intention[] intentions = [new() { SourceName = new string('s', 150_000), Action = "allow" }];
-        _change = (fact, made) => fact is IntentionsQuery ? made with { Value = intentions } : made;
+        _change = (key, made) => key is IntentionsQuery ? made with { Value = intentions } : made;
 
         var quoted = listener.Replace("'", @"\'", StringComparison.Ordinal);
         AssertTooLarge(Render($"'Config':{{'protocol':'http','envoy_public_listener_json':'{quoted}'}}"));
@@ -129,12 +129,12 @@ public sealed class RenderCostTests
     private static string Listed(int count, Func<int, string> item) =>
         string.Join(',', Enumerable.Range(1, count).Select(item));
 
-    private static void AssertTooLarge(FactState state) =>
+    private static void AssertTooLarge(NodeState state) =>
         Assert.Contains(state.Notes, it => it.Contains("larger than", StringComparison.Ordinal));
 
     private int CountOf<T>() => _states.Keys.OfType<T>().Count();
 
-    private FactState Render(string fields)
+    private NodeState Render(string fields)
     {
         var service = Json<NodeService>(
             $$"""{'Kind':'connect-proxy','ID':'p','Port':1,'Proxy':{'DestinationServiceName':'web','LocalServicePort':80,{{fields}} } }"""
@@ -142,12 +142,12 @@ public sealed class RenderCostTests
         return StateOf(new ProxyResources(new ProxyRegistration(service)));
     }
 
-    private FactState StateOf(Fact fact) =>
-        _states.GetValueOrDefault(fact)
+    private NodeState StateOf(NodeKey key) =>
+        _states.GetValueOrDefault(key)
         ?? (
-            _states[fact] =
-                fact is IPart
-                    ? Snapshot.Render(fact, new Site("dc1", AllowsByDefault: false, []), StateOf, new())
-                    : _change(fact, _facts.StateOf(fact))
+            _states[key] =
+                key is IDerived
+                    ? RenderContext.Render(key, new AgentSettings("dc1", AllowsByDefault: false, []), StateOf, new())
+                    : _change(key, _watches.StateOf(key))
         );
 }

@@ -19,7 +19,7 @@ public sealed class MutualTlsTests
         PeerBundle[] bundles = hasPeer ? [new("east", "east.consul", "default", ["east root"])] : [];
         var sidecar = new RenderedSidecar($"'Config':{{'protocol':'{protocol}'}}")
         {
-            Peers = fact => fact is CallerBundlesQuery ? bundles : null,
+            Peers = key => key is CallerBundlesQuery ? bundles : null,
         };
 
         var chain = Assert.Single(sidecar.ListenerOf("public_listener").FilterChains);

@@ -81,9 +81,9 @@ public sealed class NeighbourPortsTests
             new Locality(),
             PortsConfig.Default
         );
-        var facts = new GivenFacts([]) { Peers = it => it is LocalServicesQuery ? services : null };
-        var registration = Assert.IsType<ProxyRegistration>(facts.StateOf(new RegisteredProxy("p", "")).Value);
-        var state = facts.StateOf(new ProxyResources(registration));
+        var keys = new GivenNodes([]) { Peers = it => it is LocalServicesQuery ? services : null };
+        var registration = Assert.IsType<ProxyRegistration>(keys.StateOf(new RegisteredProxy("p", "")).Value);
+        var state = keys.StateOf(new ProxyResources(registration));
         var listeners = Assert.IsType<ResourceSet>(state.Value)[ResourceType.Listener].Keys;
         return (string.Join(' ', listeners), string.Join(' ', state.Notes));
     }

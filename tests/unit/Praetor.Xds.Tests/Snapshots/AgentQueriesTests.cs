@@ -13,10 +13,10 @@ public sealed class AgentQueriesTests
     [InlineData(true)]
     public async Task Query_is_given_the_rights_of_a_token_only_if_no_other_shares_the_answer(bool isShared)
     {
-        var result = await AskAsync(new EchoQuery(""), isShared, hasAcls: false);
+        var result = await FetchAsync(new EchoQuery(""), isShared, hasAcls: false);
 
-        Assert.True(result.TryGet(out var answer, out _));
-        Assert.Same(isShared ? null : Authorizer.DenyAll, Assert.IsType<Asking>(answer.Value).SoleReader);
+        Assert.True(result.TryGet(out var queryResult, out _));
+        Assert.Same(isShared ? null : Authorizer.DenyAll, Assert.IsType<QueryContext>(queryResult.Value).SoleReader);
     }
 
     /// <summary>Bug: any change of a token stopped the queries of its kept proxy, and the next proxy began with outdated endpoints.</summary>
@@ -31,19 +31,19 @@ public sealed class AgentQueriesTests
     ) =>
         Assert.Equal(
             asks ? null : RpcError.PermissionDenied,
-            (await AskAsync(new EchoQuery(datacenter), isShared: true, hasAcls: !readsAllHere)).Error
+            (await FetchAsync(new EchoQuery(datacenter), isShared: true, hasAcls: !readsAllHere)).Error
         );
 
     /// <summary>The token has other rights than its scope: those of the recovery token, or without access control all in this datacenter.</summary>
-    private static async Task<RpcResult<Answer>> AskAsync(Fact query, bool isShared, bool hasAcls)
+    private static async Task<RpcResult<QueryResult>> FetchAsync(NodeKey query, bool isShared, bool hasAcls)
     {
         var clock = new TimerClock();
         await using var lone = new LoneAgent(clock, servers: null, hasAcls);
-        var asker = new Scope(LoneAgent.RecoverySecret, Authorizer.DenyAll);
-        var node = new FactNode(query, isShared ? new Scope("", Authorizer.DenyAll) : asker, asker);
-        return await new AgentQueries(lone.Agent, clock).AskAsync(
+        var queryScope = new Scope(LoneAgent.RecoverySecret, Authorizer.DenyAll);
+        var node = new GraphNode(query, isShared ? new Scope("", Authorizer.DenyAll) : queryScope, queryScope);
+        return await new AgentQueries(lone.Agent, clock).FetchAsync(
             node,
-            asker,
+            queryScope,
             index: 0,
             TestContext.Current.CancellationToken
         );
@@ -53,7 +53,9 @@ public sealed class AgentQueriesTests
     {
         public override string Subject => "what it is asked with";
 
-        public override ValueTask<RpcResult<Answer>> AskAsync(Asking asking, CancellationToken cancellationToken) =>
-            new(new Answer(1, asking));
+        public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+            QueryContext context,
+            CancellationToken cancellationToken
+        ) => new(new QueryResult(1, context));
     }
 }

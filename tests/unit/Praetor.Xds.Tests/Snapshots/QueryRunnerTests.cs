@@ -19,14 +19,14 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     private readonly Channel<bool> _wakes = Channel.CreateUnbounded<bool>();
     private readonly ConcurrentQueue<string> _refused = [];
     private readonly TimerClock _clock = new();
-    private readonly FactGraph _graph;
+    private readonly RenderGraph _graph;
     private readonly Task _running;
 
     public QueryRunnerTests()
     {
-        var runner = new QueryRunner(AskAsync, _clock, new Jitter(new Random(1)), NullLogger.Instance);
-        var site = new Site("dc1", AllowsByDefault: false, []);
-        _graph = new FactGraph(site, runner.FollowAsync, NullLogger.Instance);
+        var runner = new QueryRunner(FetchAsync, _clock, new Jitter(new Random(1)), NullLogger.Instance);
+        var agentSettings = new AgentSettings("dc1", AllowsByDefault: false, []);
+        _graph = new RenderGraph(agentSettings, runner.FollowAsync, NullLogger.Instance);
         _running = _graph.RunAsync(_stopping.Token);
     }
 
@@ -45,23 +45,23 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     [Fact]
     public async Task Each_snapshot_of_a_shared_subscription_is_confirmed_by_one_plain_read()
     {
-        var (snapshots, asked) = (new Queue<long>([1, 1, 2, 2]), new List<ulong>());
-        var askers = new QueryAskers(
+        var (snapshots, requested) = (new Queue<long>([1, 1, 2, 2]), new List<ulong>());
+        var queryScopes = new QueryTokens(
             _graph,
             SharedQuery(),
             (_, _, index, _) =>
             {
-                asked.Add(index);
-                return new(new Answer(7, "") { SnapshotAt = index > 0 ? snapshots.Dequeue() : 0 });
+                requested.Add(index);
+                return new(new QueryResult(7, "") { SnapshotAt = index > 0 ? snapshots.Dequeue() : 0 });
             }
         );
 
         while (snapshots.Count > 0)
         {
-            await askers.AskAsync(index: 7, TestContext.Current.CancellationToken);
+            await queryScopes.FetchAsync(index: 7, TestContext.Current.CancellationToken);
         }
 
-        Assert.Equal([7, 0, 7, 7, 0, 7], asked);
+        Assert.Equal([7, 0, 7, 7, 0, 7], requested);
     }
 
     /// <summary>Bug: it waited beyond the index of an answer that the former token's subscription had filtered.</summary>
@@ -69,38 +69,38 @@ public sealed class QueryRunnerTests : IAsyncDisposable
     public async Task Token_that_takes_a_query_over_begins_with_a_plain_read()
     {
         var query = SharedQuery();
-        query.Scope.Askers?.Add(new Scope("other", Authorizer.ManageAll));
-        var asked = new List<(string, ulong)>();
-        var askers = new QueryAskers(
+        query.Scope.QueryScopes?.Add(new Scope("other", Authorizer.ManageAll));
+        var requested = new List<(string, ulong)>();
+        var queryScopes = new QueryTokens(
             _graph,
             query,
-            (_, asker, index, _) =>
+            (_, queryScope, index, _) =>
             {
-                asked.Add((asker.Token, index));
-                return new(new Answer(7, ""));
+                requested.Add((queryScope.Token, index));
+                return new(new QueryResult(7, ""));
             }
         );
 
         foreach (var isRefused in (bool[])[false, true, true, false])
         {
             query.Requester.IsRefused = isRefused;
-            await askers.AskAsync(index: 7, TestContext.Current.CancellationToken);
+            await queryScopes.FetchAsync(index: 7, TestContext.Current.CancellationToken);
         }
 
-        Assert.Equal([(Valid, 7), ("other", 0), ("other", 7), (Valid, 0)], asked);
+        Assert.Equal([(Valid, 7), ("other", 0), ("other", 7), (Valid, 0)], requested);
     }
 
     /// <summary>Bug: a new proxy had the last answers of a kept one, whose token was deleted, for up to 15 s.</summary>
     [Fact]
     public async Task Refused_query_is_due_when_a_new_token_may_ask_it()
     {
-        var askers = new QueryAskers(_graph, SharedQuery(), static (_, _, _, _) => new(RpcError.PermissionDenied));
-        await askers.AskAsync(index: 0, TestContext.Current.CancellationToken);
+        var queryScopes = new QueryTokens(_graph, SharedQuery(), static (_, _, _, _) => new(RpcError.PermissionDenied));
+        await queryScopes.FetchAsync(index: 0, TestContext.Current.CancellationToken);
 
         _graph.Follow(new Nothing(), "narrow", Authorizer.DenyAll, static () => { });
-        Assert.False(askers.NextAsker?.IsCompleted);
+        Assert.False(queryScopes.NextQueryScope?.IsCompleted);
         _graph.Follow(new Nothing(), "wide", Authorizer.ManageAll, static () => { });
-        Assert.True(askers.NextAsker?.IsCompleted);
+        Assert.True(queryScopes.NextQueryScope?.IsCompleted);
     }
 
     [Fact]
@@ -145,11 +145,11 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private static FactNode SharedQuery()
+    private static GraphNode SharedQuery()
     {
         var requester = new SharedScopes().NewScope(Valid, Authorizer.ManageAll);
         requester.Leases++;
-        return new FactNode(new RootsQuery(), requester.Common!, requester);
+        return new GraphNode(new RootsQuery(), requester.Common!, requester);
     }
 
     private void Hold(int deletedTokens)
@@ -160,21 +160,21 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
     }
 
-    private async Task<FactState> FirstStateAsync(Fact query, string token)
+    private async Task<NodeState> FirstStateAsync(NodeKey query, string token)
     {
         using var lease = _graph.Follow(query, token, Authorizer.ManageAll, () => _wakes.Writer.TryWrite(true));
         await _wakes.Reader.ReadAsync(TestContext.Current.CancellationToken);
         return lease.Read();
     }
 
-    private async ValueTask<RpcResult<Answer>> AskAsync(
-        FactNode node,
-        Scope asker,
+    private async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        GraphNode node,
+        Scope queryScope,
         ulong index,
         CancellationToken cancellationToken
     )
     {
-        var (query, token) = (node.Fact, asker.Token);
+        var (query, token) = (node.NodeKey, queryScope.Token);
         if (query is MeshInstancesQuery { Service: "long" })
         {
             return RpcError.Of(WellKnownErrors.ReplyTooLong);
@@ -194,13 +194,13 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         }
 
         await (index == 0 ? Task.CompletedTask : new TaskCompletionSource().Task).WaitAsync(cancellationToken);
-        return new Answer(1, "answer");
+        return new QueryResult(1, "answer");
     }
 
-    private sealed record Nothing : Part<string>
+    private sealed record Nothing : Derived<string>
     {
         public override string Subject => "nothing";
 
-        protected override string? Render(Snapshot snapshot) => null;
+        protected override string? Render(RenderContext context) => null;
     }
 }

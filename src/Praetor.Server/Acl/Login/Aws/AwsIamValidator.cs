@@ -56,7 +56,7 @@ internal sealed class AwsIamValidator : IValidator
         // For a role, the name of the session follows the colon.
         var id = caller.Text("UserId").Split(':')[0];
 
-        AwsAnswer? entity = null;
+        AwsResponse? entity = null;
         if (_config.EnableIamEntityDetails)
         {
             entity = (

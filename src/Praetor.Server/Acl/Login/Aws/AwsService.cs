@@ -42,7 +42,11 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
 
     /// <summary>Forwards a request if it is for this action, and returns the element with the result.</summary>
     /// <exception cref="AuthMethodException">The request is for something else, or AWS refuses it.</exception>
-    public async Task<AwsAnswer> ForwardAsync(SignedRequest request, string action, CancellationToken cancellationToken)
+    public async Task<AwsResponse> ForwardAsync(
+        SignedRequest request,
+        string action,
+        CancellationToken cancellationToken
+    )
     {
         CheckAction(request, action);
         var call = new WebCall(endpoint)
@@ -50,12 +54,12 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
             Headers = [("Host", HostOf(request)), .. HeadersOf(request)],
             Body = request.Body,
         };
-        var answer = await SendAsync(call, cancellationToken);
-        var document = AwsAnswer.Read(answer.Body);
-        if (!answer.IsSuccess)
+        var response = await SendAsync(call, cancellationToken);
+        var document = AwsResponse.Read(response.Body);
+        if (!response.IsSuccess)
         {
             var code = document?.Child("ErrorResponse")?.Child("Error")?.Text("Code");
-            throw new AuthMethodException($"received error code {answer.Status} from {name}: {code}");
+            throw new AuthMethodException($"received error code {response.Status} from {name}: {code}");
         }
 
         return document?.ResultOf(action) ?? throw new AuthMethodException($"body of {action} is invalid");
@@ -120,15 +124,15 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         }
     }
 
-    private async Task<WebAnswer> SendAsync(WebCall call, CancellationToken cancellationToken)
+    private async Task<WebReply> SendAsync(WebCall call, CancellationToken cancellationToken)
     {
         for (var retry = 0; retry < Math.Min(config.MaxRetries, RetriesMax); retry++)
         {
             try
             {
-                if (await _client.SendAsync(call, cancellationToken) is { Status: < 500 and not 429 } answer)
+                if (await _client.SendAsync(call, cancellationToken) is { Status: < 500 and not 429 } response)
                 {
-                    return answer;
+                    return response;
                 }
             }
             catch (AuthMethodException)

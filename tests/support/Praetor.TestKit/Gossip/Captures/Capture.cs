@@ -37,7 +37,7 @@ internal static class Capture
                 yield return new CapturedFrame(id, FrameKind.Packet, Bytes(raw), [.. messages]);
             }
 
-            foreach (var (side, kind) in new[] { ("c2s", FrameKind.Request), ("s2c", FrameKind.Answer) })
+            foreach (var (side, kind) in new[] { ("c2s", FrameKind.Request), ("s2c", FrameKind.Response) })
             {
                 if (row.TryGetProperty(side, out var stream))
                 {
@@ -80,7 +80,7 @@ internal enum FrameKind
 {
     Packet,
     Request,
-    Answer,
+    Response,
 }
 
 internal sealed record CapturedFrame(string Id, FrameKind Kind, byte[] Raw, byte[][] Messages);

@@ -107,8 +107,8 @@ internal sealed class GossipHost : IGossipOutside
         GossipAddress to,
         byte[] request,
         TimeSpan timeout,
-        Action<byte[]> answered
-    ) => _exchanges.Add(ExchangeAsync(to, request, timeout, answered));
+        Action<byte[]> responded
+    ) => _exchanges.Add(ExchangeAsync(to, request, timeout, responded));
 
     /// <summary>What Consul's client agents say of themselves.</summary>
     private static WireMap<string> ConsulTags(Random random)
@@ -136,9 +136,11 @@ internal sealed class GossipHost : IGossipOutside
             sockets.ServeAsync(
                 request =>
                 {
-                    var answer = new TaskCompletionSource<byte[]?>(TaskCreationOptions.RunContinuationsAsynchronously);
-                    _inbox.Enqueue(() => answer.SetResult(Serve(member, request)));
-                    return answer.Task.WaitAsync(_stopping);
+                    var response = new TaskCompletionSource<byte[]?>(
+                        TaskCreationOptions.RunContinuationsAsynchronously
+                    );
+                    _inbox.Enqueue(() => response.SetResult(Serve(member, request)));
+                    return response.Task.WaitAsync(_stopping);
                 },
                 _stopping
             ),
@@ -168,12 +170,12 @@ internal sealed class GossipHost : IGossipOutside
         }
     }
 
-    private async Task ExchangeAsync(GossipAddress to, byte[] request, TimeSpan timeout, Action<byte[]> answered)
+    private async Task ExchangeAsync(GossipAddress to, byte[] request, TimeSpan timeout, Action<byte[]> responded)
     {
         // A missing answer is told by the timeout that the simulated network keeps anyway.
-        if (await GossipSockets.ExchangeAsync(to, request, timeout, _stopping) is { } answer)
+        if (await GossipSockets.ExchangeAsync(to, request, timeout, _stopping) is { } response)
         {
-            _inbox.Enqueue(() => answered(answer));
+            _inbox.Enqueue(() => responded(response));
         }
     }
 

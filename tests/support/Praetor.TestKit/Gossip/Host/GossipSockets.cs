@@ -71,11 +71,11 @@ internal sealed class GossipSockets : IDisposable
                 using var timeout = CancellationTokenSource.CreateLinkedTokenSource(stopping);
                 timeout.CancelAfter(StreamTimeout);
                 if (
-                    await ReadAsync(stream, isAnswer: false, timeout.Token) is { } request
-                    && await serve(request) is { } answer
+                    await ReadAsync(stream, isResponse: false, timeout.Token) is { } request
+                    && await serve(request) is { } response
                 )
                 {
-                    await SendAsync(stream, answer, timeout.Token);
+                    await SendAsync(stream, response, timeout.Token);
                     stream.Shutdown(SocketShutdown.Send);
                 }
             }
@@ -101,7 +101,7 @@ internal sealed class GossipSockets : IDisposable
         {
             await stream.ConnectAsync(new IPEndPoint(to.Address, to.Port), ending.Token);
             await SendAsync(stream, request, ending.Token);
-            return await ReadAsync(stream, isAnswer: true, ending.Token);
+            return await ReadAsync(stream, isResponse: true, ending.Token);
         }
         catch (Exception failure) when (IsOrdinary(failure))
         {
@@ -127,9 +127,9 @@ internal sealed class GossipSockets : IDisposable
         }
     }
 
-    private static async Task<byte[]?> ReadAsync(Socket stream, bool isAnswer, CancellationToken stopping)
+    private static async Task<byte[]?> ReadAsync(Socket stream, bool isResponse, CancellationToken stopping)
     {
-        var extent = new StreamExtent(isAnswer);
+        var extent = new StreamExtent(isResponse);
         var buffer = new byte[1024];
         for (var (read, needed) = (0, 1); ; )
         {

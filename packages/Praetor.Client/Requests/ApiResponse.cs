@@ -1,0 +1,77 @@
+using System.Globalization;
+using System.Net;
+using System.Text;
+
+namespace Praetor.Client;
+
+/// <summary>Reads a response within limits, and tells an agent's from that of a proxy or another program.</summary>
+internal static class ApiResponse
+{
+    // 500 values of the largest size. A longer answer fails the call.
+    private const int ResponseBytesMax = 384 * 1024 * 1024;
+
+    // An agent's errors are a line; a proxy's page is cut.
+    private const int ErrorBytesMax = 4096;
+
+    public static async Task<QueryResult<byte[]?>> ReadAsync(
+        ApiRequest request,
+        HttpResponseMessage response,
+        CancellationToken cancellationToken
+    )
+    {
+        var body = await ReadBodyAsync(response, cancellationToken).ConfigureAwait(false);
+        if (IsForeign(request, response, body))
+        {
+            throw new HttpRequestException($"Something else answered, with status {(int)response.StatusCode}.");
+        }
+
+        var isAbsent = request.MayBeAbsent && response.StatusCode == HttpStatusCode.NotFound;
+        if (!response.IsSuccessStatusCode && !isAbsent)
+        {
+            throw PraetorException.Of(response.StatusCode, Encoding.UTF8.GetString(body).Trim());
+        }
+
+        return new(isAbsent ? null : body, Number("X-Consul-Index"))
+        {
+            KnownLeader = Header("X-Consul-KnownLeader") == "true",
+            LastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue)),
+            IsFilteredByAcls = Header("X-Consul-Results-Filtered-By-ACLs") == "true",
+        };
+
+        string? Header(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;
+        ulong Number(string name) =>
+            ulong.TryParse(Header(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
+    }
+
+    /// <summary>Such an answer does not say that keys were deleted, that a session has ended or that a write was applied.</summary>
+    private static bool IsForeign(ApiRequest request, HttpResponseMessage response, ReadOnlySpan<byte> body) =>
+        (int)response.StatusCode switch
+        {
+            200 when body.TrimStart(" \r\n"u8).StartsWith("<"u8) => true,
+            200 or 404 when request.MayBeAbsent => !response.Headers.Contains("X-Consul-Index"),
+            404 => !request.HasPlainNotFound && !body.StartsWith("Session id "u8),
+            _ => false,
+        };
+
+    private static async Task<byte[]> ReadBodyAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    {
+        if (response.IsSuccessStatusCode)
+        {
+            // .NET 8 takes no token here. Disposing of the response ends the reading.
+#pragma warning disable CA2016
+            await response
+                .Content.LoadIntoBufferAsync(ResponseBytesMax)
+                .WaitAsync(cancellationToken)
+                .ConfigureAwait(false);
+#pragma warning restore CA2016
+            return await response.Content.ReadAsByteArrayAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        var text = new byte[ErrorBytesMax];
+        var stream = await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
+        var length = await stream
+            .ReadAtLeastAsync(text, text.Length, throwOnEndOfStream: false, cancellationToken)
+            .ConfigureAwait(false);
+        return text[..length];
+    }
+}

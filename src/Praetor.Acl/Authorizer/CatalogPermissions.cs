@@ -1,0 +1,123 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Coordinates;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Rpc;
+using Praetor.Model.Sessions;
+
+namespace Praetor.Acl.Authorizer;
+
+/// <summary>Whether a token may read or write a record of the catalog: which resources a record needs is decided only here.</summary>
+public static class CatalogPermissions
+{
+    extension(Authorizer permissions)
+    {
+        public bool CanReadNode(string node) => permissions.Allows(AclResource.Node, AclAccess.Read, node);
+
+        public bool CanReadService(string service) => permissions.Allows(AclResource.Service, AclAccess.Read, service);
+
+        /// <summary>A node or service of this cluster, or one that was imported from a peer, whose names no rule of this cluster means.</summary>
+        public bool CanRead(AclResource resource, string name, string peer) =>
+            peer.Length == 0
+                ? permissions.Allows(resource, AclAccess.Read, name)
+                : permissions.AllowsAny(AclResource.Service, AclAccess.Write)
+                    || permissions.AllowsPrefix(resource, AclAccess.Read, []);
+
+        public bool CanRead(Node node) => permissions.CanRead(AclResource.Node, node.Name, node.PeerName);
+
+        public bool CanRead(Coordinate coordinate) => permissions.CanReadNode(coordinate.Node);
+
+        public bool CanRead(NodeService service) =>
+            permissions.CanRead(AclResource.Service, service.Service, service.PeerName);
+
+        public bool CanRead(ServiceNode instance) =>
+            permissions.CanRead(AclResource.Node, instance.Node, instance.PeerName)
+            && permissions.CanRead(AclResource.Service, instance.ServiceName, instance.PeerName);
+
+        public bool CanRead(CheckServiceNode instance) =>
+            instance is { Node: { } node, Service: { } service }
+            && permissions.CanRead(node)
+            && permissions.CanRead(service);
+
+        /// <summary>A check of a node needs the node; a check of a service needs both.</summary>
+        public bool CanRead(HealthCheck check) =>
+            permissions.CanRead(AclResource.Node, check.Node, check.PeerName)
+            && (
+                check.ServiceName.Length == 0
+                || permissions.CanRead(AclResource.Service, check.ServiceName, check.PeerName)
+            );
+
+        public bool CanRead(Session session) => permissions.Allows(AclResource.Session, AclAccess.Read, session.Node);
+
+        /// <summary>A query without a name is protected by its ID, which only the one who created it knows.</summary>
+        public bool CanRead(PreparedQuery query) =>
+            !HasName(query) || permissions.Allows(AclResource.Query, AclAccess.Read, query.Name);
+
+        /// <summary>Whether a query stands in the list of all: there, knowing an ID protects nothing.</summary>
+        public bool CanList(PreparedQuery query) =>
+            HasName(query) ? permissions.CanRead(query) : permissions.CanSeeTokens();
+
+        public RpcError? RequireWrite(PreparedQuery query) =>
+            HasName(query) ? permissions.Require(AclResource.Query, AclAccess.Write, query.Name) : null;
+
+        /// <summary>Whether the secrets of tokens are shown.</summary>
+        public bool CanSeeTokens() => permissions.Allows(AclResource.Acl, AclAccess.Write, ""u8);
+
+        /// <summary>
+        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes a destination for unknown kinds
+        /// too, and merges the defaults of that service into them.
+        /// </summary>
+        public RpcError? RequireWrite(NodeService service) =>
+            permissions.RequireServiceWrite(service.Service)
+            ?? (
+                service
+                    is { Kind: ServiceKinds.ConnectProxy }
+                        or { Kind: not ServiceKinds.Typical, Proxy.DestinationServiceName: not "" }
+                    ? permissions.RequireServiceWrite(service.Proxy.DestinationServiceName)
+                    : null
+            )
+            ?? (service.Kind == ServiceKinds.MeshGateway ? permissions.RequireMeshGatewayWrite() : null);
+
+        /// <summary>
+        /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right to one's own name is not
+        /// enough. The tokens of gateways from before <c>mesh:write</c> existed may write the gateways' default name.
+        /// </summary>
+        private RpcError? RequireMeshGatewayWrite() =>
+            permissions.Allows(AclResource.Service, AclAccess.Write, ServiceKinds.MeshGateway)
+                ? null
+                : permissions.Require(AclResource.Mesh, AclAccess.Write);
+
+        /// <summary>For a check that is stored: it belongs to its service, or else to its node.</summary>
+        public RpcError? RequireWrite(HealthCheck check) =>
+            check.ServiceID.Length > 0
+                ? permissions.RequireServiceWrite(check.ServiceName)
+                : permissions.RequireNodeWrite(check.Node);
+
+        public RpcError? RequireServiceWrite(string service) =>
+            permissions.Require(AclResource.Service, AclAccess.Write, service);
+
+        public RpcError? RequireNodeWrite(string node) => permissions.Require(AclResource.Node, AclAccess.Write, node);
+
+        /// <summary>The items that may be read. If those are all, it is the same list: HTTP and DNS keep encoded answers by its identity.</summary>
+        public IReadOnlyList<T> Readable<T>(IReadOnlyList<T> items, Func<Authorizer, T, bool> canRead)
+        {
+            for (var at = 0; !permissions.AllowsEverything && at < items.Count; at++)
+            {
+                if (!canRead(permissions, items[at]))
+                {
+                    return Filter(permissions, items, canRead);
+                }
+            }
+
+            return items;
+        }
+    }
+
+    /// <summary>The name of a template may be empty: it then answers all names.</summary>
+    private static bool HasName(PreparedQuery query) => query.Name.Length > 0 || query.Template.Type.Length > 0;
+
+    private static List<T> Filter<T>(
+        Authorizer permissions,
+        IReadOnlyList<T> items,
+        Func<Authorizer, T, bool> canRead
+    ) => [.. items.Where(item => canRead(permissions, item))];
+}

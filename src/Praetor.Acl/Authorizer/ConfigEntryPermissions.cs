@@ -1,0 +1,46 @@
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Acl.Authorizer;
+
+/// <summary>Whether a token may read or write a configuration entry.</summary>
+public static class ConfigEntryPermissions
+{
+    extension(Authorizer permissions)
+    {
+        public bool CanRead(ConfigEntry entry) => permissions.RequireEntryRead(entry.Kind, entry.Name) is null;
+
+        /// <summary>The same for an entry that may not exist: a refusal must not tell whether it does.</summary>
+        public RpcError? RequireEntryRead(string kind, string name) =>
+            kind switch
+            {
+                // Every proxy needs them.
+                ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.Mesh => null,
+                ConfigEntryKinds.JwtProvider when permissions.AllowsAny(AclResource.Service, AclAccess.Write) => null,
+                ConfigEntryKinds.ServiceIntentions => permissions.Require(AclResource.Intention, AclAccess.Read, name),
+                ConfigEntryKinds.IngressGateway
+                or ConfigEntryKinds.TerminatingGateway
+                or ConfigEntryKinds.ApiGateway
+                or ConfigEntryKinds.BoundApiGateway => permissions.Require(AclResource.Service, AclAccess.Read, name),
+                _ when IsOfService(kind) => permissions.Require(AclResource.Service, AclAccess.Read, name),
+                _ => permissions.Require(AclResource.Mesh, AclAccess.Read),
+            };
+
+        public RpcError? RequireWrite(ConfigEntry entry) =>
+            entry.Kind == ConfigEntryKinds.BoundApiGateway ? RpcError.Of(BoundApiGateway.OnlyByController)
+            : entry.Kind == ConfigEntryKinds.ServiceIntentions
+                ? permissions.Require(AclResource.Intention, AclAccess.Write, entry.Name)
+            : IsOfService(entry.Kind) ? permissions.Require(AclResource.Service, AclAccess.Write, entry.Name)
+            : permissions.Require(AclResource.Mesh, AclAccess.Write);
+
+        /// <summary>For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.</summary>
+        public RpcError? RequireForCode(IEnumerable<string> code) =>
+            !permissions.Allows(AclResource.Mesh, AclAccess.Write, "") && code.Any()
+                ? permissions.Denial(AclResource.Mesh, AclAccess.Write)
+                : null;
+    }
+
+    /// <summary>Defaults, routers, splitters and resolvers belong to the service whose name they have.</summary>
+    public static bool IsOfService(string kind) => kind.StartsWith("service-", StringComparison.Ordinal);
+}

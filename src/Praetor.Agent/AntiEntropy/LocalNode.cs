@@ -1,0 +1,32 @@
+using Praetor.Model.Catalog;
+
+namespace Praetor.Agent.AntiEntropy;
+
+/// <summary>The node's own entry as the agent registers it in the catalog.</summary>
+public sealed record LocalNode
+{
+    /// <summary>The node's ID in the catalog, a UUID.</summary>
+    public required string Id { get; init; }
+
+    public required string Name { get; init; }
+
+    /// <summary>The datacenter it belongs to.</summary>
+    public required string Datacenter { get; init; }
+
+    /// <summary>The address that the agent advertises to other members.</summary>
+    public required string Address { get; init; }
+
+    /// <summary>Its addresses by name.</summary>
+    public required IReadOnlyDictionary<string, string> TaggedAddresses { get; init; }
+
+    public required IReadOnlyDictionary<string, string> Meta { get; init; }
+
+    /// <summary>Where it runs, if that is known.</summary>
+    public Locality? Locality { get; init; }
+
+    /// <summary>Whether gossip knows the node's name at another address.</summary>
+    public bool IsNameTaken { get; init; }
+
+    /// <summary>Whether the agent is a server: the leader maintains the <c>consul</c> service of servers.</summary>
+    public required bool IsServer { get; init; }
+}

@@ -1,0 +1,97 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.AntiEntropy;
+using Praetor.Agent.Local;
+using Praetor.Foundation.Text;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+using Praetor.Model.Services;
+
+namespace Praetor.Agent.Registration;
+
+/// <summary>
+/// The rights that a change of the agent's services and checks needs: for what the request names, and for what it replaces by having the
+/// same ID. Each method returns the refusal, or null. Pure.
+/// </summary>
+public readonly struct RegistrationPermissions(Authorizer permissions, LocalView view, string node)
+{
+    /// <summary>For a service and its checks, without its sidecar.</summary>
+    public RegistrationFault? Register(ServiceDefinition definition) =>
+        ServiceRules.FaultOf(definition) ?? Denied(DenialOf(definition));
+
+    public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
+        // Any port gives the default checks the IDs that they will have.
+        permissions.AllowsEverything
+            ? null
+            : DenialOf(Sidecars.DefinitionOf(owner, sidecar, port: 1));
+
+    public RegistrationFault? Register(CheckDefinition definition) =>
+        ServiceRules.FaultOf(definition)
+        ?? (
+            definition.ServiceID.Length == 0 ? Denied(permissions.RequireNodeWrite(node))
+            : view.Service(definition.ServiceID) is null ? RegistrationFault.NoServiceForCheck(definition.ServiceID)
+            : ChangeService(definition.ServiceID)
+        )
+        ?? Denied(DenialOfReplacingCheck(CheckDefinitions.IdOf(definition)));
+
+    public RegistrationFault? ChangeService(string id) =>
+        view.Service(id) is { } entry
+            ? Denied(permissions.RequireServiceWrite(entry.Service.Service))
+            : RegistrationFault.UnknownService(id);
+
+    public RegistrationFault? ChangeCheck(string id) =>
+        view.Check(id) is { } entry
+            ? Denied(permissions.RequireWrite(entry.Check))
+            : RegistrationFault.UnknownCheck(id);
+
+    private RpcError? DenialOf(ServiceDefinition definition)
+    {
+        var service = ServiceDefinitions.ServiceOf(definition);
+        var denial =
+            permissions.RequireWrite(service)
+            ?? permissions.RequireForCode(ProxyCode.In(service.Proxy))
+            ?? DenialOfReplacingService(service.ID);
+        var types = ServiceDefinitions.ChecksOf(definition);
+        for (var i = 0; i < types.Count; i++)
+        {
+            denial ??= DenialOfReplacingCheck(
+                CheckDefinitions.CheckOf(types[i], node, service, types.Count == 1 ? 0 : i + 1).CheckID
+            );
+        }
+
+        return denial;
+    }
+
+    /// <summary>
+    /// IDs that differ in case are one ID in the catalog, and the leader maintains entries there that the agent does not hold. Registering and
+    /// deregistering such an ID would have the agent remove the other entry with its own token.
+    /// </summary>
+    private RpcError? DenialOfReplacingService(string id)
+    {
+        var denial = NameCase.Same(id, CatalogComparison.ServerServiceId)
+            ? permissions.RequireServiceWrite(CatalogComparison.ServerServiceId)
+            : null;
+        foreach (var replaced in view.LiveServices.Where(it => NameCase.Same(it.Service.ID, id)))
+        {
+            denial ??= permissions.RequireServiceWrite(replaced.Service.Service);
+        }
+
+        return denial;
+    }
+
+    private RpcError? DenialOfReplacingCheck(string id)
+    {
+        var denial =
+            NameCase.Same(id, CatalogComparison.SerfHealth) || NameCase.Same(id, Maintenance.NodeCheckId)
+                ? permissions.RequireNodeWrite(node)
+                : null;
+        foreach (var replaced in view.LiveChecks.Where(it => NameCase.Same(it.Check.CheckID, id)))
+        {
+            denial ??= permissions.RequireWrite(replaced.Check);
+        }
+
+        return denial;
+    }
+
+    private static RegistrationFault? Denied(RpcError? denial) =>
+        denial is null ? null : new(RegistrationFaultKind.Denied, denial.Text);
+}

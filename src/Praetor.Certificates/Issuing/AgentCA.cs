@@ -1,0 +1,170 @@
+using System.Formats.Asn1;
+using System.Globalization;
+using System.Numerics;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using Praetor.Certificates.Chains;
+
+namespace Praetor.Certificates.Issuing;
+
+/// <summary>
+/// The certificate authority of a cluster's agents. Its key is in a file, never in the state: with an operator, or after <c>init</c> on each server.
+/// </summary>
+/// <param name="certificate">Its certificate with the private key.</param>
+public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
+{
+    private const int SerialBytes = 16;
+
+    /// <summary>The authority's own certificate, with the private key.</summary>
+    public X509Certificate2 Certificate => certificate;
+
+    /// <summary>Makes an authority with a new key.</summary>
+    public static AgentCA Create(CAOptions options, DateTimeOffset now)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var serial = NewSerial();
+        var name =
+            options.CommonName.Length > 0
+                ? options.CommonName
+                : $"Consul Agent CA {new BigInteger(serial, isUnsigned: true, isBigEndian: true).ToString(CultureInfo.InvariantCulture)}";
+        var request = new CertificateRequest(SubjectOf(name), key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(
+                X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign,
+                critical: true
+            )
+        );
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(true, false, 0, critical: true));
+        var identifier = KeyIdentifierOf(request.PublicKey);
+        request.CertificateExtensions.Add(identifier);
+        request.CertificateExtensions.Add(
+            X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(identifier)
+        );
+        if (options.PermittedNames.Count > 0)
+        {
+            request.CertificateExtensions.Add(PermittedNames(options.PermittedNames));
+        }
+
+        if (options.Uri is { } uri)
+        {
+            request.CertificateExtensions.Add(new AlternativeNames { Uris = [uri] }.ToExtension(isCritical: false));
+        }
+
+        var generator = X509SignatureGenerator.CreateForECDsa(key);
+        using var signed = request.Create(request.SubjectName, generator, now, now.AddDays(options.Days), serial);
+        return new AgentCA(signed.CopyWithPrivateKey(key));
+    }
+
+    /// <summary>Issues a certificate with a new key.</summary>
+    /// <exception cref="CryptographicException">The authority's key is neither ECDSA nor RSA.</exception>
+    public X509Certificate2 Issue(CertificateOptions options, DateTimeOffset now)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var subject = new X500DistinguishedNameBuilder();
+        subject.AddCommonName(options.CommonName);
+        var request = new CertificateRequest(subject.Build(), key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(
+            new X509KeyUsageExtension(
+                X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyEncipherment,
+                critical: true
+            )
+        );
+        if (options.Purposes.Count > 0)
+        {
+            request.CertificateExtensions.Add(
+                new X509EnhancedKeyUsageExtension([.. options.Purposes], critical: false)
+            );
+        }
+
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(false, false, 0, critical: true));
+        request.CertificateExtensions.Add(KeyIdentifierOf(request.PublicKey));
+        if (certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().FirstOrDefault() is { } issuer)
+        {
+            request.CertificateExtensions.Add(
+                X509AuthorityKeyIdentifierExtension.CreateFromSubjectKeyIdentifier(issuer)
+            );
+        }
+
+        var alternatives = new SubjectAlternativeNameBuilder();
+        foreach (var name in options.DnsNames)
+        {
+            alternatives.AddDnsName(name);
+        }
+
+        foreach (var address in options.Addresses)
+        {
+            alternatives.AddIpAddress(address);
+        }
+
+        request.CertificateExtensions.Add(alternatives.Build());
+        // Not the overload that takes the issuer's certificate: it refuses a certificate that outlives its authority.
+        using var signed = request.Create(
+            certificate.SubjectName,
+            Generator(),
+            now,
+            now.AddDays(options.Days),
+            NewSerial()
+        );
+        return signed.CopyWithPrivateKey(key);
+    }
+
+    public void Dispose() => certificate.Dispose();
+
+    private X509SignatureGenerator Generator() =>
+        certificate.GetECDsaPrivateKey() is { } curve ? X509SignatureGenerator.CreateForECDsa(curve)
+        : certificate.GetRSAPrivateKey() is { } rsa
+            ? X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)
+        : throw new CryptographicException("the key is neither ECDSA nor RSA");
+
+    // Consul's subject, which scripts that look for its certificates know.
+    private static X500DistinguishedName SubjectOf(string commonName)
+    {
+        var subject = new X500DistinguishedNameBuilder();
+        // The builder encodes what was added last first.
+        subject.AddCommonName(commonName);
+        subject.Add("2.5.4.17", "94105");
+        subject.Add("2.5.4.9", "101 Second Street");
+        subject.AddStateOrProvinceName("CA");
+        subject.AddLocalityName("San Francisco");
+        subject.AddOrganizationName("HashiCorp Inc.");
+        subject.AddCountryOrRegion("US");
+        return subject.Build();
+    }
+
+    private static byte[] NewSerial()
+    {
+        var serial = RandomNumberGenerator.GetBytes(SerialBytes);
+        // A serial number is positive, and has no zero in front.
+        serial[0] = (byte)((serial[0] & 0x7F) | 0x40);
+        return serial;
+    }
+
+    private static X509SubjectKeyIdentifierExtension KeyIdentifierOf(PublicKey key) =>
+        new(key, X509SubjectKeyIdentifierHashAlgorithm.Sha256, critical: false);
+
+    /// <summary>The extension of RFC 5280, section 4.2.1.10, which the framework can read but not write.</summary>
+    private static X509Extension PermittedNames(IReadOnlyList<string> names)
+    {
+        var writer = new AsnWriter(AsnEncodingRules.DER);
+        using (writer.PushSequence())
+        using (writer.PushSequence(new Asn1Tag(TagClass.ContextSpecific, 0)))
+        {
+            foreach (var name in names)
+            {
+                using (writer.PushSequence())
+                {
+                    WriteGeneralName(writer, NameKind.Dns, name);
+                }
+            }
+        }
+
+        return new X509Extension("2.5.29.30", writer.Encode(), critical: true);
+    }
+
+    private static void WriteGeneralName(AsnWriter writer, NameKind kind, string name) =>
+        writer.WriteCharacterString(
+            UniversalTagNumber.IA5String,
+            name,
+            new Asn1Tag(TagClass.ContextSpecific, (int)kind)
+        );
+}

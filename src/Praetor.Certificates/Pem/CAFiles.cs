@@ -1,0 +1,58 @@
+using System.IO.Enumeration;
+using System.Security.Cryptography;
+using Praetor.Certificates.Trust;
+
+namespace Praetor.Certificates.Pem;
+
+/// <summary>The files that an operator names as <c>ca_file</c> or <c>ca_path</c>, to an agent or to a command.</summary>
+public static class CAFiles
+{
+    // A folder of all public authorities has 300 files.
+    private const int FilesMax = 2_000;
+
+    /// <summary>The files in a folder and below it, ordered by path; or the path itself, if it is a file.</summary>
+    /// <remarks>Links to files count, links to folders are not followed: the folder of a Kubernetes secret has both.</remarks>
+    /// <exception cref="IOException">The folder cannot be read, or has more than 2,000 files.</exception>
+    /// <exception cref="UnauthorizedAccessException">The folder may not be read.</exception>
+    public static IReadOnlyList<string> Under(string path)
+    {
+        if (File.Exists(path))
+        {
+            return [path];
+        }
+
+        var options = new EnumerationOptions
+        {
+            RecurseSubdirectories = true,
+            AttributesToSkip = 0,
+            IgnoreInaccessible = false,
+        };
+        var all = new FileSystemEnumerable<string>(path, static (ref entry) => entry.ToSpecifiedFullPath(), options)
+        {
+            ShouldIncludePredicate = static (ref entry) => !entry.IsDirectory,
+            ShouldRecursePredicate = static (ref entry) => !entry.Attributes.HasFlag(FileAttributes.ReparsePoint),
+        };
+        string[] files = [.. all.Take(FilesMax + 1).Order(StringComparer.Ordinal)];
+        return files.Length <= FilesMax ? files : throw new IOException($"more than {FilesMax} files");
+    }
+
+    /// <summary>Trusts the certificates in all these files.</summary>
+    /// <param name="paths">The files.</param>
+    /// <param name="textOf">Reads one; its exceptions are passed on.</param>
+    /// <param name="skipped">Called with file and reason for each certificate that is damaged. As in Go, the others are used.</param>
+    /// <exception cref="CryptographicException">There is no file, or one has no certificate that can be used.</exception>
+    public static CertificateTrust TrustOf(
+        IReadOnlyList<string> paths,
+        Func<string, string> textOf,
+        Action<string>? skipped
+    )
+    {
+        CertificateTrust TrustOfFile(string path) =>
+            CertificateTrust.FromPem(textOf(path), reason => skipped?.Invoke($"{path}: {reason}"))
+            ?? throw new CryptographicException($"no certificate in PEM form in {path}");
+
+        return paths.Count > 0
+            ? CertificateTrust.Union([.. paths.Select(TrustOfFile)])
+            : throw new CryptographicException("the directory is empty");
+    }
+}

@@ -1,0 +1,31 @@
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Hcl;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Configuration.Definitions;
+
+/// <summary>Turns <c>connect.ca_provider</c> and <c>connect.ca_config</c> into the configuration that a first leader stores.</summary>
+internal static class CAConversion
+{
+    /// <summary>The keys of the providers get the spelling of the API. The leader checks the values.</summary>
+    public static CAConfiguration Of(string provider, ObjectNode given)
+    {
+        var config = new SortedList<string, object?>(StringComparer.Ordinal)
+        {
+            [nameof(CAProviderConfig.LeafCertTTL)] = "72h",
+            [nameof(CAProviderConfig.IntermediateCertTTL)] = "8760h",
+            [nameof(CAProviderConfig.RootCertTTL)] = "87600h",
+        };
+        foreach (var (key, value) in UntypedValue.Map(given))
+        {
+            config[(CAProviderConfig.Shape.Find(key) ?? VaultConfig.Shape.Find(key))?.Name ?? key] = value;
+        }
+
+        return new CAConfiguration
+        {
+            ClusterID = config.GetValueOrDefault("cluster_id") as string ?? "",
+            Provider = provider,
+            Config = config,
+        };
+    }
+}

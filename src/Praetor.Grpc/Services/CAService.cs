@@ -1,0 +1,66 @@
+using Google.Protobuf.WellKnownTypes;
+using Grpc.Core;
+using Praetor.Grpc.Messages;
+using Praetor.Grpc.Protos;
+using Praetor.Grpc.Serving;
+using Praetor.Links;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Grpc.Services;
+
+/// <summary>Gives dataplanes the roots of the mesh, and signs their leaves. Servers of Consul forward such a request to the leader with it.</summary>
+internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
+    : ConnectCAService.ConnectCAServiceBase,
+        IGrpcService
+{
+    // The authority takes a CSR of up to 64 KiB, and says so for one that is somewhat longer.
+    private const int SignLengthMax = 128 * 1024;
+
+    public void AddTo(GrpcMethods methods)
+    {
+        methods.Accept(WatchRootsRequest.Parser);
+        methods.Accept(SignRequest.Parser, SignLengthMax);
+        ConnectCAService.BindService(methods, this);
+    }
+
+    public override Task WatchRoots(
+        WatchRootsRequest request,
+        IServerStreamWriter<WatchRootsResponse> responseStream,
+        ServerCallContext context
+    ) =>
+        responseStream.SendEachAsync(
+            calls.WatchRootsAsync(context.Token(), context.CancellationToken),
+            static roots => new WatchRootsResponse
+            {
+                ActiveRootId = roots.ActiveRootID,
+                TrustDomain = roots.TrustDomain,
+                Roots = { roots.Roots.Each(MessageOf) },
+            },
+            context.CancellationToken
+        );
+
+    public override async Task<SignResponse> Sign(SignRequest request, ServerCallContext context)
+    {
+        if (request.Csr.Length == 0)
+        {
+            throw new RpcException(new Status(StatusCode.InvalidArgument, "CSR is required"));
+        }
+
+        var sign = new CASignRequest { CSR = request.Csr, Token = context.Token() };
+        var leaf = (await link.CallAsync(CAMethods.Sign, sign, context.CancellationToken)).OrThrow();
+        return new SignResponse { CertPem = leaf.CertPEM };
+    }
+
+    private static Protos.CARoot MessageOf(Model.Mesh.CARoot root) =>
+        new()
+        {
+            Id = root.ID,
+            Name = root.Name,
+            SerialNumber = root.SerialNumber,
+            SigningKeyId = root.SigningKeyID,
+            RootCert = root.RootCert,
+            IntermediateCerts = { root.IntermediateCerts ?? [] },
+            Active = root.Active,
+            RotatedOutAt = Timestamp.FromDateTimeOffset(root.RotatedOutAt.ToDateTimeOffset()),
+        };
+}

@@ -1,0 +1,65 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Model.Acl;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Acl;
+
+/// <summary>
+/// Rights that the agent's own resolver cannot give: those of another token, or in another datacenter. They come from an expanded read of the
+/// token in the request's datacenter, which Consul's servers answer too, and are not cached.
+/// </summary>
+internal static class RemotePermissions
+{
+    /// <summary>The rights of the token with an accessor. The caller needs <c>acl:read</c>.</summary>
+    public static ValueTask<RpcResult<Authorizer>> OfAccessorAsync(
+        ApiExchange exchange,
+        ApiAgent agent,
+        string accessor
+    ) =>
+        ReadAsync(
+            exchange,
+            agent,
+            new()
+            {
+                Token = exchange.Token,
+                TokenID = accessor,
+                TokenIDType = AclTokenReadRequest.ByAccessor,
+            }
+        );
+
+    /// <summary>The rights of the request's token in another datacenter, where a token that is local to this one counts as the anonymous token.</summary>
+    public static async ValueTask<RpcResult<Authorizer>> OfCallerAsync(ApiExchange exchange, ApiAgent agent)
+    {
+        var resolved = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
+        var isLocal = resolved.TryGet(out var here, out _) && here.Token is { Local: true };
+        var secret = isLocal || exchange.Token.Length == 0 ? AnonymousToken.Secret : exchange.Token;
+        return await ReadAsync(
+            exchange,
+            agent,
+            new()
+            {
+                Token = secret,
+                TokenID = secret,
+                TokenIDType = AclTokenReadRequest.BySecret,
+            }
+        );
+    }
+
+    private static async ValueTask<RpcResult<Authorizer>> ReadAsync(
+        ApiExchange exchange,
+        ApiAgent agent,
+        AclTokenReadRequest request
+    )
+    {
+        request = request with
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Expanded = true,
+        };
+        var result = await agent.Server.CallAsync(AclMethods.TokenRead, request, exchange.Aborted);
+        return ExpandedTokens.PermissionsOf(result, request.Datacenter);
+    }
+}

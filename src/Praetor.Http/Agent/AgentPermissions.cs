@@ -1,0 +1,138 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.Registration;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Model.Services;
+
+namespace Praetor.Http.Agent;
+
+/// <summary>
+/// Checks the rights of a client for requests to the agent itself: before any effect, and before the body is read
+/// unless the right depends on it.
+/// </summary>
+internal sealed class AgentPermissions(ApiAgent agent)
+{
+    /// <summary>Whether the client may read or change the agent. Answers with an error if not.</summary>
+    public ValueTask<bool> MayAsync(ApiExchange exchange, AclResource resource, AclAccess access) =>
+        MayAsync(exchange, resource, access, agent.NodeName);
+
+    /// <summary>Whether the client may access a resource. Answers with an error if not.</summary>
+    public async ValueTask<bool> MayAsync(ApiExchange exchange, AclResource resource, AclAccess access, string name)
+    {
+        if (await ResolveAsync(exchange) is not { } authorizer)
+        {
+            return false;
+        }
+
+        if (authorizer.Allows(resource, access, name))
+        {
+            return true;
+        }
+
+        await exchange.RespondWithErrorAsync(authorizer.Denial(resource, access, name));
+        return false;
+    }
+
+    /// <summary>Whether the client may change the agent's services and checks in a way. Answers with an error if not.</summary>
+    public async ValueTask<bool> MayChangeAsync(
+        ApiExchange exchange,
+        Func<RegistrationPermissions, RegistrationFault?> faultOf
+    )
+    {
+        if (await ResolveAsync(exchange) is not { } authorizer)
+        {
+            return false;
+        }
+
+        if (authorizer.AllowsEverything || faultOf(RegistrationsOf(authorizer)) is not { } fault)
+        {
+            return true;
+        }
+
+        await AgentRequests.RespondAsync(exchange, fault);
+        return false;
+    }
+
+    /// <summary>The same for the sidecar of a service, which has the rights of its own token if it has one.</summary>
+    public async ValueTask<bool> MayRegisterSidecarAsync(ApiExchange exchange, ServiceDefinition owner)
+    {
+        if (owner.Connect?.SidecarService is not { } sidecar)
+        {
+            return true;
+        }
+
+        var resolved = await agent.Tokens.ResolveAsync(
+            sidecar.Token.Length > 0 ? sidecar.Token : exchange.Token,
+            exchange.Aborted
+        );
+        var refusal = resolved.TryGet(out var authorizer, out var unknown)
+            ? RegistrationsOf(authorizer).RegisterSidecar(owner, sidecar)
+            : unknown;
+        if (refusal is not null)
+        {
+            await exchange.RespondWithErrorAsync(refusal);
+        }
+
+        return refusal is null;
+    }
+
+    /// <summary>Runs a wait, and cancels it when the client's token gets other rights, expires or is deleted.</summary>
+    /// <returns>False if the token ended the wait.</returns>
+    public async ValueTask<bool> WaitAsync(
+        ApiExchange exchange,
+        Authorizer authorizer,
+        Func<CancellationToken, ValueTask> wait
+    )
+    {
+        using var watch = agent.Tokens.Watch(exchange.Token, authorizer);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(exchange.Aborted, watch.Changed);
+        try
+        {
+            await wait(ended.Token);
+            return true;
+        }
+        catch (OperationCanceledException) when (watch.Changed.IsCancellationRequested)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>Streams while the client may read the agent. The stream is cancelled, and run again, when its token changes.</summary>
+    public async ValueTask StreamAsync(ApiExchange exchange, Func<CancellationToken, ValueTask> stream)
+    {
+        while (
+            (await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(out var authorizer, out _)
+            && authorizer.Allows(AclResource.Agent, AclAccess.Read, agent.NodeName)
+        )
+        {
+            if (await WaitAsync(exchange, authorizer, stream))
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>Resolves the client's token. Answers with an error and returns null if that fails.</summary>
+    public async ValueTask<Authorizer?> ResolveAsync(ApiExchange exchange)
+    {
+        if (
+            (await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(
+                out var authorizer,
+                out var refusal
+            )
+        )
+        {
+            return authorizer;
+        }
+
+        await exchange.RespondWithErrorAsync(refusal);
+        return null;
+    }
+
+    /// <summary>Whether the client may read a service, or the node if the name is empty.</summary>
+    public bool Reads(Authorizer authorizer, string service) =>
+        service.Length > 0 ? authorizer.CanReadService(service) : authorizer.CanReadNode(agent.NodeName);
+
+    private RegistrationPermissions RegistrationsOf(Authorizer authorizer) =>
+        new(authorizer, agent.Agent.Local.View, agent.NodeName);
+}

@@ -1,0 +1,45 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Model.AgentCommands;
+
+namespace Praetor.Http.AgentCommands;
+
+/// <summary>Changes the registrations of any agent: <c>/v1/praetor/order</c>, which Consul does not have.</summary>
+internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route(
+                "/v1/praetor/order",
+                ["PUT"],
+                LargeBodies.Guard(agent, SubmitAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
+            ),
+        ];
+
+    private async ValueTask SubmitAsync(ApiExchange exchange)
+    {
+        if (await AgentRequests.DecodeBodyAsync<AgentCommand>(exchange, settings) is not { } command)
+        {
+            return;
+        }
+
+        if (command.Fault() is { } fault)
+        {
+            await exchange.RespondBadRequestAsync(fault);
+            return;
+        }
+
+        var request = new AgentCommandRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Order = command,
+        };
+        var result = await agent.Server.CallAsync(AgentCommandMethods.Submit, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+}

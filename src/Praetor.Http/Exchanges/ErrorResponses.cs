@@ -1,0 +1,64 @@
+using Microsoft.AspNetCore.Http;
+using Praetor.Foundation.Limits;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Exchanges;
+
+/// <summary>How a refusal of a server becomes a status: Consul's table, kind by kind.</summary>
+internal static class ErrorResponses
+{
+    public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, RpcError error)
+    {
+        exchange.Denial = error.Kind == RpcErrorKind.PermissionDenied ? error : null;
+        return exchange.RespondWithErrorAsync(StatusOf(error), error.Text);
+    }
+
+    /// <summary>Responds with an error. Status 429 also gets the header <c>Retry-After</c> (RFC 6585, section 4).</summary>
+    public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, int status, string text)
+    {
+        if (status == StatusCodes.Status429TooManyRequests)
+        {
+            exchange.Headers.RetryAfter = "1";
+        }
+
+        return exchange.RespondWithTextAsync(status, text);
+    }
+
+    /// <summary>Answers 400 with a text.</summary>
+    public static ValueTask RespondBadRequestAsync(this ApiExchange exchange, string text) =>
+        exchange.RespondWithTextAsync(StatusCodes.Status400BadRequest, text);
+
+    /// <summary>Answers 405, and says which methods the path takes.</summary>
+    public static ValueTask RespondNotAllowedAsync(this ApiExchange exchange, string allow)
+    {
+        exchange.Headers.Allow = allow;
+        return exchange.RespondWithTextAsync(
+            StatusCodes.Status405MethodNotAllowed,
+            $"method {exchange.Method} not allowed"
+        );
+    }
+
+    /// <summary>Answers 413: a body that no legitimate client sends.</summary>
+    public static ValueTask RespondTooLargeAsync(this ApiExchange exchange, RequestBody body, long lengthMax) =>
+        exchange.RespondWithTextAsync(
+            StatusCodes.Status413PayloadTooLarge,
+            SizeLimits.Reject(
+                body.DeclaredLength is { } length
+                    ? $"Request body({length} bytes) too large, max size: {lengthMax} bytes."
+                    : $"Request body too large, max size: {lengthMax} bytes."
+            )
+        );
+
+    private static int StatusOf(RpcError error) =>
+        error.Kind switch
+        {
+            RpcErrorKind.PermissionDenied => StatusCodes.Status403Forbidden,
+            RpcErrorKind.NotFound => StatusCodes.Status404NotFound,
+            // No other server can do it either.
+            RpcErrorKind.RateLimited
+                when error.Text.EndsWith(WellKnownErrors.LeaderRateLimited, StringComparison.Ordinal) =>
+                StatusCodes.Status503ServiceUnavailable,
+            RpcErrorKind.RateLimited => StatusCodes.Status429TooManyRequests,
+            _ => StatusCodes.Status500InternalServerError,
+        };
+}

@@ -1,0 +1,21 @@
+using System.Text.RegularExpressions;
+using Microsoft.AspNetCore.Http;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>The part of the path that a reverse proxy removed from a request, and named in <c>X-Forwarded-Prefix</c>.</summary>
+internal static partial class ForwardedPrefix
+{
+    /// <summary>Without a last slash. Empty if the content path begins with it: the proxy has then left it in the request.</summary>
+    public static string Of(IHeaderDictionary request, string contentPath)
+    {
+        var prefix = request["X-Forwarded-Prefix"].ToString().TrimEnd('/');
+        return PlainPath().IsMatch(prefix) && !contentPath.StartsWith(prefix + "/", StringComparison.Ordinal)
+            ? prefix
+            : "";
+    }
+
+    // The prefix is written into the page, so it must not be able to name another host or end an attribute.
+    [GeneratedRegex(@"^(/[A-Za-z0-9_-][A-Za-z0-9_.:-]{0,127}){1,16}\z")]
+    private static partial Regex PlainPath();
+}

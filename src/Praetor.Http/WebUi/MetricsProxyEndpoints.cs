@@ -1,0 +1,110 @@
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+using Praetor.Acl.Authorizer;
+using Praetor.Configuration;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Http.Serving;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>
+/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are passed on: no
+/// header of the client, so neither its token nor its cookies.
+/// </summary>
+internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAgent agent)
+{
+    private readonly AgentPermissions _permissions = new(agent);
+
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/internal/ui/metrics-proxy/", ["GET"], ProxyAsync) { IgnoresTokenParameter = true }];
+
+    private async ValueTask ProxyAsync(ApiExchange exchange)
+    {
+        var ui = agent.Agent.Config.Ui;
+        if (settings.WebUi is null)
+        {
+            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "UI is not enabled");
+        }
+        else if (ui.MetricsProxyUrl.Length == 0)
+        {
+            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "Metrics proxy is not enabled");
+        }
+        else if (await _permissions.ResolveAsync(exchange) is { } permissions)
+        {
+            await (
+                DenialOf(permissions) is { } denial ? exchange.RespondWithErrorAsync(denial)
+                : UrlOf(exchange, ui) is not { } url ? exchange.RespondBadRequestAsync("Invalid path.")
+                : ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText())
+                    ? ForwardAsync(exchange, url, ui, settings.WebUi.Sources)
+                : exchange.RespondAsync(StatusCodes.Status403Forbidden)
+            );
+        }
+    }
+
+    private static RpcError? DenialOf(Authorizer permissions) =>
+        !permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+            ? permissions.Denial(AclResource.Node, AclAccess.Read, "all nodes")
+        : !permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
+            ? permissions.Denial(AclResource.Service, AclAccess.Read, "all services")
+        : null;
+
+    /// <summary>Null for a path that a backend could resolve to something outside the base URL, by decoding it again or otherwise.</summary>
+    private static Uri? UrlOf(ApiExchange exchange, UiConfig ui)
+    {
+        var path = exchange.PathRest.Span;
+        if (path.IndexOf(".."u8) >= 0 || path.ContainsAny("%\\?#"u8))
+        {
+            return null;
+        }
+
+        var query = string.Join(
+            '&',
+            exchange.Target.Query.Split('&').Where(static pair => Uri.UnescapeDataString(pair.Split('=')[0]) != "token")
+        );
+        var text =
+            $"{ui.MetricsProxyUrl.TrimEnd('/')}/{PathCleaning.Escape(path)}{(query.Length > 0 ? "?" : "")}{query}";
+        return Uri.TryCreate(text, UriKind.Absolute, out var url) ? url : null;
+    }
+
+    private static async ValueTask ForwardAsync(ApiExchange exchange, Uri url, UiConfig ui, WebUiSources sources)
+    {
+        try
+        {
+            using var response = await sources.QueryMetricsBackend(url, ui.MetricsProxyHeaders, exchange.Aborted);
+            await RespondAsync(exchange, response);
+        }
+        catch (HttpRequestException failure)
+        {
+            LogBackendFailed(sources.Logger, failure.Message);
+            await exchange.RespondAsync(StatusCodes.Status502BadGateway);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 9040,
+        Level = LogLevel.Warning,
+        Message = "The metrics backend did not respond: error={Reason}"
+    )]
+    private static partial void LogBackendFailed(ILogger logger, string reason);
+
+    private static async ValueTask RespondAsync(ApiExchange exchange, HttpResponseMessage response)
+    {
+        // A page of the backend must not run scripts in the origin of the console, where a token may be stored.
+        exchange.Headers.ContentSecurityPolicy = "sandbox; default-src 'none'";
+        exchange.Headers.XContentTypeOptions = "nosniff";
+        var body = await response.Content.ReadAsByteArrayAsync(exchange.Aborted);
+        await (
+            body is []
+                ? exchange.RespondAsync((int)response.StatusCode)
+                : exchange.RespondWithBytesAsync(
+                    (int)response.StatusCode,
+                    body,
+                    response.Content.Headers.ContentType?.MediaType ?? ApiExchange.PlainText
+                )
+        );
+    }
+}

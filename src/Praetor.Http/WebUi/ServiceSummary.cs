@@ -1,0 +1,138 @@
+using System.Text.Json;
+using Praetor.Model.Catalog;
+using Praetor.Model.Json;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>One line of a console's list of services, accumulated from the instances and proxies of the service.</summary>
+internal sealed class ServiceSummary
+{
+    // The set stays in memory until the client has read the answer. Further tags are left out.
+    private const int TagsMax = 10_000;
+
+    private readonly SortedSet<string> _tags = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _nodes = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _sources = new(StringComparer.Ordinal);
+    private readonly HashSet<(string Node, string Id)> _instances = [];
+
+    // A check of a node counts once, however many instances the node has.
+    private readonly Dictionary<(string Node, string Id), string> _statuses = [];
+    private string _kind = "";
+
+    private bool _isNative;
+    private bool _hasProxy;
+    private bool _areProxiesTransparent = true;
+
+    public required string Name { get; init; }
+
+    public required string Peer { get; init; }
+
+    public string Datacenter { get; set; } = "";
+
+    /// <summary>Whether a registered gateway serves this service.</summary>
+    public bool HasGateway { get; set; }
+
+    /// <summary>How many services this gateway serves.</summary>
+    public int AssociatedServiceCount { get; set; }
+
+    /// <summary>The hosts and ports at which an ingress gateway offers this service.</summary>
+    public SortedSet<string> GatewayAddresses { get; } = new(StringComparer.Ordinal);
+
+    public void AddInstance(Node node, NodeService service, IReadOnlyList<HealthCheck>? checks)
+    {
+        _kind = service.Kind;
+        Datacenter = node.Datacenter;
+        _isNative |= service.Connect.Native;
+        _instances.Add((node.Name, service.ID));
+        _nodes.Add(node.Name);
+        _tags.UnionWith((service.Tags ?? []).Take(TagsMax - _tags.Count));
+        if (service.Meta?.GetValueOrDefault("external-source") is { Length: > 0 } source)
+        {
+            _sources.Add(source);
+        }
+
+        AddChecks(checks);
+    }
+
+    public void AddProxy(NodeService proxy, IReadOnlyList<HealthCheck>? checks)
+    {
+        _hasProxy = true;
+        _areProxiesTransparent &= proxy.Proxy.Mode == "transparent";
+        AddChecks(checks);
+    }
+
+    public void Write(Utf8JsonWriter json, bool withConnections)
+    {
+        json.WriteStartObject();
+        WriteMembers(json);
+        if (withConnections)
+        {
+            json.WriteBoolean("ConnectedWithProxy", _hasProxy);
+            json.WriteBoolean("ConnectedWithGateway", HasGateway);
+        }
+
+        json.WriteEndObject();
+    }
+
+    /// <summary>Appends the members that every list of services has to an object that was begun.</summary>
+    public void WriteMembers(Utf8JsonWriter json)
+    {
+        if (_kind.Length > 0)
+        {
+            json.WriteString("Kind", _kind);
+        }
+
+        json.WriteString(nameof(Name), Name);
+        json.WriteString(nameof(Datacenter), Datacenter);
+        WriteSet(json, "Tags", _tags);
+        WriteSet(json, "Nodes", _nodes);
+        WriteSet(json, "ExternalSources", _sources);
+        json.WriteNumber("InstanceCount", _instances.Count);
+        json.WriteNumber("ChecksPassing", CountOf(HealthStatus.Passing));
+        json.WriteNumber("ChecksWarning", CountOf(HealthStatus.Warning));
+        json.WriteNumber("ChecksCritical", CountOf(HealthStatus.Critical));
+        WriteGateway(json);
+        json.WriteBoolean("TransparentProxy", _hasProxy && _areProxiesTransparent);
+        json.WriteBoolean("ConnectNative", _isNative);
+        if (Peer.Length > 0)
+        {
+            json.WriteString("PeerName", Peer);
+        }
+    }
+
+    private void AddChecks(IReadOnlyList<HealthCheck>? checks)
+    {
+        foreach (var check in checks ?? [])
+        {
+            _statuses[(check.Node, check.CheckID)] = check.Status;
+        }
+    }
+
+    private int CountOf(string status) => _statuses.Values.Count(it => it == status);
+
+    private void WriteGateway(Utf8JsonWriter json)
+    {
+        json.WriteStartObject("GatewayConfig");
+        if (AssociatedServiceCount > 0)
+        {
+            json.WriteNumber(nameof(AssociatedServiceCount), AssociatedServiceCount);
+        }
+
+        if (GatewayAddresses.Count > 0)
+        {
+            WriteSet(json, "Addresses", GatewayAddresses);
+        }
+
+        json.WriteEndObject();
+    }
+
+    private static void WriteSet(Utf8JsonWriter json, string name, SortedSet<string> texts)
+    {
+        json.WritePropertyName(name);
+        JsonWrite.List<string>(
+            json,
+            texts.Count == 0 ? null : [.. texts],
+            static (it, text) => it.WriteStringValue(text)
+        );
+    }
+}

@@ -1,0 +1,81 @@
+using System.Globalization;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Model.Summaries;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>Small answers about a large state: <c>/v1/praetor/summary</c> and <c>/v1/praetor/keys</c>, which Consul does not have.</summary>
+internal sealed class SummaryEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [new Route("/v1/praetor/summary", ["GET"], SummaryAsync), new Route("/v1/praetor/keys", ["GET"], KeysAsync)];
+
+    private async ValueTask SummaryAsync(ApiExchange exchange)
+    {
+        if (!ReadOptions.TryRead(exchange, agent.Datacenter, out var options, out var refusal))
+        {
+            await exchange.RespondBadRequestAsync(refusal);
+            return;
+        }
+
+        var request = new CatalogSummaryRequest
+        {
+            Datacenter = options.Datacenter,
+            Services = CountOf(exchange.Query.Get("services")),
+            Nodes = CountOf(exchange.Query.Get("nodes")),
+            Search = exchange.Query.Get("search"),
+        };
+        if (ReadableCatalog.FaultOf(request) is { } fault)
+        {
+            await exchange.RespondBadRequestAsync(fault);
+            return;
+        }
+
+        var result = await Reads.RequestAsync(exchange, agent, CatalogMethods.Summary, options.ApplyTo(request));
+        if (result.TryGet(out var reply, out var error))
+        {
+            MetaHeaders.Set(exchange.Headers, reply);
+            await exchange.RespondWithJsonAsync(reply.Summary);
+            return;
+        }
+
+        var isConsul = error.IsUnknownMethod;
+        await (isConsul ? SummarizeHereAsync(exchange, request) : exchange.RespondWithErrorAsync(error));
+    }
+
+    /// <summary>Negative for a text that is no count.</summary>
+    private static int CountOf(string text) =>
+        text.Length == 0 ? 0
+        : int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var count) ? count
+        : -1;
+
+    private ValueTask SummarizeHereAsync(ApiExchange exchange, CatalogSummaryRequest request) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            CatalogMethods.NodeDump,
+            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            MetaHeaders.Set,
+            (it, reply) => it.RespondWithJsonAsync(ReadableCatalog.Of(reply.Dump ?? []).Summarize(request))
+        );
+
+    private ValueTask KeysAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            KvMethods.Search,
+            datacenter => new KeySearchRequest
+            {
+                Datacenter = datacenter,
+                OnlyLocked = exchange.Query.Has("locked"),
+                Contains = exchange.Query.Get("contains"),
+            },
+            MetaHeaders.Set,
+            static (it, reply) => it.RespondWithJsonListAsync(reply.Entries ?? [])
+        );
+}

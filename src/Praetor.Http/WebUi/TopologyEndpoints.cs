@@ -1,0 +1,108 @@
+using System.Text.Json;
+using Praetor.Foundation.Text;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>The mesh as consoles show it: the neighbours of a service, and the intentions behind a gateway.</summary>
+internal sealed class TopologyEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/internal/ui/service-topology/", ["GET"], TopologyAsync),
+            new Route("/v1/internal/ui/gateway-intentions/", ["GET"], IntentionsAsync),
+        ];
+
+    private ValueTask TopologyAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty ? exchange.RespondBadRequestAsync("Missing service name")
+        : !exchange.Query.Has("kind") ? exchange.RespondBadRequestAsync("Missing service kind")
+        : exchange.Query.Get("kind")
+            is var kind
+                and not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway)
+            ? exchange.RespondBadRequestAsync($"Unsupported service kind {GoQuote.Quote(kind)}")
+        : Reads.ReadAsync(
+            exchange,
+            agent,
+            TopologyMethods.ServiceTopology,
+            datacenter => new ServiceSpecificRequest
+            {
+                Datacenter = datacenter,
+                ServiceName = exchange.PathRestText(),
+                ServiceKind = exchange.Query.Get("kind"),
+            },
+            MetaHeaders.Set,
+            (it, reply) =>
+                it.RespondWithJsonAsync(
+                    reply,
+                    (json, topology) => Write(json, topology, ReadOptions.DatacenterOf(it.Query, agent.Datacenter))
+                ),
+            fallsBackToStale: true
+        );
+
+    private ValueTask IntentionsAsync(ApiExchange exchange) =>
+        exchange.PathRest.IsEmpty
+            ? exchange.RespondBadRequestAsync("Missing gateway name")
+            : Reads.ReadAsync(
+                exchange,
+                agent,
+                TopologyMethods.GatewayIntentions,
+                datacenter => new IntentionQueryRequest
+                {
+                    Datacenter = datacenter,
+                    Match = IntentionQueryMatch.OfDestination(exchange.PathRestText()),
+                },
+                MetaHeaders.Set,
+                static (it, reply) => it.RespondWithJsonListAsync(reply.Intentions ?? [])
+            );
+
+    private static void Write(Utf8JsonWriter json, IndexedServiceTopology reply, string datacenter)
+    {
+        var topology = reply.ServiceTopology ?? ServiceTopology.Empty;
+        json.WriteStartObject();
+        json.WriteString("Protocol", topology.MetricsProtocol);
+        json.WriteBoolean("TransparentProxy", topology.TransparentProxy);
+        WriteSide("Upstreams", topology.Upstreams, topology.UpstreamSources, topology.UpstreamDecisions);
+        WriteSide("Downstreams", topology.Downstreams, topology.DownstreamSources, topology.DownstreamDecisions);
+        json.WriteBoolean("FilteredByACLs", reply.FilteredByAcls);
+        json.WriteEndObject();
+
+        void WriteSide(
+            string name,
+            IReadOnlyList<CheckServiceNode>? instances,
+            IReadOnlyDictionary<string, string>? sources,
+            IReadOnlyDictionary<string, IntentionSummary>? decisions
+        )
+        {
+            // The summaries of proxies have no source.
+            var registered = ServiceSummaries
+                .Of(new ServiceDump { Nodes = instances })
+                .Where(it => sources?.ContainsKey(it.Name) == true);
+            var routed =
+                from source in sources ?? Enumerable.Empty<KeyValuePair<string, string>>()
+                where source.Value == TopologySources.RoutingConfig
+                select new ServiceSummary
+                {
+                    Name = source.Key,
+                    Peer = "",
+                    Datacenter = datacenter,
+                };
+            json.WriteStartArray(name);
+            foreach (var summary in registered.UnionBy(routed, static it => it.Name, StringComparer.Ordinal))
+            {
+                json.WriteStartObject();
+                summary.WriteMembers(json);
+                json.WriteString("Source", sources?[summary.Name]);
+                json.WritePropertyName("Intention");
+                (decisions?.GetValueOrDefault(summary.Name) ?? IntentionSummary.Empty).WriteJson(json);
+                json.WriteEndObject();
+            }
+
+            json.WriteEndArray();
+        }
+    }
+}

@@ -1,0 +1,197 @@
+using System.Collections.Concurrent;
+using System.IO.Compression;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Logging;
+using Praetor.Http.Exchanges;
+
+namespace Praetor.Http.WebUi;
+
+/// <summary>Serves a console for browsers: the one in the executable, or the folder of <c>ui_config.dir</c>. Needs no rights.</summary>
+/// <param name="path">Where it is served, with a slash at both ends: <c>/ui/</c>.</param>
+/// <param name="sources">Its files and settings.</param>
+public sealed partial class WebUiFiles(string path, WebUiSources sources)
+{
+    /// <summary>Where Consul's console loads the scripts of metrics providers from.</summary>
+    internal const string ProviderScripts = Assets + "compiled-metrics-providers.js";
+
+    private const string Assets = "assets/";
+    private const string Index = "index.html";
+    private const string Robots = "robots.txt";
+    private const string NoRobots = "# http://www.robotstxt.org\nUser-agent: *\nDisallow: /\n";
+
+    // Each embedded file is compressed by its first request. Only files that exist are added.
+    private readonly ConcurrentDictionary<string, byte[]> _compressed = new(StringComparer.Ordinal);
+
+    internal WebUiSources Sources => sources;
+
+    /// <summary>Whether a path is the console's without the last slash.</summary>
+    internal bool LacksSlash(string requested) => requested + "/" == path;
+
+    /// <summary>Answers a request that no route of the API takes; false if it is not for the console either.</summary>
+    internal async ValueTask<bool> TryRespondAsync(ApiExchange exchange)
+    {
+        var requested = exchange.Target.Path.ToString();
+        if (requested == "/" && path != "/")
+        {
+            await exchange.RedirectAsync(path);
+            return true;
+        }
+
+        if (requested == "/" + Robots || requested == path + Robots)
+        {
+            exchange.Headers.AcceptRanges = "bytes";
+            await exchange.RespondWithTextAsync(StatusCodes.Status200OK, NoRobots);
+            return true;
+        }
+
+        // With the console at the root, a misspelt request to the API must not get a page and status 200.
+        if (
+            !requested.StartsWith(path, StringComparison.Ordinal)
+            || (path == "/" && requested.StartsWith("/v1/", StringComparison.Ordinal))
+        )
+        {
+            return false;
+        }
+
+        await (
+            requested[path.Length..] switch
+            {
+                "" => RespondWithPageAsync(exchange),
+                Index => exchange.RedirectAsync("./"),
+                ProviderScripts => RespondWithProvidersAsync(exchange),
+                var name => RespondWithFileAsync(exchange, name.EndsWith('/') ? name + Index : name),
+            }
+        );
+        return true;
+    }
+
+    private async ValueTask RespondWithPageAsync(ApiExchange exchange)
+    {
+        if (await sources.ReadFile(Index, exchange.Aborted) is not { } template)
+        {
+            await RespondMissingAsync(exchange);
+            return;
+        }
+
+        var prefix = ForwardedPrefix.Of(exchange.RequestHeaders, path);
+        var (page, policy) = WebUiPage.Render(template, (prefix, path), sources);
+
+        // The page contains its policy too. Clients other than browsers get the headers that Consul sends.
+        if (policy is not null && IsBrowser(exchange.RequestHeaders))
+        {
+            exchange.Headers.CacheControl = "no-store";
+
+            // Appended: a policy of http_config.response_headers applies too.
+            exchange.Headers.Append("Content-Security-Policy", policy);
+        }
+
+        exchange.Headers.AcceptRanges = "bytes";
+        await exchange.RespondWithBytesAsync(StatusCodes.Status200OK, page, ContentTypeOf(Index));
+    }
+
+    private static bool IsBrowser(IHeaderDictionary request) =>
+        request.Accept.ToString().Contains("text/html", StringComparison.Ordinal)
+        || request.UserAgent.ToString().StartsWith("Mozilla/", StringComparison.Ordinal);
+
+    private async ValueTask RespondWithFileAsync(ApiExchange exchange, string name)
+    {
+        var isAsset = name.StartsWith(Assets, StringComparison.Ordinal);
+        if (await sources.ReadFile(name, exchange.Aborted) is not { } bytes)
+        {
+            // The paths within a console are no files, and get its page. A browser must not take that for a missing asset.
+            await (
+                isAsset && IsBrowser(exchange.RequestHeaders)
+                    ? RespondMissingAsync(exchange)
+                    : RespondWithPageAsync(exchange)
+            );
+            return;
+        }
+
+        // The names of our own assets contain a hash of the content.
+        exchange.Headers.CacheControl =
+            sources.IsEmbedded && isAsset ? "public, max-age=31536000, immutable" : "no-cache";
+        exchange.Headers.Vary = "Accept-Encoding";
+        exchange.Headers.XContentTypeOptions = "nosniff";
+        await (
+            sources.IsEmbedded && AcceptEncoding.TakesGzip(exchange.RequestHeaders.AcceptEncoding)
+                ? exchange.RespondWithGzipAsync(
+                    _compressed.GetOrAdd(name, static (_, it) => Compress(it), bytes),
+                    ContentTypeOf(name)
+                )
+                : exchange.RespondWithBytesAsync(StatusCodes.Status200OK, bytes, ContentTypeOf(name))
+        );
+    }
+
+    private static byte[] Compress(byte[] bytes)
+    {
+        using var output = new MemoryStream();
+        using (var gzip = new GZipStream(output, CompressionLevel.Optimal))
+        {
+            gzip.Write(bytes);
+        }
+
+        return output.ToArray();
+    }
+
+    private async ValueTask RespondWithProvidersAsync(ApiExchange exchange)
+    {
+        var scripts = new StringBuilder();
+        try
+        {
+            foreach (var file in sources.Config().Ui.MetricsProviderFiles)
+            {
+                scripts.Append(await sources.ReadScript(file, exchange.Aborted)).Append("\n;\n");
+            }
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            LogScriptUnreadable(sources.Logger, failure.Message);
+            await exchange.RespondWithTextAsync(
+                StatusCodes.Status500InternalServerError,
+                "A provider JS file cannot be read; see the agent's log\n"
+            );
+            return;
+        }
+
+        exchange.Headers.XContentTypeOptions = "nosniff";
+        await (
+            scripts.Length == 0
+                ? exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "No provider JS files configured\n")
+                : exchange.RespondWithTextAsync(
+                    StatusCodes.Status200OK,
+                    scripts.ToString(),
+                    ContentTypeOf(ProviderScripts)
+                )
+        );
+    }
+
+    [LoggerMessage(
+        EventId = 9041,
+        Level = LogLevel.Error,
+        Message = "A file of ui_config.metrics_provider_files cannot be read: error={Reason}"
+    )]
+    private static partial void LogScriptUnreadable(ILogger logger, string reason);
+
+    private static ValueTask RespondMissingAsync(ApiExchange exchange) =>
+        exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "404 page not found\n");
+
+    private static string ContentTypeOf(string name) =>
+        Path.GetExtension(name).ToLowerInvariant() switch
+        {
+            ".html" or ".htm" => "text/html; charset=utf-8",
+            ".css" => "text/css; charset=utf-8",
+            ".js" or ".mjs" => "text/javascript; charset=utf-8",
+            ".json" or ".map" => "application/json",
+            ".svg" => "image/svg+xml",
+            ".png" => "image/png",
+            ".jpg" or ".jpeg" => "image/jpeg",
+            ".gif" => "image/gif",
+            ".ico" => "image/x-icon",
+            ".woff2" => "font/woff2",
+            ".woff" => "font/woff",
+            ".wasm" => "application/wasm",
+            ".txt" => "text/plain; charset=utf-8",
+            _ => "application/octet-stream",
+        };
+}

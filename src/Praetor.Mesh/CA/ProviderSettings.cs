@@ -1,0 +1,169 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text;
+using Praetor.Foundation.Decoding;
+using Praetor.Foundation.Text;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Mesh.CA;
+
+/// <summary>Reads and checks the keys of the built-in provider and those that all providers have, with Consul's defaults and error texts.</summary>
+public static class ProviderSettings
+{
+    /// <summary>The name of the built-in provider.</summary>
+    public const string BuiltIn = "consul";
+
+    /// <summary>The name of the provider that keeps its keys in Vault, and has <see cref="VaultSettings"/> too.</summary>
+    public const string Vault = "vault";
+
+    private static readonly GoDuration LeafTtlMin = GoDuration.From(TimeSpan.FromHours(1));
+    private static readonly GoDuration LeafTtlMax = GoDuration.From(TimeSpan.FromDays(365));
+    private static readonly GoDuration IntermediateTtlMin = GoDuration.From(TimeSpan.FromHours(3));
+
+    private static readonly KeyValuePair<string, object?>[] Defaults =
+    [
+        new(nameof(CAProviderConfig.LeafCertTTL), "72h"),
+        new(nameof(CAProviderConfig.IntermediateCertTTL), "8760h"),
+        new(nameof(CAProviderConfig.RootCertTTL), "87600h"),
+        new(nameof(CAProviderConfig.CSRMaxPerSecond), 50L),
+        new(nameof(CAProviderConfig.PrivateKeyType), "ec"),
+        new(nameof(CAProviderConfig.PrivateKeyBits), 256L),
+    ];
+
+    /// <summary>The settings of a configuration, or why they cannot be used. Unknown keys are ignored, also those in snake case.</summary>
+    public static RpcResult<CAProviderConfig> Of(CAConfiguration configuration)
+    {
+        var name = GoQuote.Quote(configuration.Provider);
+        var refusal = configuration.Provider switch
+        {
+            BuiltIn => null,
+            Vault => VaultSettings.Of(configuration).Error,
+            "aws-pca" => RpcError.Invalid(
+                $"could not initialize provider: Praetor does not have the CA provider {name}"
+            ),
+            _ => RpcError.Invalid($"could not initialize provider: unknown CA provider {name}"),
+        };
+        if (refusal is not null)
+        {
+            return refusal;
+        }
+
+        var settings = WeakDecoder.Read<CAProviderConfig>(
+            UntypedValue.ObjectOf([.. Defaults, .. KeysOf(configuration)]),
+            out var errors
+        );
+        return Checked(
+            configuration.Provider == BuiltIn
+                ? settings
+                : settings with
+                {
+                    PrivateKey = "",
+                    RootCert = "",
+                    DisableCrossSigning = false,
+                },
+            errors,
+            FaultOf
+        );
+    }
+
+    /// <summary>Why one valid configuration cannot follow another; null if it can. Vault would keep the root that it has.</summary>
+    public static string? FaultOfChange(CAConfiguration stored, CAConfiguration wanted)
+    {
+        if (
+            (stored.Provider, wanted.Provider) != (Vault, Vault)
+            || !Of(stored).TryGet(out var old, out _)
+            || !Of(wanted).TryGet(out var next, out _)
+            || VaultSettings.Of(stored).Value.RootPKIPath != VaultSettings.Of(wanted).Value.RootPKIPath
+        )
+        {
+            return null;
+        }
+
+        var field =
+            old.PrivateKeyType != "ec" && old.PrivateKeyType != next.PrivateKeyType ? nameof(old.PrivateKeyType)
+            : old.PrivateKeyBits != 256 && old.PrivateKeyBits != next.PrivateKeyBits ? nameof(old.PrivateKeyBits)
+            : null;
+        return field is null
+            ? null
+            : $"new configuration is incompatible with previous configuration: cannot update the {field} field without changing RootPKIPath";
+    }
+
+    /// <summary>
+    /// The ID of the record that holds the provider's key. A change of it is a rotation. It must be computed as Consul does, or a leader of
+    /// Consul would make another root.
+    /// </summary>
+    public static string StateIdOf(CAProviderConfig settings, bool isPrimary) =>
+        HashOf(
+            string.Create(
+                CultureInfo.InvariantCulture,
+                $"{settings.PrivateKey},{settings.RootCert},{settings.PrivateKeyType},{settings.PrivateKeyBits},{TextOf(isPrimary)}"
+            )
+        );
+
+    /// <summary>The IDs under which the provider's record may be stored: that of today, then those of older releases of Consul.</summary>
+    public static IReadOnlyList<string> StateIdsOf(CAProviderConfig settings, bool isPrimary) =>
+        [
+            StateIdOf(settings, isPrimary),
+            HashOf($"{settings.PrivateKey},{settings.RootCert},{TextOf(isPrimary)}"),
+            $"{settings.PrivateKey},{settings.RootCert}",
+        ];
+
+    internal static IEnumerable<KeyValuePair<string, object?>> KeysOf(CAConfiguration configuration) =>
+        (configuration.Config ?? new SortedList<string, object?>())
+            .Where(static pair => !pair.Key.Contains('_', StringComparison.Ordinal))
+            .Select(static pair =>
+                NameCase.Same(pair.Key, nameof(VaultConfig.AuthMethod)) ? pair : WithoutContent(pair)
+            );
+
+    /// <summary>The settings, unless the decoder or the given check has found a fault.</summary>
+    internal static RpcResult<T> Checked<T>(T settings, DecodeErrors errors, Func<T, string?> faultOf)
+    {
+        var fault = errors.WrongValuesText is { Length: > 0 } wrong
+            ? $"error decoding config: {wrong}"
+            : faultOf(settings);
+        if (fault is not null)
+        {
+            return RpcError.Invalid($"error configuring provider: {fault}");
+        }
+
+        return settings;
+    }
+
+    /// <summary>The decoder quotes a value of the wrong type, which could be a key in a list or a map.</summary>
+    private static KeyValuePair<string, object?> WithoutContent(KeyValuePair<string, object?> pair) =>
+        pair.Value is IReadOnlyDictionary<string, object?> or IReadOnlyList<object?>
+            ? new(pair.Key, new SortedList<string, object?>())
+            : pair;
+
+    private static string? FaultOf(CAProviderConfig settings) =>
+        settings is { PrivateKey: "", RootCert: not "" } ? "must provide a private key when providing a root cert"
+        : settings.SkipValidate ? null
+        : FaultOfLifetimes(settings) ?? FaultOfKey(settings);
+
+    private static string? FaultOfLifetimes(CAProviderConfig settings)
+    {
+        var (root, intermediate, leaf) = (settings.RootCertTTL, settings.IntermediateCertTTL, settings.LeafCertTTL);
+        return root < intermediate
+                ? $"root cert TTL is set and is not greater than intermediate cert ttl. root cert ttl: {root}, intermediate cert ttl: {intermediate}"
+            : leaf < LeafTtlMin ? $"leaf cert TTL must be greater or equal than {LeafTtlMin}"
+            : leaf > LeafTtlMax ? $"leaf cert TTL must be less than {LeafTtlMax}"
+            : intermediate < IntermediateTtlMin ? "Intermediate Cert TTL must be greater or equal than 3h"
+            : new GoDuration(3 * leaf.Nanoseconds) is var least && intermediate < least
+                ? $"Intermediate Cert TTL must be greater or equal than 3 * LeafCertTTL (>={least})."
+            : null;
+    }
+
+    private static string? FaultOfKey(CAProviderConfig settings) =>
+        (settings.PrivateKeyType, settings.PrivateKeyBits) switch
+        {
+            ("ec", 224 or 256 or 384 or 521) or ("rsa", 2048 or 4096) => null,
+            ("ec", _) => "EC key length must be one of (224, 256, 384, 521) bits",
+            ("rsa", _) => "RSA key length must be 2048 or 4096 bits",
+            _ => "private key type must be either 'ec' or 'rsa'",
+        };
+
+    private static string HashOf(string text) => ColonHex.Of(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
+
+    private static string TextOf(bool truth) => truth ? "true" : "false";
+}

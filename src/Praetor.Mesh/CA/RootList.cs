@@ -1,0 +1,58 @@
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Mesh.CA;
+
+/// <summary>Computes the list of roots that replaces the stored one. Records that stay keep the fields that only Consul knows.</summary>
+public static class RootList
+{
+    /// <summary>The record of a root that signs leaves itself.</summary>
+    public static CARoot RecordOf(string pem, CertificateDetails details, CAConfiguration configuration) =>
+        new()
+        {
+            ID = details.Fingerprint,
+            Name =
+                configuration.Provider == ProviderSettings.Vault ? "Vault CA Primary Cert" : "Consul CA Primary Cert",
+            SerialNumber = details.Terms.Serial,
+            SigningKeyID = details.KeyId,
+            ExternalTrustDomain = configuration.ClusterID,
+            NotBefore = GoTime.From(details.Terms.NotBefore),
+            NotAfter = GoTime.From(details.Terms.NotAfter),
+            RootCert = pem.TrimEnd() + "\n",
+            PrivateKeyType = details.Key.Type,
+            PrivateKeyBits = details.Key.Bits,
+        };
+
+    /// <summary>The list with this root as the active one. The root that was active before stays, for the leaves that it has signed.</summary>
+    public static IReadOnlyList<StoredRecord<CARoot>> WithActive(
+        IReadOnlyList<StoredRecord<CARoot>> roots,
+        CARoot active,
+        DateTimeOffset now
+    ) =>
+        [
+            .. roots
+                .Where(root => root.Value.ID != active.ID)
+                .Select(root =>
+                    root.Value.Active
+                        ? root.With(root.Value with { Active = false, RotatedOutAt = GoTime.From(now) })
+                        : root
+                ),
+            new(active with { Active = true, RotatedOutAt = GoTime.Zero, CreateIndex = 0, ModifyIndex = 0 }),
+        ];
+
+    /// <summary>The list without the roots that were replaced more than two lifetimes of a leaf ago.</summary>
+    public static IReadOnlyList<StoredRecord<CARoot>> Pruned(
+        IReadOnlyList<StoredRecord<CARoot>> roots,
+        TimeSpan leafLifetime,
+        DateTimeOffset now
+    ) =>
+        [
+            .. roots.Where(root =>
+                root.Value.Active
+                || root.Value.RotatedOutAt.IsZero
+                || now - root.Value.RotatedOutAt.ToDateTimeOffset() <= 2 * leafLifetime
+            ),
+        ];
+}

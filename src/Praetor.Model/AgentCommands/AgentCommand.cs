@@ -1,0 +1,98 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+
+namespace Praetor.Model.AgentCommands;
+
+/// <summary>
+/// A change of registrations that the leader passes to the agent that owns them. It has no field for the definition of a check or a proxy, so
+/// that no sender can make an agent run a program or send a request.
+/// </summary>
+[WireRecord]
+[JsonRecord]
+public sealed partial record AgentCommand
+{
+    // Of all texts together; far more than a form is filled with.
+    private const int LengthMax = 8192;
+
+    /// <summary>
+    /// The leader sets this ID and shares it only with the agent that runs the order. Leave this field empty.
+    /// </summary>
+    public string ID { get; init; } = "";
+
+    /// <summary>
+    /// The action, which is <c>register</c>, <c>deregister</c>, <c>set-weights</c>, <c>start-maintenance</c>,
+    /// <c>end-maintenance</c> or <c>force-leave</c>.
+    /// </summary>
+    public string Action { get; init; } = "";
+
+    /// <summary>The name of the node whose registrations are changed.</summary>
+    public string Node { get; init; } = "";
+
+    /// <summary>The ID of the service instance. Leave the ID empty for an action on the whole node.</summary>
+    public string ServiceID { get; init; } = "";
+
+    /// <summary>
+    /// The name of the service, for which the ACL permissions are checked. The agent rejects the order if the instance
+    /// belongs to another service.
+    /// </summary>
+    public string ServiceName { get; init; } = "";
+
+    /// <summary>The reason for <c>start-maintenance</c>.</summary>
+    public string Reason { get; init; } = "";
+
+    /// <summary>The weights of the instance, for <c>register</c> and <c>set-weights</c>.</summary>
+    public Weights? Weights { get; init; }
+
+    /// <summary>The address of the instance, for <c>register</c>.</summary>
+    public string Address { get; init; } = "";
+
+    /// <summary>The port of the instance, for <c>register</c>.</summary>
+    public int Port { get; init; }
+
+    /// <summary>The tags of the instance, for <c>register</c>.</summary>
+    public IReadOnlyList<string>? Tags { get; init; }
+
+    /// <summary>Whether <c>register</c> adds a TCP check that runs every 5 seconds.</summary>
+    public bool CheckPort { get; init; }
+
+    /// <summary>
+    /// The ACL token with which the agent writes a new instance to the catalog. The default is the agent's default
+    /// token.
+    /// </summary>
+    public string ServiceToken { get; init; } = "";
+
+    /// <summary>Why no agent could carry it out; null if it is well formed.</summary>
+    public string? Fault()
+    {
+        var isComplete = Action switch
+        {
+            AgentCommandActions.Register or AgentCommandActions.Deregister => ServiceID.Length > 0,
+            AgentCommandActions.SetWeights => ServiceID.Length > 0 && Weights is not null,
+            AgentCommandActions.StartMaintenance
+            or AgentCommandActions.EndMaintenance
+            or AgentCommandActions.ForceLeave => true,
+            _ => false,
+        };
+        string[] texts = [Node, ServiceID, ServiceName, Reason, Address, ServiceToken];
+        return !isComplete ? "The order has an unknown action, or lacks a field that its action needs"
+            : (ServiceID.Length == 0) != (ServiceName.Length == 0)
+                ? "An order about an instance needs both ServiceID and ServiceName"
+            : Port is < 0 or > ushort.MaxValue ? "The order has an invalid port"
+            : texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax
+                ? $"The order has more than {LengthMax} characters"
+            : null;
+    }
+}
+
+/// <summary>The values of <see cref="AgentCommand.Action"/>.</summary>
+public static class AgentCommandActions
+{
+    public const string Register = "register";
+    public const string Deregister = "deregister";
+    public const string SetWeights = "set-weights";
+    public const string StartMaintenance = "start-maintenance";
+    public const string EndMaintenance = "end-maintenance";
+
+    /// <summary>Removes a failed agent from the gossip pool. The leader does this itself.</summary>
+    public const string ForceLeave = "force-leave";
+}

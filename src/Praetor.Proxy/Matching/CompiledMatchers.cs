@@ -1,0 +1,117 @@
+using Envoy.Config.Route.V3;
+using Envoy.Type.Matcher.V3;
+using Praetor.Foundation.Text;
+using Praetor.Proxy.Resources;
+using HeaderCase = Envoy.Config.Route.V3.HeaderMatcher.HeaderMatchSpecifierOneofCase;
+using TextCase = Envoy.Type.Matcher.V3.StringMatcher.MatchPatternOneofCase;
+
+namespace Praetor.Proxy.Matching;
+
+/// <summary>Whether a text meets a condition.</summary>
+/// <param name="request">The request that has the text, and pays for a regular expression; null for the name in a certificate.</param>
+internal delegate bool TextCondition(string text, RequestAttributes? request);
+
+/// <summary>Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one that is invalid.</summary>
+internal static class CompiledMatchers
+{
+    public static Func<RequestAttributes, bool> Of(RouteMatch? match)
+    {
+        var ignoresCase = match?.CaseSensitive == false;
+        var path = Of(
+            match switch
+            {
+                { HasPrefix: true } => new StringMatcher { Prefix = match.Prefix, IgnoreCase = ignoresCase },
+                { HasPath: true } => new StringMatcher { Exact = match.Path, IgnoreCase = ignoresCase },
+                { SafeRegex: { } pattern } => new StringMatcher { SafeRegex = pattern },
+                _ => throw new RefusedResourceException("a route has no path"),
+            }
+        );
+        return All([
+            request => path(request.Path, request),
+            .. match.Headers.Select(Of),
+            .. match.QueryParameters.Select(Of),
+        ]);
+    }
+
+    /// <summary>A missing field meets no condition on its value, also no inverted one.</summary>
+    public static Func<RequestAttributes, bool> Of(HeaderMatcher header)
+    {
+        var (name, inverts) = (header.Name.ToLowerInvariant(), header.InvertMatch);
+        if (header.HeaderMatchSpecifierCase is HeaderCase.PresentMatch or HeaderCase.None)
+        {
+            var wantsIt = (header.PresentMatch || !header.HasPresentMatch) != inverts;
+            return request => request.Header(name) is not null == wantsIt;
+        }
+
+        var matches = Of(
+            header.HeaderMatchSpecifierCase switch
+            {
+                HeaderCase.ExactMatch when header.ExactMatch.Length == 0 => new StringMatcher { Prefix = "" },
+                HeaderCase.ExactMatch => new StringMatcher { Exact = header.ExactMatch },
+                HeaderCase.PrefixMatch => new StringMatcher { Prefix = header.PrefixMatch },
+                HeaderCase.SuffixMatch => new StringMatcher { Suffix = header.SuffixMatch },
+                HeaderCase.ContainsMatch => new StringMatcher { Contains = header.ContainsMatch },
+                HeaderCase.SafeRegexMatch => new StringMatcher { SafeRegex = header.SafeRegexMatch },
+                _ => header.StringMatch,
+            }
+        );
+        var missing = header.TreatMissingHeaderAsEmpty ? "" : null;
+        return request => (request.Header(name) ?? missing) is { } value && matches(value, request) != inverts;
+    }
+
+    /// <summary>A regular expression must match the whole text.</summary>
+    public static TextCondition Of(StringMatcher? matcher)
+    {
+        var comparison = matcher?.IgnoreCase == true ? StringComparison.OrdinalIgnoreCase : StringComparison.Ordinal;
+        switch (matcher?.MatchPatternCase)
+        {
+            case TextCase.Exact:
+                return (text, _) => text.Equals(matcher.Exact, comparison);
+            case TextCase.Prefix:
+                return (text, _) => text.StartsWith(matcher.Prefix, comparison);
+            case TextCase.Suffix:
+                return (text, _) => text.EndsWith(matcher.Suffix, comparison);
+            case TextCase.Contains:
+                return (text, _) => text.Contains(matcher.Contains, comparison);
+            case TextCase.SafeRegex:
+                // Alone first: between the added brackets, `a)|(b` would be valid.
+                PatternOf(matcher.SafeRegex.Regex);
+                var whole = PatternOf($"^(?:{matcher.SafeRegex.Regex})$");
+                return (text, request) => request is null ? whole.IsMatch(text) : whole.IsMatch(text, request.Steps);
+            default:
+                throw new RefusedResourceException("a string matcher is empty");
+        }
+    }
+
+    /// <summary>RE2's syntax, searched in linear time.</summary>
+    public static GoPattern PatternOf(string regex) =>
+        GoPattern.TryRead(regex, out var pattern, out var fault) ? pattern : throw new RefusedResourceException(fault);
+
+    public static Func<RequestAttributes, bool> All(Func<RequestAttributes, bool>[] conditions) =>
+        Until(conditions, decisive: false);
+
+    public static Func<RequestAttributes, bool> Any(Func<RequestAttributes, bool>[] conditions) =>
+        Until(conditions, decisive: true);
+
+    private static Func<RequestAttributes, bool> Until(Func<RequestAttributes, bool>[] conditions, bool decisive) =>
+        conditions is [var only]
+            ? only
+            : request =>
+            {
+                foreach (var holds in conditions)
+                {
+                    if (holds(request) == decisive)
+                    {
+                        return decisive;
+                    }
+                }
+
+                return !decisive;
+            };
+
+    private static Func<RequestAttributes, bool> Of(QueryParameterMatcher parameter)
+    {
+        var matches = parameter.StringMatch is { } text ? Of(text) : static (_, _) => true;
+        return request => request.Parameter(parameter.Name) is { } value && matches(value, request);
+    }
+}

@@ -1,0 +1,91 @@
+using System.Text;
+using Microsoft.AspNetCore.Http;
+using Praetor.Acl.Jwt;
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Proxy.Matching;
+
+/// <summary>What routes, intentions and logs read of a request.</summary>
+/// <param name="Target">The path with the query, as it is sent on: normalized, and still escaped.</param>
+/// <param name="Headers">Each byte of a value is one character.</param>
+internal sealed record RequestAttributes(string Method, string Target, IHeaderDictionary Headers)
+{
+    // For all regular expressions together, about 0.15 s. The owner of one service writes those of a gateway that many share.
+    private const long StepsMax = 10_000_000;
+
+    private StepBudget? _steps;
+
+    /// <summary>For the rules of a connection that carries no HTTP.</summary>
+    public static RequestAttributes None { get; } = new("", "", new HeaderDictionary());
+
+    /// <summary>The target without the query.</summary>
+    public string Path { get; } =
+        Target.IndexOf('?', StringComparison.Ordinal) is >= 0 and var end ? Target[..end] : Target;
+
+    public string Scheme { get; init; } = "http";
+
+    /// <summary>The claims of each verified JWT, under the key that its provider names; null if there is none.</summary>
+    public Dictionary<string, ForeignJson>? Claims { get; set; }
+
+    /// <summary>What regular expressions may still spend on it.</summary>
+    public StepBudget Steps => _steps ??= new(StepsMax, CancellationToken.None);
+
+    /// <summary>Whether a regular expression was cut short. What has matched means nothing then.</summary>
+    public bool IsTooCostly => _steps?.IsExhausted == true;
+
+    /// <summary>A copy for another decision, which has all of the steps again.</summary>
+    public RequestAttributes WithAllSteps() => this with { _steps = null };
+
+    /// <summary>The text of a field or of a pseudo-header such as <c>:method</c>, with repeated fields joined by commas; null if it is missing.</summary>
+    public string? Header(string name) =>
+        name switch
+        {
+            ":method" => Method,
+            ":path" => Target,
+            ":scheme" => Scheme,
+            ":authority" => Headers.Host.ToString(),
+            _ => Headers.TryGetValue(name, out var values) ? TextOf(string.Join<string?>(',', values)) : null,
+        };
+
+    /// <summary>The first value of a query parameter, still escaped; null if it is missing.</summary>
+    public string? Parameter(string name) =>
+        Path.Length < Target.Length ? ValueOf(Target.AsSpan(Path.Length + 1), '&', name) : null;
+
+    /// <summary>The first value of a cookie, without quotes around it; null if it is missing.</summary>
+    public string? Cookie(string name) =>
+        ValueOf(string.Join<string?>(';', Headers.Cookie), ';', name) is var value && value is ['"', .. var inner, '"']
+            ? inner
+            : value;
+
+    /// <summary>A copy that later changes of the headers do not reach.</summary>
+    public RequestAttributes Frozen()
+    {
+        var copy = new HeaderDictionary(Headers.Count);
+        foreach (var (name, values) in Headers)
+        {
+            copy.Add(name, values);
+        }
+
+        return this with
+        {
+            Headers = copy,
+        };
+    }
+
+    private static string TextOf(string bytes) =>
+        Ascii.IsValid(bytes) ? bytes : Encoding.UTF8.GetString(Encoding.Latin1.GetBytes(bytes));
+
+    private static string? ValueOf(ReadOnlySpan<char> pairs, char separator, string name)
+    {
+        foreach (var range in pairs.Split(separator))
+        {
+            var pair = pairs[range].Trim(' ');
+            if (pair.StartsWith(name) && pair[name.Length..] is var rest and ([] or ['=', ..]))
+            {
+                return rest.IsEmpty ? "" : rest[1..].ToString();
+            }
+        }
+
+        return null;
+    }
+}

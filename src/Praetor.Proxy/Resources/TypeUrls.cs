@@ -1,0 +1,13 @@
+namespace Praetor.Proxy.Resources;
+
+/// <summary>The URLs by which xDS names the four types of resources that the proxy takes.</summary>
+internal static class TypeUrls
+{
+    public const string Clusters = "type.googleapis.com/envoy.config.cluster.v3.Cluster";
+    public const string Endpoints = "type.googleapis.com/envoy.config.endpoint.v3.ClusterLoadAssignment";
+    public const string Listeners = "type.googleapis.com/envoy.config.listener.v3.Listener";
+    public const string Routes = "type.googleapis.com/envoy.config.route.v3.RouteConfiguration";
+
+    /// <summary>In the order in which a type may refer to those before it, but for routes, which listeners name.</summary>
+    public static IReadOnlyList<string> All { get; } = [Clusters, Endpoints, Listeners, Routes];
+}

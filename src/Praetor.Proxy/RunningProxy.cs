@@ -1,0 +1,130 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
+using Praetor.Proxy.Http;
+using Praetor.Proxy.Listeners;
+using Praetor.Proxy.Reporting;
+using Praetor.Proxy.Resources;
+using Praetor.Proxy.Sources;
+
+namespace Praetor.Proxy;
+
+/// <summary>
+/// One sidecar or gateway: its source, its tables, its ports and its connections. After each change of the listeners it compares ports and connections
+/// with them.
+/// </summary>
+internal sealed class RunningProxy : IDisposable
+{
+    private readonly ProxySource _source;
+    private readonly ProxyServices _services;
+    private readonly ProxyLog _log;
+    private readonly UpstreamClient _client;
+    private readonly RequestHandler _requests;
+    private readonly ConnectionHandler _handler;
+
+    // Only the loop of the listeners changes it.
+    private readonly ConcurrentDictionary<EndPoint, ListeningPort> _ports = [];
+    private volatile bool _isDraining;
+
+    public RunningProxy(ProxySource source, ProxyServices services, HttpServers servers, DescriptorLimit descriptors)
+    {
+        (_source, _services, _log) = (source, services, new ProxyLog(source.Id, services.Logger, services.Time));
+        (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
+        var reports = new TrafficReports(source.Service, source.Calls, services, _log);
+        _client = new UpstreamClient(services.Time);
+        _requests = new RequestHandler(Tables, reports, _client, services.Time);
+        _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
+    }
+
+    public string Id => _source.Id;
+
+    public ProxyTables Tables { get; }
+
+    public AcceptedConnections Connections { get; }
+
+    public IEnumerable<ListeningPort> Ports => _ports.Values;
+
+    public void Start(Background loops, CancellationToken stopping)
+    {
+        loops.Run($"source of {Id}", token => _source.RunAsync(Tables, _log, _services.Time, token), stopping);
+        loops.Run($"listeners of {Id}", token => FollowListenersAsync(loops, token), stopping);
+    }
+
+    /// <summary>Opens no more ports, and has clients of HTTP/1.1 use new connections. The configuration is still followed.</summary>
+    public void Drain()
+    {
+        _isDraining = true;
+        _requests.Drain();
+    }
+
+    /// <summary>Why it is not ready for traffic; null if it is.</summary>
+    public string? FaultOf() =>
+        _isDraining ? $"{Id} is draining"
+        : !Tables.HasListeners ? $"{Id} has no listeners from its agent yet"
+        : Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused
+            ? $"{Id} has refused {refused.Key.Name}: {fault}"
+        : Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed
+            ? $"{Id} does not listen on {closed} yet"
+        : null;
+
+    public void Dispose() => _client.Dispose();
+
+    private async Task FollowListenersAsync(Background loops, CancellationToken stopping)
+    {
+        IReadOnlyDictionary<EndPoint, ListenerTable>? known = null;
+        while (true)
+        {
+            var changed = Tables.Changed;
+            if (Tables.Listeners is var listeners && listeners != known)
+            {
+                known = listeners;
+                MatchPorts(listeners, loops, stopping);
+                ReauthorizeConnections();
+            }
+
+            await changed.WaitAsync(stopping);
+        }
+    }
+
+    private void MatchPorts(
+        IReadOnlyDictionary<EndPoint, ListenerTable> listeners,
+        Background loops,
+        CancellationToken stopping
+    )
+    {
+        foreach (
+            var (address, port) in _ports.Where(it => listeners.GetValueOrDefault(it.Key)?.SocketMode != it.Value.Mode)
+        )
+        {
+            port.Close();
+            _ports.TryRemove(address, out _);
+        }
+
+        foreach (var (address, listener) in listeners.Where(it => !_isDraining && !_ports.ContainsKey(it.Key)))
+        {
+            var port = new ListeningPort(
+                _source.Owner,
+                address,
+                listener.SocketMode,
+                socket => Connections.Begin(socket, address, _handler.ServeAsync),
+                _log,
+                _services.Time
+            );
+            _ports[address] = port;
+            loops.Run($"port {address}", port.RunAsync, stopping);
+        }
+    }
+
+    private void ReauthorizeConnections()
+    {
+        foreach (var connection in Connections.All)
+        {
+            if (connection.Reauthorize(Tables) is { } reason)
+            {
+                _log.Failed("closed", $"closed an open connection to {connection.Listener}: {reason}");
+                connection.Close(reason);
+            }
+        }
+    }
+}

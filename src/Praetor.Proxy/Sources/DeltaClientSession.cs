@@ -1,0 +1,83 @@
+using Envoy.Config.Core.V3;
+using Envoy.Service.Discovery.V3;
+using Grpc.Core;
+using Praetor.Proxy.Resources;
+
+namespace Praetor.Proxy.Sources;
+
+/// <summary>The client's side of one stream of incremental xDS: it applies each response, and says what to send for it.</summary>
+/// <remarks>
+/// It asks for all clusters and listeners, and by name for the endpoints and routes that those refer to. See
+/// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds.
+/// </remarks>
+internal sealed class DeltaClientSession(ProxyTables tables)
+{
+    // A type is missing until its first request, which has the versions that the proxy holds from an earlier stream.
+    private readonly Dictionary<string, HashSet<string>> _subscribed = [];
+
+    public List<DeltaDiscoveryRequest> Begin(Node node)
+    {
+        List<DeltaDiscoveryRequest> requests =
+        [
+            First(TypeUrls.Clusters),
+            .. Resubscribe(TypeUrls.Endpoints),
+            First(TypeUrls.Listeners),
+            .. Resubscribe(TypeUrls.Routes),
+        ];
+        requests[0].Node = node;
+        return requests;
+    }
+
+    /// <summary>The changes of the subscriptions, and then the ACK, or the NACK with each reason.</summary>
+    public List<DeltaDiscoveryRequest> Take(DeltaDiscoveryResponse response)
+    {
+        var type = response.TypeUrl;
+        var faults = TypeUrls.All.Contains(type)
+            ? tables.Apply(type, response.Resources, response.RemovedResources)
+            : [$"the proxy did not subscribe to {type}"];
+        var reply = new DeltaDiscoveryRequest
+        {
+            TypeUrl = type,
+            ResponseNonce = response.Nonce,
+            ErrorDetail =
+                faults.Count == 0
+                    ? null
+                    : new() { Code = (int)StatusCode.InvalidArgument, Message = string.Join("; ", faults.Take(10)) },
+        };
+        return type switch
+        {
+            TypeUrls.Clusters => [.. Resubscribe(TypeUrls.Endpoints), reply],
+            TypeUrls.Listeners => [.. Resubscribe(TypeUrls.Routes), reply],
+            _ => [reply],
+        };
+    }
+
+    private DeltaDiscoveryRequest First(string type) =>
+        new()
+        {
+            TypeUrl = type,
+            InitialResourceVersions =
+            {
+                tables
+                    .Held.Where(it => it.Key.Type == type)
+                    .ToDictionary(static it => it.Key.Name, static it => it.Value.Version),
+            },
+        };
+
+    /// <summary>None if nothing has changed. So no first request is without names, which would ask for all.</summary>
+    private List<DeltaDiscoveryRequest> Resubscribe(string type)
+    {
+        var (wanted, before) = (tables.Wanted(type), _subscribed.GetValueOrDefault(type));
+        if (wanted.SetEquals(before ?? []))
+        {
+            return [];
+        }
+
+        var request = before is null ? First(type) : new DeltaDiscoveryRequest { TypeUrl = type };
+        request.ResourceNamesSubscribe.Add(wanted.Except(before ?? []).Order(StringComparer.Ordinal));
+        request.ResourceNamesUnsubscribe.Add((before ?? []).Except(wanted).Order(StringComparer.Ordinal));
+        tables.Apply(type, [], request.ResourceNamesUnsubscribe);
+        _subscribed[type] = wanted;
+        return [request];
+    }
+}

@@ -1,0 +1,133 @@
+using System.Buffers;
+using System.IO.Pipelines;
+using System.Net;
+using System.Text;
+using Praetor.Certificates.Connections;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Wire;
+using Praetor.Registrator.Containers;
+using Praetor.RestClient;
+using Praetor.RestClient.Connecting;
+
+namespace Praetor.Registrator.Sync;
+
+/// <summary>
+/// Reads from a container engine. Paths have no version, so the engine answers in its newest. Every failure is an <see cref="IOException"/>.
+/// </summary>
+/// <remarks>
+/// Docker.DotNet, which docker checks use, does not serve here: <c>-tags</c> needs the answer as the engine gave it, and the library does not
+/// say when the engine has accepted a subscription, after which the containers must be listed.
+/// </remarks>
+internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, TimeProvider time) : IDisposable
+{
+    // The list takes one or two kilobytes for each container. A longer answer fails.
+    private const int ResponseLengthMax = 32 * 1024 * 1024;
+
+    // An event has the labels of its container. A longer one ends the stream.
+    private const int EventLengthMax = 1024 * 1024;
+
+    // An inspection waits while its container starts or stops, and a round waits for the inspection. It is repeated later.
+    private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);
+
+    // The engine sends nothing while nothing happens, so only a new subscription shows that the connection still works.
+    private static readonly TimeSpan SilenceMax = TimeSpan.FromMinutes(5);
+
+    private readonly HttpClient _http = new(host.Handler(tls))
+    {
+        BaseAddress = host.Url,
+        Timeout = Timeout.InfiniteTimeSpan,
+        MaxResponseContentBufferSize = ResponseLengthMax,
+    };
+
+    /// <summary>The answer to a GET; null for the status 404.</summary>
+    public async Task<EngineJson?> GetAsync(string path, CancellationToken cancellationToken)
+    {
+        using var limit = new ResettableTimeout(ResponseTimeout, time, cancellationToken);
+        try
+        {
+            using var response = await _http.GetAsync(new Uri(path, UriKind.Relative), limit.Token);
+            var body = await response.Content.ReadAsByteArrayAsync(limit.Token);
+            return response.StatusCode switch
+            {
+                HttpStatusCode.OK => EngineJson.Of(body),
+                HttpStatusCode.NotFound => null,
+                var status => throw new HttpRequestException($"status {(int)status}: {BeginningOf(body)}"),
+            };
+        }
+        catch (Exception failure) when (failure is HttpRequestException or JsonFormatException || limit.IsOver)
+        {
+            throw FailureOf(path, failure);
+        }
+    }
+
+    /// <summary>Passes on events in the engine's order. Returns after a long silence; the end of the stream is a failure.</summary>
+    /// <param name="receive">First gets null: from then on no event is missed.</param>
+    public async Task FollowAsync(Func<ContainerEvent?, ValueTask> receive, CancellationToken cancellationToken)
+    {
+        const string Path = "/events";
+        using var limit = new ResettableTimeout(ResponseTimeout, time, cancellationToken);
+        var isSubscribed = false;
+        try
+        {
+            var url = new Uri(Path, UriKind.Relative);
+            using var response = await _http.GetAsync(url, HttpCompletionOption.ResponseHeadersRead, limit.Token);
+            var lines = PipeReader.Create(
+                await response.EnsureSuccessStatusCode().Content.ReadAsStreamAsync(limit.Token)
+            );
+            isSubscribed = true;
+            await receive(null);
+            while (true)
+            {
+                limit.Restart(SilenceMax);
+                if (ContainerEvent.Of(EngineJson.Of(await NextLineAsync(lines, limit.Token))) is { } happened)
+                {
+                    await receive(happened);
+                }
+            }
+        }
+        catch (OperationCanceledException) when (limit.IsOver && isSubscribed)
+        {
+            // The caller subscribes again.
+        }
+        catch (Exception failure) when (failure is HttpRequestException or JsonFormatException || limit.IsOver)
+        {
+            throw FailureOf(Path, failure);
+        }
+    }
+
+    public void Dispose() => _http.Dispose();
+
+    // The engine's errors are one sentence; a proxy before it may send a page.
+    private static string BeginningOf(byte[] body) =>
+        Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, 300)).Trim();
+
+    private static async Task<byte[]> NextLineAsync(PipeReader lines, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var read = await lines.ReadAsync(cancellationToken);
+            if (read.Buffer.PositionOf((byte)'\n') is { } end)
+            {
+                var line = read.Buffer.Slice(0, end).ToArray();
+                lines.AdvanceTo(read.Buffer.GetPosition(1, end));
+                return line;
+            }
+
+            if (read.IsCompleted || read.Buffer.Length > EventLengthMax)
+            {
+                throw new IOException(read.IsCompleted ? "the event stream was closed" : "an event is too long");
+            }
+
+            lines.AdvanceTo(read.Buffer.Start, read.Buffer.End);
+        }
+    }
+
+    private static IOException FailureOf(string path, Exception failure)
+    {
+        var reason =
+            failure is OperationCanceledException ? "the request timed out"
+            : failure.InnerException is DialException dial ? dial.Message
+            : TlsFailure.ReasonOf(failure) ?? failure.GetBaseException().Message;
+        return new IOException($"GET {path}: {reason}", failure);
+    }
+}

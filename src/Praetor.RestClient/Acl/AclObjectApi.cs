@@ -1,0 +1,72 @@
+using System.Net;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Json;
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Acl;
+
+/// <summary>The requests that all kinds of ACL objects have. The ID of a token is its accessor, and that of an auth method its name.</summary>
+public sealed class AclObjectApi<T>
+    where T : class, IJsonRecord<T>
+{
+    private readonly ApiTransport _transport;
+    private readonly string _path;
+    private readonly string _listPath;
+
+    internal AclObjectApi(ApiTransport transport, (string One, string Many) segments)
+    {
+        _transport = transport;
+        _path = "/v1/acl/" + segments.One;
+        _listPath = "/v1/acl/" + segments.Many;
+    }
+
+    /// <summary>Answers the object as it was stored.</summary>
+    public Task<T> CreateAsync(T value, CancellationToken cancellationToken) =>
+        SendAsync(ApiRequest.Put(_path, GoJson.Encode(value, GoJson.Compact)), cancellationToken);
+
+    /// <summary>Replaces the whole object, and answers it as it was stored.</summary>
+    public Task<T> UpdateAsync(string id, T value, CancellationToken cancellationToken) =>
+        SendAsync(ApiRequest.Put(PathOf(id), GoJson.Encode(value, GoJson.Compact)), cancellationToken);
+
+    /// <summary>Throws if the object does not exist.</summary>
+    public Task<T> ReadAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
+        SendAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
+
+    /// <summary>Null if the object does not exist. Not for tokens: a missing one is answered like a denied request.</summary>
+    public Task<T?> FindAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
+        FindAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
+
+    /// <summary>A policy or a role; null if none has the name.</summary>
+    public Task<T?> FindByNameAsync(string name, ReadOptions options, CancellationToken cancellationToken) =>
+        FindAsync(ApiRequest.Get($"{_path}/name/{GoUrl.Segment(name)}", options), cancellationToken);
+
+    /// <summary>All objects. Policies lack their rules, and auth methods their configuration.</summary>
+    public Task<IReadOnlyList<T>> ListAsync(ReadOptions options, CancellationToken cancellationToken) =>
+        ListAsync("", options, cancellationToken);
+
+    /// <summary>The binding rules or tokens of an auth method; all for an empty name.</summary>
+    public async Task<IReadOnlyList<T>> ListAsync(
+        string authMethod,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest.Get(_listPath, options).WithAny("authmethod", authMethod);
+        return (await _transport.SendAsync(request, cancellationToken)).List<T>().Value;
+    }
+
+    /// <summary>Throws if the object does not exist.</summary>
+    public async Task DeleteAsync(string id, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(new ApiRequest(HttpMethod.Delete, PathOf(id)), cancellationToken)).RequireOk();
+
+    internal string PathOf(string id) => $"{_path}/{GoUrl.Segment(id)}";
+
+    internal async Task<T> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(request, cancellationToken)).Record<T>().Value;
+
+    internal async Task<T?> FindAsync(ApiRequest request, CancellationToken cancellationToken)
+    {
+        var response = await _transport.SendAsync(request, cancellationToken);
+        return response.Status == HttpStatusCode.NotFound ? null : response.Record<T>().Value;
+    }
+}

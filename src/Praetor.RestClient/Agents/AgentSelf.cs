@@ -1,0 +1,56 @@
+using Praetor.Foundation.Wire;
+
+namespace Praetor.RestClient.Agents;
+
+/// <summary>What an agent says about itself.</summary>
+[JsonRecord(GoType = "map[string]map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelf
+{
+    /// <summary>The settings that matter to others.</summary>
+    public AgentSelfConfig Config { get; init; } = AgentSelfConfig.Empty;
+
+    /// <summary>Figures by section and name.</summary>
+    public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>?>? Stats { get; init; }
+
+    /// <summary>Itself as a member of the gossip pool.</summary>
+    public AgentMember? Member { get; init; }
+
+    /// <summary>How it serves proxies; null if it does not say.</summary>
+    [FieldName("xDS")]
+    public AgentSelfXds? Xds { get; init; }
+}
+
+/// <summary>How an agent serves proxies.</summary>
+[JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelfXds
+{
+    public AgentSelfXdsPorts? Ports { get; init; }
+}
+
+/// <summary>An agent's gRPC ports; -1 for one that is closed.</summary>
+[JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelfXdsPorts
+{
+    public int Plaintext { get; init; }
+
+    [FieldName("TLS")]
+    public int Tls { get; init; }
+}
+
+/// <summary>An agent's settings that matter to others.</summary>
+[JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
+public sealed partial record AgentSelfConfig
+{
+    public string Datacenter { get; init; } = "";
+
+    public string NodeName { get; init; } = "";
+
+    /// <summary>The agent's node ID, a UUID.</summary>
+    public string NodeID { get; init; } = "";
+
+    /// <summary>Whether it is a server.</summary>
+    public bool Server { get; init; }
+
+    /// <summary>The version of Consul, or the version with which this agent is compatible.</summary>
+    public string Version { get; init; } = "";
+}

@@ -1,0 +1,16 @@
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Agents;
+
+/// <summary>Copies what an agent says about itself and its process, as it is, for people who look into a problem.</summary>
+public sealed class DebugApi
+{
+    private readonly ApiTransport _transport;
+
+    internal DebugApi(ApiTransport transport) => _transport = transport;
+
+    /// <summary>Copies an answer, which may take as long as the agent likes to send it.</summary>
+    /// <param name="target">The path with its parameters.</param>
+    public async Task CopyAsync(string target, Stream destination, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(target), destination, cancellationToken)).RequireOk();
+}

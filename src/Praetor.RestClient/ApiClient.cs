@@ -1,0 +1,122 @@
+using Praetor.RestClient.Acl;
+using Praetor.RestClient.Agents;
+using Praetor.RestClient.Catalog;
+using Praetor.RestClient.ConfigEntries;
+using Praetor.RestClient.Connect;
+using Praetor.RestClient.Coordinates;
+using Praetor.RestClient.Events;
+using Praetor.RestClient.Health;
+using Praetor.RestClient.Intentions;
+using Praetor.RestClient.Journal;
+using Praetor.RestClient.Kv;
+using Praetor.RestClient.Login;
+using Praetor.RestClient.Operators;
+using Praetor.RestClient.Peerings;
+using Praetor.RestClient.Requests;
+using Praetor.RestClient.Sessions;
+using Praetor.RestClient.Snapshots;
+using Praetor.RestClient.Status;
+
+namespace Praetor.RestClient;
+
+/// <summary>
+/// Asks one agent by HTTP. For the command line and for tests; any number of calls may be on their way at once. Every
+/// call throws <see cref="ApiException"/> when the agent cannot be asked or refuses.
+/// </summary>
+public sealed class ApiClient : IDisposable
+{
+    private readonly ApiTransport _transport;
+
+    /// <summary>A client of the agent that the settings name. Nothing is sent yet.</summary>
+    /// <param name="handler">Stands in for the network in tests; null for the network.</param>
+    /// <exception cref="ApiException">The settings name a scheme or a file that is not there.</exception>
+    public ApiClient(ClientSettings settings, HttpMessageHandler? handler = null)
+    {
+        _transport = new ApiTransport(settings, handler);
+        Datacenter = settings.Datacenter;
+        Tls = settings.Tls;
+        Acl = new AclApi(_transport);
+        Intentions = new IntentionApi(_transport);
+        Peerings = new PeeringApi(_transport);
+        Journal = new JournalApi(_transport);
+        Kv = new KvApi(_transport);
+        Catalog = new CatalogApi(_transport);
+        ConfigEntries = new ConfigEntryApi(_transport);
+        Agent = new AgentApi(_transport);
+        CertificateAuthority = new CertificateAuthorityApi(_transport);
+        Debug = new DebugApi(_transport);
+        Sessions = new SessionApi(_transport);
+        Login = new LoginApi(_transport);
+        Health = new HealthApi(_transport);
+        Status = new StatusApi(_transport);
+        Events = new EventApi(_transport);
+        Coordinates = new CoordinateApi(_transport);
+        Keyring = new KeyringApi(_transport);
+        Operator = new OperatorApi(_transport);
+        Snapshots = new SnapshotApi(_transport);
+    }
+
+    /// <summary>The datacenter that requests are about; empty for the agent's own.</summary>
+    public string Datacenter { get; }
+
+    /// <summary>The files and names for TLS, as the settings gave them.</summary>
+    public ClientTlsSettings Tls { get; }
+
+    /// <summary>Sends any request, for callers that read the answer's JSON themselves.</summary>
+    public ApiTransport Transport => _transport;
+
+    /// <summary>Tokens, policies, roles, auth methods and binding rules.</summary>
+    public AclApi Acl { get; }
+
+    public JournalApi Journal { get; }
+
+    public KvApi Kv { get; }
+
+    /// <summary>What the cluster knows of nodes and services.</summary>
+    public CatalogApi Catalog { get; }
+
+    /// <summary>Configuration entries of the service mesh.</summary>
+    public ConfigEntryApi ConfigEntries { get; }
+
+    /// <summary>Which services may call which.</summary>
+    public IntentionApi Intentions { get; }
+
+    /// <summary>The peerings with other clusters.</summary>
+    public PeeringApi Peerings { get; }
+
+    /// <summary>The agent itself, its services and its members.</summary>
+    public AgentApi Agent { get; }
+
+    /// <summary>What the agent says about itself and its process, as it is.</summary>
+    public DebugApi Debug { get; }
+
+    /// <summary>Tokens from auth methods.</summary>
+    public LoginApi Login { get; }
+
+    public CertificateAuthorityApi CertificateAuthority { get; }
+
+    public SessionApi Sessions { get; }
+
+    /// <summary>Services with the state of their checks.</summary>
+    public HealthApi Health { get; }
+
+    public StatusApi Status { get; }
+
+    /// <summary>Events that go to all agents.</summary>
+    public EventApi Events { get; }
+
+    /// <summary>Where nodes are in the space of round-trip times.</summary>
+    public CoordinateApi Coordinates { get; }
+
+    /// <summary>The keys of encrypted gossip.</summary>
+    public KeyringApi Keyring { get; }
+
+    /// <summary>The Raft group and autopilot.</summary>
+    public OperatorApi Operator { get; }
+
+    /// <summary>Archives of the servers' state.</summary>
+    public SnapshotApi Snapshots { get; }
+
+    /// <inheritdoc/>
+    public void Dispose() => _transport.Dispose();
+}

@@ -1,0 +1,102 @@
+using System.Globalization;
+using System.Net;
+using Praetor.Foundation.Hcl;
+using Praetor.Model.ConfigEntries;
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.ConfigEntries;
+
+/// <summary>
+/// Configuration entries: <c>/v1/config</c>. They come and go as JSON: the agent may know kinds and fields that this client does not.
+/// </summary>
+public sealed class ConfigEntryApi
+{
+    private readonly ApiTransport _transport;
+
+    internal ConfigEntryApi(ApiTransport transport) => _transport = transport;
+
+    /// <summary>An entry as JSON.</summary>
+    /// <exception cref="ApiException">There is none, or the agent refuses.</exception>
+    public async Task<byte[]> GetAsync(
+        string kind,
+        string name,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) => (await SendGetAsync(kind, name, options, cancellationToken)).RequireOk().Body;
+
+    /// <summary>The exported services; null if there are none.</summary>
+    public async Task<ExportedServices?> ExportedServicesAsync(ReadOptions options, CancellationToken cancellationToken)
+    {
+        var response = await SendGetAsync(
+            ConfigEntryKinds.ExportedServices,
+            ExportedServices.Default,
+            options,
+            cancellationToken
+        );
+        return response.Status == HttpStatusCode.NotFound ? null : response.Record<ExportedServices>().Value;
+    }
+
+    /// <summary>The services that exist and are exported.</summary>
+    public async Task<IReadOnlyList<ResolvedExportedService>> ResolvedExportsAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/exported-services", options), cancellationToken))
+            .List<ResolvedExportedService>()
+            .Value;
+
+    /// <summary>The names of the entries of a kind.</summary>
+    public async Task<IReadOnlyList<string>> NamesAsync(
+        string kind,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest.Get("/v1/config/" + GoUrl.Segment(kind), options);
+        var response = await _transport.SendAsync(request, cancellationToken);
+        return response
+            .Read<IReadOnlyList<string>>(body =>
+                [
+                    .. ((ListNode)JsonTree.ReadFirst(body))
+                        .Items.OfType<ObjectNode>()
+                        .Select(entry => entry.Find("Name") is TextNode name ? name.Text : kind),
+                ]
+            )
+            .Value;
+    }
+
+    /// <summary>Creates a configuration entry, or replaces the one of the same kind and name.</summary>
+    /// <param name="json">The entry.</param>
+    /// <param name="index">Write only if this is the index of its last change, 0 if it must not exist; null to write in any case.</param>
+    /// <param name="cancellationToken">Ends the wait for the answer.</param>
+    /// <returns>Whether the condition held.</returns>
+    public async Task<bool> WriteAsync(byte[] json, ulong? index, CancellationToken cancellationToken) =>
+        (
+            await _transport.SendAsync(WithIndex(ApiRequest.Put("/v1/config", json), index), cancellationToken)
+        ).SaysTrue();
+
+    /// <summary>Deletes an entry, if it exists.</summary>
+    /// <param name="kind">Its kind.</param>
+    /// <param name="name">Its name.</param>
+    /// <param name="index">Delete only if this is the index of its last change; null to delete in any case.</param>
+    /// <param name="cancellationToken">Ends the wait for the answer.</param>
+    /// <returns>Whether the condition held.</returns>
+    public async Task<bool> DeleteAsync(string kind, string name, ulong? index, CancellationToken cancellationToken)
+    {
+        var request = WithIndex(new ApiRequest(HttpMethod.Delete, PathOf(kind, name)), index);
+        var response = await _transport.SendAsync(request, cancellationToken);
+        return response.SaysTrue() || index is null;
+    }
+
+    private Task<ApiResponse> SendGetAsync(
+        string kind,
+        string name,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) => _transport.SendAsync(ApiRequest.Get(PathOf(kind, name), options), cancellationToken);
+
+    private static string PathOf(string kind, string name) => $"/v1/config/{GoUrl.Segment(kind)}/{GoUrl.Segment(name)}";
+
+    private static ApiRequest WithIndex(ApiRequest request, ulong? index) =>
+        index is { } known ? request.With("cas", known.ToString(CultureInfo.InvariantCulture)) : request;
+}

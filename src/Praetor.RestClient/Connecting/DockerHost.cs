@@ -1,0 +1,42 @@
+using Praetor.Certificates.Connections;
+
+namespace Praetor.RestClient.Connecting;
+
+/// <summary>Where the container engine listens.</summary>
+/// <param name="SocketPath">Its Unix socket; null if it listens on a port.</param>
+/// <param name="Url">What requests are sent to.</param>
+public sealed record DockerHost(string? SocketPath, Uri Url)
+{
+    private const string Unix = "unix://";
+
+    /// <summary>
+    /// Where the engine is if nothing else is said: in the <c>DOCKER_HOST</c> of this process, as for Docker's own command, or at
+    /// its usual socket.
+    /// </summary>
+    public static string Default =>
+        Environment.GetEnvironmentVariable("DOCKER_HOST") is { Length: > 0 } host
+            ? host
+            : "unix:///var/run/docker.sock";
+
+    /// <summary>Reads <c>unix://PATH</c>, <c>tcp://HOST:PORT</c> or <c>http://HOST:PORT</c>; null if it is none of these.</summary>
+    public static DockerHost? Parse(string host) =>
+        host.StartsWith(Unix, StringComparison.Ordinal) ? new DockerHost(host[Unix.Length..], new Uri("http://docker"))
+        : Uri.TryCreate(host, UriKind.Absolute, out var url) && url.Scheme is "tcp" or "http"
+            ? new DockerHost(null, new Uri($"http://{url.Authority}"))
+        : null;
+
+    /// <summary>Connects requests to the engine, never through a proxy. The caller bounds the answers.</summary>
+    /// <param name="tls">The files for a <see cref="Url"/> with <c>https</c>; null for none.</param>
+    /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
+    public SocketsHttpHandler Handler(ClientTlsSettings? tls = null)
+    {
+        var handler = (tls is null ? TlsClient.Default : TlsOptions.Of(tls)).Handler();
+        handler.UseProxy = false;
+        if (SocketPath is { } path)
+        {
+            handler.ConnectCallback = (_, cancellationToken) => Dialer.UnixAsync(path, cancellationToken);
+        }
+
+        return handler;
+    }
+}

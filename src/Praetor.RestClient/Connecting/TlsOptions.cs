@@ -1,0 +1,80 @@
+using System.Security.Cryptography;
+using Praetor.Certificates.Connections;
+using Praetor.Certificates.Pem;
+using Praetor.Certificates.Trust;
+
+namespace Praetor.RestClient.Connecting;
+
+/// <summary>Reads the files that the settings of TLS name.</summary>
+public static class TlsOptions
+{
+    /// <summary>The rules for connections to the agent.</summary>
+    /// <exception cref="ApiException">A file is missing or holds no certificate.</exception>
+    public static TlsClient Of(ClientTlsSettings settings) =>
+        new()
+        {
+            Certificate =
+                settings.CertificateFile.Length + settings.KeyFile.Length > 0 ? CertificateOf(settings) : null,
+            Trust = settings.Verify ? TrustOf(settings) : null,
+        };
+
+    private static OwnCertificate CertificateOf(ClientTlsSettings settings)
+    {
+        const string Doing = "Error loading client certificate";
+        if (settings.CertificateFile.Length == 0 || settings.KeyFile.Length == 0)
+        {
+            throw new ApiException("both client cert and client key must be provided");
+        }
+
+        try
+        {
+            return OwnCertificate.FromPem(TextOf(Doing, settings.CertificateFile), TextOf(Doing, settings.KeyFile));
+        }
+        catch (CryptographicException failure)
+        {
+            throw new ApiException($"{Doing}: {settings.CertificateFile}: {failure.Message}", failure);
+        }
+    }
+
+    private static CertificateTrust TrustOf(ClientTlsSettings settings)
+    {
+        var (file, folder) = (settings.CAFile, settings.CADirectory);
+        if (file.Length + folder.Length + settings.AuthorityText.Length == 0)
+        {
+            return CertificateTrust.Machine;
+        }
+
+        var doing =
+            settings.AuthorityText.Length > 0 ? "Error loading CA"
+            : file.Length > 0 ? "Error loading CA File"
+            : "Error loading CA Path";
+        try
+        {
+            if (settings.AuthorityText.Length > 0)
+            {
+                return CAFiles.TrustOf(["the text"], _ => settings.AuthorityText, skipped: null);
+            }
+
+            var paths = file.Length > 0 ? [file] : Reading(doing, folder, CAFiles.Under);
+            return CAFiles.TrustOf(paths, path => TextOf(doing, path), skipped: null);
+        }
+        catch (CryptographicException failure)
+        {
+            throw new ApiException($"{doing}: {failure.Message}", failure);
+        }
+    }
+
+    private static string TextOf(string doing, string path) => Reading(doing, path, File.ReadAllText);
+
+    private static T Reading<T>(string doing, string path, Func<string, T> read)
+    {
+        try
+        {
+            return read(path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new ApiException($"{doing}: {FileFailure.Opening(path, failure)}", failure);
+        }
+    }
+}

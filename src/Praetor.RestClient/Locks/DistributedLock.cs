@@ -1,0 +1,171 @@
+namespace Praetor.RestClient.Locks;
+
+/// <summary>
+/// A lock that processes share through entries of the key-value store, in the form of Consul's own clients. Take it once, watch that it
+/// is not lost, and dispose it to give it back. Not thread-safe.
+/// </summary>
+/// <remarks>
+/// The holder is known by its session. If the holder's process or machine fails, the session ends after its TTL, and the servers free the lock.
+/// </remarks>
+public abstract class DistributedLock : IAsyncDisposable
+{
+    // After this time without a change the lock is looked at again.
+    private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(15);
+
+    // The lock delay of a lost session is 15 s by default, and its end changes nothing that could be waited for.
+    private static readonly TimeSpan RefusedPause = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MonitorPause = TimeSpan.FromSeconds(1);
+
+    // How long an attempt that has begun may take after the timeout or a cancellation: more than the 7 s for which servers hold a request during an
+    // election. Then the session is destroyed, which frees the lock if the attempt has taken it.
+    private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(10);
+
+    private readonly LockSettings _settings;
+    private readonly TimeProvider _time;
+    private LockSession? _session;
+
+    private protected DistributedLock(ApiClient client, LockSettings settings, TimeProvider time)
+    {
+        Client = client;
+        _settings = settings;
+        _time = time;
+    }
+
+    private protected ApiClient Client { get; }
+
+    /// <summary>What becomes of the entries that the session locks when it ends.</summary>
+    private protected abstract string SessionBehavior { get; }
+
+    /// <summary>Waits until the lock is free, and takes it.</summary>
+    /// <param name="timeout">Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.</param>
+    /// <param name="cancellationToken">Ends the first attempt too.</param>
+    /// <exception cref="ApiException">The agent cannot be asked, or the entries belong to something else.</exception>
+    /// <exception cref="OperationCanceledException">It was not taken in time. Dispose the lock all the same.</exception>
+    public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
+    {
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
+        using var hanging = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
+        await using var armed = waiting.Token.Register(() => hanging.CancelAfter(AttemptMax));
+        await CompeteAsync(waiting.Token, cancellationToken).WaitAsync(hanging.Token);
+    }
+
+    private async Task CompeteAsync(CancellationToken waiting, CancellationToken cancellationToken)
+    {
+        _session = await LockSession.CreateAsync(Client, _settings, SessionBehavior, _time, cancellationToken);
+        await EnterAsync(Holder);
+        var (index, refusals) = (0UL, 0);
+        for (var limit = cancellationToken; ; limit = waiting)
+        {
+            limit.ThrowIfCancellationRequested();
+            var options = new ReadOptions { WaitIndex = index, WaitTime = WaitMax };
+            var attempt = await TakeAsync(Holder, options, limit);
+            if (attempt.IsTaken)
+            {
+                return;
+            }
+
+            refusals = attempt.WaitIndex is null ? refusals + 1 : 0;
+            index = attempt.WaitIndex ?? 0;
+            if (refusals > 1)
+            {
+                await Task.Delay(RefusedPause, _time, limit);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Completes when the lock is lost: its session has ended, an operator has freed it, or the agent does not answer, so that another process may
+    /// hold it by now.
+    /// </summary>
+    public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
+    {
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        // A blocking query to an agent that hangs looks like one for a lock that does not change. Only the renewals show the difference.
+        Task[] waits =
+        [
+            MonitorAsync(over.Token),
+            Session.WaitUntilOverdueAsync(MonitorPause * _settings.MonitorRetries, over.Token),
+        ];
+        await Task.WhenAny(waits);
+        over.Cancel();
+        try
+        {
+            await Task.WhenAll(waits);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            // One of them has found the loss, and the other was cancelled above.
+        }
+    }
+
+    private async Task MonitorAsync(CancellationToken cancellationToken)
+    {
+        var (index, failures) = (0UL, 0);
+        while (true)
+        {
+            try
+            {
+                var options = new ReadOptions { WaitIndex = index, RequireConsistent = true };
+                var (isHeld, newIndex) = await IsHeldAsync(Holder, options, cancellationToken);
+                if (!isHeld)
+                {
+                    return;
+                }
+
+                (index, failures) = (newIndex, 0);
+            }
+            catch (ApiException)
+            {
+                if (failures++ >= _settings.MonitorRetries)
+                {
+                    return;
+                }
+
+                await Task.Delay(MonitorPause, _time, cancellationToken);
+            }
+        }
+    }
+
+    /// <summary>Gives the lock back, if it is held.</summary>
+    /// <exception cref="ApiException">The agent cannot be asked. The lock is free when the session has ended.</exception>
+    public abstract Task ReleaseAsync();
+
+    /// <summary>Deletes the lock's entries after it was given back; false if another process uses them.</summary>
+    /// <exception cref="ApiException">The agent cannot be asked.</exception>
+    public abstract Task<bool> CleanUpAsync();
+
+    /// <summary>Ends the session, which frees the lock if it is still held.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        if (_session is { } session)
+        {
+            _session = null;
+            await session.DisposeAsync();
+        }
+
+        GC.SuppressFinalize(this);
+    }
+
+    /// <summary>The ID of the session.</summary>
+    /// <exception cref="InvalidOperationException">The lock was never taken, or is disposed.</exception>
+    private protected string Holder => Session.Id;
+
+    private LockSession Session => _session ?? throw new InvalidOperationException("The lock has no session");
+
+    /// <summary>Called once, before the first attempt.</summary>
+    private protected virtual Task EnterAsync(string session) => Task.CompletedTask;
+
+    /// <summary>Reads the entries and takes the lock if it is free. Only reading may be cancelled: a write that has begun is finished.</summary>
+    private protected abstract Task<TakeAttempt> TakeAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    );
+
+    /// <summary>Whether the session holds the lock.</summary>
+    private protected abstract Task<ReadResult<bool>> IsHeldAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    );
+}

@@ -1,0 +1,79 @@
+using Praetor.Foundation.Bytes;
+using Praetor.Model.Kv;
+
+namespace Praetor.RestClient.Locks;
+
+/// <summary>A lock for one holder: the entry with this key, locked by the holder's session.</summary>
+/// <param name="client">The agent.</param>
+/// <param name="key">The key of the entry.</param>
+/// <param name="settings">How it behaves.</param>
+/// <param name="time">The clock.</param>
+public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings settings, TimeProvider time)
+    : DistributedLock(client, settings, time)
+{
+    // All clients mark the entries of locks with this number, and leave other entries alone.
+    private const ulong Mark = 0x2ddccbc058a50c18;
+
+    /// <summary>The value that the entry gets when the lock is taken; null for none.</summary>
+    public byte[]? FirstValue { get; init; }
+
+    /// <summary>Whether the entry is deleted when the holder's session ends, so that its value never outlives the holder.</summary>
+    public bool IsEphemeral { get; init; }
+
+    private protected override string SessionBehavior =>
+        IsEphemeral ? Model.Sessions.SessionBehavior.Delete : Model.Sessions.SessionBehavior.Release;
+
+    /// <summary>Replaces the entry's value; false if another session holds the lock by now.</summary>
+    /// <exception cref="ApiException">The agent cannot be asked, or refuses the value.</exception>
+    public Task<bool> WriteAsync(byte[] value, CancellationToken cancellationToken) =>
+        Client.Kv.AcquireAsync(EntryOf(Holder) with { Value = value }, cancellationToken);
+
+    /// <inheritdoc/>
+    public override Task ReleaseAsync() => Client.Kv.ReleaseAsync(EntryOf(Holder), CancellationToken.None);
+
+    /// <inheritdoc/>
+    public override async Task<bool> CleanUpAsync()
+    {
+        var (entry, _) = await Client.Kv.GetAsync(key, new ReadOptions(), CancellationToken.None);
+        return entry is null
+            || (
+                Checked(entry).Session.Length == 0
+                && await Client.Kv.CompareAndDeleteAsync(key, entry.ModifyIndex, CancellationToken.None)
+            );
+    }
+
+    private protected override async Task<TakeAttempt> TakeAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (entry, index) = await Client.Kv.GetAsync(key, options, cancellationToken);
+        var holder = entry is null ? "" : Checked(entry).Session;
+        return holder.Length > 0 && holder != session ? TakeAttempt.Held(index)
+            : await Client.Kv.AcquireAsync(EntryOf(session), CancellationToken.None) ? TakeAttempt.Taken
+            : TakeAttempt.Refused;
+    }
+
+    private protected override async Task<ReadResult<bool>> IsHeldAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (entry, index) = await Client.Kv.GetAsync(key, options, cancellationToken);
+        return new ReadResult<bool>(entry?.Session == session, index);
+    }
+
+    private DirEntry EntryOf(string session) =>
+        new()
+        {
+            Key = key,
+            Value = FirstValue,
+            Flags = Mark,
+            Session = session,
+        };
+
+    private static DirEntry Checked(DirEntry entry) =>
+        entry.Flags == Mark ? entry : throw new ApiException("Existing key does not match lock use");
+}

@@ -1,0 +1,192 @@
+using System.Text.Json;
+using Praetor.Foundation.Bytes;
+using Praetor.Model.Kv;
+
+namespace Praetor.RestClient.Locks;
+
+/// <summary>
+/// A lock for a number of holders. Each process that wants it has an entry below the prefix, locked by its session; the entry <c>.lock</c> names
+/// those that hold it, and is changed only by compare-and-set.
+/// </summary>
+/// <remarks>
+/// A holder whose session has ended may not know yet, and still work. It keeps its place for the session's lock delay, as the holder of an
+/// <see cref="ExclusiveLock"/> does. Consul's clients take the place at once.
+/// </remarks>
+/// <param name="client">The agent.</param>
+/// <param name="prefix">The prefix of the entries, without a slash at its end.</param>
+/// <param name="limit">The most holders. All processes must agree on it.</param>
+/// <param name="settings">How it behaves.</param>
+/// <param name="time">The clock.</param>
+public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, LockSettings settings, TimeProvider time)
+    : DistributedLock(client, settings, time)
+{
+    // All clients mark the entries of semaphores with this number, and leave other entries alone.
+    private const ulong Mark = 0xe0f69a2baa414de0;
+
+    private ByteString LockKey => $"{prefix}/.lock";
+
+    private protected override string SessionBehavior => Model.Sessions.SessionBehavior.Delete;
+
+    /// <inheritdoc/>
+    public override async Task ReleaseAsync()
+    {
+        while (true)
+        {
+            var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
+            if (
+                !view.Holders.Contains(Holder)
+                || await WriteAsync(view, view.Holders.Where(session => session != Holder))
+            )
+            {
+                await Client.Kv.DeleteAsync(ContenderKey(Holder), CancellationToken.None);
+                return;
+            }
+        }
+    }
+
+    /// <inheritdoc/>
+    public override async Task<bool> CleanUpAsync()
+    {
+        var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
+        return view.ModifyIndex == 0
+            || (
+                // A lost holder keeps its place. Whether its delay is over only a contender can ask, with a session that lives.
+                view.Holders.Count == 0
+                && await Client.Kv.CompareAndDeleteAsync(LockKey, view.ModifyIndex, CancellationToken.None)
+            );
+    }
+
+    private protected override async Task EnterAsync(string session)
+    {
+        var contender = new DirEntry
+        {
+            Key = ContenderKey(session),
+            Flags = Mark,
+            Session = session,
+        };
+        if (!await Client.Kv.AcquireAsync(contender, CancellationToken.None))
+        {
+            throw new ApiException("failed to make contender entry");
+        }
+    }
+
+    private protected override async Task<TakeAttempt> TakeAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (view, index) = await ReadAsync(options, cancellationToken);
+        if (view.IsHeldBy(session))
+        {
+            return TakeAttempt.Taken;
+        }
+
+        var holders = await WithoutExpiredAsync(view);
+        if (holders.Count >= limit)
+        {
+            // The end of a lock delay changes nothing that could be waited for.
+            return holders.Exists(view.Lost.Contains) ? TakeAttempt.Refused : TakeAttempt.Held(index);
+        }
+
+        // Not written if another process has changed the entry meanwhile.
+        return await WriteAsync(view, holders.Append(session)) ? TakeAttempt.Taken : TakeAttempt.Held(0);
+    }
+
+    private protected override async Task<ReadResult<bool>> IsHeldAsync(
+        string session,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var (view, index) = await ReadAsync(options, cancellationToken);
+        return new ReadResult<bool>(view.IsHeldBy(session), index);
+    }
+
+    /// <summary>The holders without those whose lock delay is over. Only the servers know that: until then they refuse to lock the lost holder's entry.</summary>
+    private async Task<List<string>> WithoutExpiredAsync(View view)
+    {
+        var holders = view.Holders.ToList();
+        foreach (var lost in view.Lost)
+        {
+            var probe = new DirEntry
+            {
+                Key = ContenderKey(lost),
+                Flags = Mark,
+                Session = Holder,
+            };
+            if (await Client.Kv.AcquireAsync(probe, CancellationToken.None))
+            {
+                await Client.Kv.DeleteAsync(probe.Key, CancellationToken.None);
+                holders.Remove(lost);
+            }
+        }
+
+        return holders;
+    }
+
+    /// <summary>Reads who holds it.</summary>
+    private async Task<ReadResult<View>> ReadAsync(ReadOptions options, CancellationToken cancellationToken)
+    {
+        var (entries, index) = await Client.Kv.ListAsync($"{prefix}/", options, cancellationToken);
+        if (entries.FirstOrDefault(entry => entry.Key == LockKey) is not { } entry)
+        {
+            return new ReadResult<View>(new View([], [], 0), index);
+        }
+
+        var state = StateOf(entry);
+        if (state.Limit != limit)
+        {
+            throw new ApiException($"semaphore limit conflict (lock: {state.Limit}, local: {limit})");
+        }
+
+        var living = entries
+            .Where(it => it.Session.Length > 0 && it.Key == ContenderKey(it.Session))
+            .Select(static it => it.Session)
+            .ToHashSet(StringComparer.Ordinal);
+        return new ReadResult<View>(
+            new View(state.Holders, [.. state.Holders.Where(it => !living.Contains(it))], entry.ModifyIndex),
+            index
+        );
+    }
+
+    private static SemaphoreState StateOf(DirEntry entry)
+    {
+        if (entry.Flags != Mark)
+        {
+            throw new ApiException("Existing key does not match semaphore use");
+        }
+
+        try
+        {
+            return SemaphoreState.Decode(entry.Value ?? []);
+        }
+        catch (JsonException broken)
+        {
+            throw new ApiException($"Failed to decode the semaphore's entry {entry.Key}: {broken.Message}");
+        }
+    }
+
+    private Task<bool> WriteAsync(View view, IEnumerable<string> holders)
+    {
+        var state = new SemaphoreState(limit, [.. holders.Order(StringComparer.Ordinal)]);
+        var entry = new DirEntry
+        {
+            Key = LockKey,
+            Flags = Mark,
+            Value = state.Encode(),
+            ModifyIndex = view.ModifyIndex,
+        };
+        return Client.Kv.CompareAndSetAsync(entry, CancellationToken.None);
+    }
+
+    private ByteString ContenderKey(string session) => $"{prefix}/{session}";
+
+    /// <param name="Holders">The sessions that have a place.</param>
+    /// <param name="Lost">Those of them that have ended: their entries are gone or unlocked.</param>
+    /// <param name="ModifyIndex">Of the entry that says so; 0 if there is none.</param>
+    private sealed record View(IReadOnlyList<string> Holders, IReadOnlyList<string> Lost, ulong ModifyIndex)
+    {
+        public bool IsHeldBy(string session) => Holders.Contains(session) && !Lost.Contains(session);
+    }
+}

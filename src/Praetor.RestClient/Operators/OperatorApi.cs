@@ -1,0 +1,104 @@
+using System.Globalization;
+using Praetor.Model.Json;
+using Praetor.Model.Operations;
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Operators;
+
+/// <summary>The Raft group, autopilot and the counts of the catalog: <c>/v1/operator</c>.</summary>
+public sealed class OperatorApi
+{
+    private const string Autopilot = "/v1/operator/autopilot/";
+    private const string Raft = "/v1/operator/raft/";
+
+    private readonly ApiTransport _transport;
+
+    internal OperatorApi(ApiTransport transport) => _transport = transport;
+
+    /// <summary>The servers of the Raft group.</summary>
+    public async Task<RaftConfiguration> RaftConfigurationAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (await _transport.SendAsync(ApiRequest.Get(Raft + "configuration", options), cancellationToken))
+            .Record<RaftConfiguration>()
+            .Value;
+
+    /// <summary>Removes the server with that ID from the Raft group.</summary>
+    public Task RemovePeerByIdAsync(string id, CancellationToken cancellationToken) =>
+        RemovePeerAsync("id", id, cancellationToken);
+
+    /// <summary>Removes the server with that address from the Raft group.</summary>
+    public Task RemovePeerByAddressAsync(string address, CancellationToken cancellationToken) =>
+        RemovePeerAsync("address", address, cancellationToken);
+
+    /// <summary>Has another server lead.</summary>
+    /// <param name="id">The server; empty for any.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task TransferLeaderAsync(string id, CancellationToken cancellationToken)
+    {
+        var request = new ApiRequest(HttpMethod.Post, Raft + "transfer-leader").WithAny("id", id);
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+
+    /// <summary>The hashes of the states of all servers. Only Praetor's servers have them.</summary>
+    public async Task<StateComparison> CompareStatesAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Put("/v1/praetor/state-hash"), cancellationToken))
+            .Record<StateComparison>()
+            .Value;
+
+    /// <summary>What in the state bars the way back to Consul 1.16. Only Praetor's servers tell.</summary>
+    public async Task<IReadOnlyList<DowngradeObstacle>> DowngradeObstaclesAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/downgrade-check", options), cancellationToken))
+            .List<DowngradeObstacle>()
+            .Value;
+
+    /// <summary>The configuration of autopilot.</summary>
+    public async Task<AutopilotConfig> AutopilotConfigAsync(ReadOptions options, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(Autopilot + "configuration", options), cancellationToken))
+            .Record<AutopilotConfig>()
+            .Value;
+
+    /// <summary>Writes the configuration of autopilot if its <see cref="AutopilotConfig.ModifyIndex"/> is still the present one.</summary>
+    /// <returns>Whether it was.</returns>
+    public async Task<bool> CompareAndSetAutopilotConfigAsync(
+        AutopilotConfig config,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest
+            .Put(Autopilot + "configuration", GoJson.Encode(config, GoJson.Compact))
+            .With("cas", config.ModifyIndex.ToString(CultureInfo.InvariantCulture));
+        return (await _transport.SendAsync(request, cancellationToken)).SaysTrue();
+    }
+
+    /// <summary>What autopilot knows of the servers.</summary>
+    public async Task<AutopilotReport> AutopilotStateAsync(ReadOptions options, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(Autopilot + "state", options), cancellationToken))
+            .Record<AutopilotReport>()
+            .Value;
+
+    /// <summary>How many services and nodes there are, by datacenter.</summary>
+    /// <param name="isGlobal">Whether all datacenters are counted.</param>
+    /// <param name="options">How it is read.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    public async Task<IReadOnlyDictionary<string, ServiceUsage>> UsageAsync(
+        bool isGlobal,
+        ReadOptions options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = ApiRequest.Get("/v1/operator/usage", options).WithIf(isGlobal, "global");
+        var reply = (await _transport.SendAsync(request, cancellationToken)).Record<UsageReply>().Value;
+        return reply.Usage ?? new SortedList<string, ServiceUsage>();
+    }
+
+    private async Task RemovePeerAsync(string by, string value, CancellationToken cancellationToken)
+    {
+        var request = new ApiRequest(HttpMethod.Delete, Raft + "peer").With(by, value);
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+}

@@ -1,0 +1,220 @@
+using System.Globalization;
+using System.Net;
+using System.Net.Http.Headers;
+using System.Net.Sockets;
+using System.Text;
+using Praetor.Certificates.Connections;
+using Praetor.RestClient.Connecting;
+
+namespace Praetor.RestClient.Requests;
+
+/// <summary>Sends requests to one agent. Any number of requests may be on their way at once.</summary>
+public sealed class ApiTransport : IDisposable
+{
+    private readonly ClientSettings _settings;
+    private readonly AgentAddress _address;
+    private readonly string _token;
+    private readonly HttpClient _http;
+
+    /// <param name="handler">Stands in for the network in tests; null for the network.</param>
+    /// <exception cref="ApiException">The settings name a scheme or a file that is not there.</exception>
+    public ApiTransport(ClientSettings settings, HttpMessageHandler? handler)
+    {
+        _settings = settings;
+        // In this order, which decides what is complained about first.
+        _address = AgentAddress.Parse(settings.Address, settings.UseTls);
+        _token = Token(settings);
+        var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
+        var tls = handler is null && mayUseTls ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
+        // Requests end when they are answered: blocking queries take minutes.
+        _http = new HttpClient(handler ?? Network(tls)) { Timeout = Timeout.InfiniteTimeSpan };
+    }
+
+    /// <summary>The token of the requests, from the settings or their file; empty for none.</summary>
+    public string Secret => _token;
+
+    /// <summary>Gets each answer, and null when no connection can be made. It is called from any thread.</summary>
+    public Action<ApiResponse?>? Observer { get; set; }
+
+    /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
+    /// <exception cref="ApiException">There is no answer, or a redirect that <see cref="Redirects"/> refuses.</exception>
+    public Task<ApiResponse> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
+        SendAsync(request, null, cancellationToken);
+
+    /// <summary>The same for answers that may be too large to be held.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="destination">Gets the body if the status is 200; the answer's own is empty then. Null: nothing is streamed.</param>
+    /// <param name="cancellationToken">Gives up.</param>
+    public async Task<ApiResponse> SendAsync(
+        ApiRequest request,
+        Stream? destination,
+        CancellationToken cancellationToken
+    )
+    {
+        request
+            .WithAny("dc", _settings.Datacenter)
+            .WithAny("ns", _settings.Namespace)
+            .WithAny("partition", _settings.Partition);
+        var url = $"{_address.Scheme}://{_address.Authority}{_address.PathPrefix}{request.Target()}";
+        var completion = destination is null
+            ? HttpCompletionOption.ResponseContentRead
+            : HttpCompletionOption.ResponseHeadersRead;
+        try
+        {
+            for (var (uri, followed) = (UriOf(url), 0); ; followed++)
+            {
+                using var message = Message(request, uri);
+                using var response = await _http.SendAsync(message, completion, cancellationToken);
+                if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
+                {
+                    var reply = await ResponseOfAsync(response, destination, cancellationToken);
+                    Observer?.Invoke(reply);
+                    return reply;
+                }
+
+                uri = next;
+            }
+        }
+        catch (HttpRequestException failure)
+        {
+            if (failure.InnerException is DialException)
+            {
+                Observer?.Invoke(null);
+            }
+
+            throw new ApiException($"{Verb(request.Method)} \"{url}\": {Words(failure)}", failure);
+        }
+    }
+
+    /// <inheritdoc/>
+    public void Dispose() => _http.Dispose();
+
+    // Keys are any bytes, and "a//b" or "a/../b" are keys too: the path must go out as it is.
+    private static Uri UriOf(string url) =>
+        Uri.TryCreate(url, new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true }, out var uri)
+            ? uri
+            : throw new ApiException($"parse \"{url}\": invalid address");
+
+    private async Task<ApiResponse> ResponseOfAsync(
+        HttpResponseMessage response,
+        Stream? destination,
+        CancellationToken cancellationToken
+    )
+    {
+        var isStreamed = destination is not null && response.StatusCode == HttpStatusCode.OK;
+        if (isStreamed)
+        {
+            await response.Content.CopyToAsync(destination!, cancellationToken); // Not null: checked above.
+        }
+
+        return new ApiResponse(
+            response.StatusCode,
+            HeaderOf(response, "Index"),
+            isStreamed ? [] : await response.Content.ReadAsByteArrayAsync(cancellationToken)
+        )
+        {
+            IsFiltered = HeaderOf(response, "Results-Filtered-By-ACLs") == "true",
+            DeniesByDefault = HeaderOf(response, "Default-ACL-Policy") == "deny",
+            LastContact = uint.TryParse(HeaderOf(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
+                ? TimeSpan.FromMilliseconds(age)
+                : TimeSpan.Zero,
+        };
+    }
+
+    private string? HeaderOf(HttpResponseMessage response, string name) =>
+        response.Headers.TryGetValues(_settings.HeaderPrefix + name, out var values) ? values.First() : null;
+
+    private HttpRequestMessage Message(ApiRequest request, Uri uri)
+    {
+        var message = new HttpRequestMessage(request.Method, uri);
+        if (request.Body is { } body)
+        {
+            message.Content = new ByteArrayContent(body);
+        }
+        else if (request.BodyStream is { } stream)
+        {
+            message.Content = new StreamContent(stream);
+        }
+
+        if (uri.Scheme == "https" && _settings.Tls.ServerName.Length > 0)
+        {
+            // The framework expects the certificate to be for the host that is asked for, whatever TargetHost says.
+            message.Headers.Host = _settings.Tls.ServerName;
+        }
+
+        if ((request.Token ?? _token) is { Length: > 0 } token)
+        {
+            message.Headers.TryAddWithoutValidation(_settings.HeaderPrefix + "Token", token);
+        }
+
+        foreach (var (name, value) in _settings.Headers)
+        {
+            message.Headers.TryAddWithoutValidation(name, value);
+        }
+
+        if (_settings.Credentials is { } credentials)
+        {
+            var pair = Encoding.UTF8.GetBytes($"{credentials.User}:{credentials.Password}");
+            message.Headers.Authorization = new AuthenticationHeaderValue("Basic", Convert.ToBase64String(pair));
+        }
+
+        return message;
+    }
+
+    private SocketsHttpHandler Network(TlsClient tls)
+    {
+        var handler = tls.Handler();
+        // The framework would send the token to any host.
+        handler.AllowAutoRedirect = false;
+        handler.UseCookies = false;
+        // Go asks no proxy for what is on this machine, and most agents are.
+        handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);
+        handler.ConnectCallback = (connection, cancellationToken) =>
+            _address.SocketPath is { } path
+                ? Dialer.UnixAsync(path, cancellationToken)
+                : Dialer.TcpAsync(connection.DnsEndPoint, _settings.Connections.KeepAlive, cancellationToken);
+        handler.ConnectTimeout = _settings.Connections.OpenTimeout;
+        handler.PooledConnectionIdleTimeout = _settings.Connections.IdleTimeout;
+        handler.MaxConnectionsPerServer = _settings.Connections.CountMax;
+        return handler;
+    }
+
+    private static bool IsLocal(string authority) =>
+        authority.StartsWith("127.", StringComparison.Ordinal)
+        || authority.StartsWith("localhost", StringComparison.Ordinal)
+        || authority.StartsWith("[::1]", StringComparison.Ordinal);
+
+    private static string Token(ClientSettings settings)
+    {
+        if (settings.TokenFile.Length == 0)
+        {
+            return settings.Token;
+        }
+
+        try
+        {
+            return File.ReadAllText(settings.TokenFile).Trim() is { Length: > 0 } token ? token : settings.Token;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new ApiException(
+                $"Error loading token file {settings.TokenFile} : {FileFailure.Opening(settings.TokenFile, failure)}",
+                failure
+            );
+        }
+    }
+
+    private static string Verb(HttpMethod method) => method.Method[..1] + method.Method[1..].ToLowerInvariant();
+
+    private static string Words(HttpRequestException failure) =>
+        failure switch
+        {
+            { InnerException: DialException dial } => dial.Message,
+            { InnerException: SocketException socket } => Dialer.Words(socket),
+            _ when TlsFailure.ReasonOf(failure) is { } tls => tls == TlsFailure.NotTls
+                ? "http: server gave HTTP response to HTTPS client"
+                : tls,
+            { HttpRequestError: HttpRequestError.ResponseEnded } => "EOF",
+            _ => failure.Message,
+        };
+}

@@ -1,0 +1,48 @@
+namespace Praetor.RestClient.Requests;
+
+/// <summary>Decides whether a request is repeated, with its token, at the address that its answer names. Pure.</summary>
+internal static class Redirects
+{
+    // As in Go's HTTP client.
+    private const int FollowedMax = 10;
+
+    /// <summary>Where to repeat the request; null if the answer is no redirect.</summary>
+    /// <param name="followed">How many redirects have led to this request.</param>
+    /// <param name="followsStandby">See <see cref="ClientSettings.FollowsStandby"/>.</param>
+    /// <exception cref="ApiException">The redirect must not be followed.</exception>
+    public static Uri? Next(
+        HttpMethod method,
+        Uri from,
+        HttpResponseMessage response,
+        int followed,
+        bool followsStandby
+    )
+    {
+        if (
+            (int)response.StatusCode is not (301 or 302 or 303 or 307 or 308)
+            || response.Headers.Location is not { } location
+        )
+        {
+            return null;
+        }
+
+        var fault =
+            !Uri.TryCreate(from, location, out var to) || to.Scheme is not ("http" or "https")
+                ? "the target is not an HTTP or HTTPS URL"
+            : from.Scheme == "https" && to.Scheme == "http" ? "redirects from HTTPS to HTTP are not followed"
+            : followed >= (followsStandby ? 1 : FollowedMax) ? "too many redirects"
+            : followsStandby ? null
+            // A server redirects "a/../b" to "b", where the write would change another key.
+            : method != HttpMethod.Get ? "redirects of writes are not followed, and nothing was changed"
+            : !IsSameServer(from, to)
+                ? "redirects to another server are not followed, because that server would receive the token"
+            : null;
+        return fault is null
+            ? to
+            : throw ApiException.Unexpected(response.StatusCode, $"redirected to {location.OriginalString}; {fault}");
+    }
+
+    // A proxy before the agent may redirect from http to https, which has another port.
+    private static bool IsSameServer(Uri from, Uri to) =>
+        to.Host == from.Host && (to.Port == from.Port || to.Scheme != from.Scheme);
+}

@@ -1,0 +1,47 @@
+using System.Buffers;
+using System.Text.Json;
+using Praetor.Model.Json;
+
+namespace Praetor.RestClient.Sessions;
+
+/// <summary>The properties of a new session. The agent uses its default for an empty text.</summary>
+public sealed record SessionDefinition
+{
+    /// <summary>The name to display.</summary>
+    public string Name { get; init; } = "";
+
+    /// <summary>How long it lives without being renewed, as Go text: <c>15s</c>.</summary>
+    public string Ttl { get; init; } = "";
+
+    /// <summary>What becomes of locked entries when it ends: <c>release</c> or <c>delete</c>.</summary>
+    public string Behavior { get; init; } = "";
+
+    /// <summary>How long its locks cannot be taken after it has ended, as Go text.</summary>
+    public string LockDelay { get; init; } = "";
+
+    /// <summary>The node that it belongs to; the agent's own if empty.</summary>
+    public string Node { get; init; } = "";
+
+    internal byte[] Encode()
+    {
+        var buffer = new ArrayBufferWriter<byte>();
+        using var json = new Utf8JsonWriter(buffer, GoJson.Compact);
+        json.WriteStartObject();
+        WriteAny("Name", Name);
+        WriteAny("TTL", Ttl);
+        WriteAny("Behavior", Behavior);
+        WriteAny("LockDelay", LockDelay);
+        WriteAny("Node", Node);
+        json.WriteEndObject();
+        json.Flush();
+        return buffer.WrittenSpan.ToArray();
+
+        void WriteAny(string name, string value)
+        {
+            if (value.Length > 0)
+            {
+                json.WriteString(name, value);
+            }
+        }
+    }
+}

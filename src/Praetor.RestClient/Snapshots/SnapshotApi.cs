@@ -1,0 +1,23 @@
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Snapshots;
+
+/// <summary>Archives of the state of a datacenter: <c>/v1/snapshot</c>.</summary>
+public sealed class SnapshotApi
+{
+    private const string Path = "/v1/snapshot";
+
+    private readonly ApiTransport _transport;
+
+    internal SnapshotApi(ApiTransport transport) => _transport = transport;
+
+    /// <summary>Writes an archive of the state.</summary>
+    public async Task SaveAsync(Stream destination, ReadOptions options, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(Path, options), destination, cancellationToken)).RequireOk();
+
+    /// <summary>Replaces the state by that of an archive.</summary>
+    public async Task RestoreAsync(Stream archive, CancellationToken cancellationToken) =>
+        (
+            await _transport.SendAsync(new ApiRequest(HttpMethod.Put, Path) { BodyStream = archive }, cancellationToken)
+        ).RequireOk();
+}

@@ -1,0 +1,30 @@
+using Praetor.Model.Diagnosis;
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Status;
+
+/// <summary>Who leads: <c>/v1/status</c>.</summary>
+public sealed class StatusApi
+{
+    private readonly ApiTransport _transport;
+
+    internal StatusApi(ApiTransport transport) => _transport = transport;
+
+    /// <summary>The leader's address; empty if there is no leader.</summary>
+    public async Task<string> LeaderAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/status/leader"), cancellationToken))
+            .Read(body => JsonLists.Text(body))
+            .Value;
+
+    /// <summary>What is wrong with the agent and its servers. Only Praetor's agents tell; it takes seconds if a port drops packets.</summary>
+    public async Task<ClusterStatus> ExamineAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/status"), cancellationToken))
+            .Record<ClusterStatus>()
+            .Value;
+
+    /// <summary>The addresses of all servers that vote.</summary>
+    public async Task<IReadOnlyList<string>> PeersAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/status/peers"), cancellationToken))
+            .Read(body => JsonLists.Texts(body))
+            .Value;
+}

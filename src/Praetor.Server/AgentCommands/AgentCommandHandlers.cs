@@ -1,0 +1,190 @@
+using System.Text;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Limits;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Model.AgentCommands;
+using Praetor.Model.Catalog;
+using Praetor.Model.Events;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Journal;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.AgentCommands;
+
+/// <summary>Passes orders to agents, which have no port on which a server could call them.</summary>
+/// <remarks>
+/// 1. The leader checks the caller's rights and keeps the order. The caller's token goes no further.
+/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds nothing.
+/// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
+/// </remarks>
+internal sealed class AgentCommandHandlers(
+    GossipPool lan,
+    StateStore store,
+    JournalNotes journal,
+    IIdSource ids,
+    TimeProvider time
+)
+{
+    // Gossip may lose an event. All attempts together stay below the timeouts of calls and of reverse proxies.
+    private const int Attempts = 10;
+    private static readonly TimeSpan RetryInterval = TimeSpan.FromSeconds(3);
+
+    private readonly PendingAgentCommands _pending = new();
+
+    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens without operator:write are refused.
+    private readonly TokenBucket _rate = new(perSecond: 5, burst: 100, time);
+
+    public void AddTo(MethodTable table)
+    {
+        table.Add(AgentCommandMethods.Submit, ServedBy.Leader, SubmitAsync);
+        table.Add(AgentCommandMethods.Next, ServedBy.Leader, NextAsync);
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> SubmitAsync(
+        AgentCommandRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        // 1.
+        var command = request.Order with
+        {
+            ID = ids.NewUuid(),
+        };
+        if ((FaultOf(command) ?? DenialOf(command, caller.Permissions) ?? FaultOfMember(command)) is { } refusal)
+        {
+            return refusal;
+        }
+
+        if (command.Action == AgentCommandActions.ForceLeave)
+        {
+            if (lan.View.Find(command.Node) is not null)
+            {
+                await journal.OrderedAsync(command);
+                await lan.ForceLeaveAsync(command.Node, prune: false, cancellationToken);
+            }
+
+            return EmptyReply.Empty;
+        }
+
+        var isOperator = caller.Permissions.Allows(AclResource.Operator, AclAccess.Write, "");
+        if (
+            (!isOperator && !_rate.TryTake())
+            || _pending.TryAdd(command, caller.Permissions.AccessorId, isOperator) is not { } result
+        )
+        {
+            return RpcError.Invalid("Too many orders are waiting for their agents");
+        }
+
+        try
+        {
+            if (!NamesInstanceOfOtherService(command))
+            {
+                await journal.OrderedAsync(command);
+            }
+
+            var error = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
+            return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
+        }
+        finally
+        {
+            _pending.Remove(command);
+        }
+    }
+
+    private static RpcError? FaultOf(AgentCommand command) =>
+        command.Fault() is { } fault ? RpcError.Invalid(fault) : null;
+
+    /// <summary>
+    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to read it. A new instance
+    /// stays on the node's disk and has the agent open connections, which needs the right to write the node.
+    /// </summary>
+    private RpcError? DenialOf(AgentCommand command, Authorizer permissions) =>
+        command switch
+        {
+            { Action: AgentCommandActions.ForceLeave } => permissions.Require(AclResource.Operator, AclAccess.Write),
+            { Action: AgentCommandActions.Register } => permissions.RequireNodeWrite(command.Node)
+                ?? new CatalogWritePermissions(permissions, store.View()).WriteService(
+                    command.Node,
+                    new NodeService { ID = command.ServiceID, Service = command.ServiceName }
+                ),
+            { ServiceID: "" } => permissions.RequireNodeWrite(command.Node),
+            _ => permissions.RequireServiceWrite(command.ServiceName)
+                ?? permissions.Require(AclResource.Node, AclAccess.Read, command.Node),
+        };
+
+    private RpcError? FaultOfMember(AgentCommand command)
+    {
+        var isLeave = command.Action == AgentCommandActions.ForceLeave;
+        if (lan.View.Find(command.Node) is not { Status: MemberStatus.Alive } member)
+        {
+            return isLeave ? null : RpcError.Invalid("No agent is running on the node");
+        }
+
+        // The console recognizes the second text, and then shows the command to run on the node.
+        return isLeave
+                ? RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first")
+            : MemberVersion.IsPraetor(member.Tags) ? null
+            : RpcError.Invalid("An agent of Consul takes no orders");
+    }
+
+    /// <summary>The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.</summary>
+    private bool NamesInstanceOfOtherService(AgentCommand command) =>
+        command.Action != AgentCommandActions.Register
+        && store.View().FindService(command.Node, command.ServiceID) is { } instance
+        && instance.Service != command.ServiceName;
+
+    // 2.
+    private async ValueTask<string> WakeUntilAsync(
+        string node,
+        Task<string> result,
+        CancellationToken cancellationToken
+    )
+    {
+        var payload = Encoding.UTF8.GetBytes(node);
+        for (var attempt = 0; attempt < Attempts; attempt++)
+        {
+            if (
+                await lan.FireEventAsync(
+                    PoolEventNames.AgentCommandWaits,
+                    payload,
+                    coalesces: false,
+                    cancellationToken
+                ) is
+                { } fault
+            )
+            {
+                return fault;
+            }
+
+            if (await Task.WhenAny(result, Task.Delay(RetryInterval, time, cancellationToken)) == result)
+            {
+                return await result;
+            }
+
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        return "The agent has not confirmed the order. Check that it is running, and that its agent token has node:write for its node";
+    }
+
+    // 3.
+    private ValueTask<RpcResult<NextAgentCommandReply>> NextAsync(
+        NextAgentCommandRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        ValueTask.FromResult<RpcResult<NextAgentCommandReply>>(
+            caller.Permissions.RequireNodeWrite(request.Node) is { } denial
+                ? denial
+                : new NextAgentCommandReply
+                {
+                    Order = _pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) }),
+                }
+        );
+}

@@ -1,0 +1,138 @@
+using System.Numerics;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.CA;
+
+/// <summary>The provider <c>consul</c>, whose key is a record of the replicated state.</summary>
+/// <param name="settings">Its configuration.</param>
+/// <param name="id">The ID of its record.</param>
+/// <param name="signer">Its key and certificate; null unless it is in use.</param>
+/// <param name="store">For its record and for serial numbers.</param>
+/// <param name="seams">Keys, clock and random names.</param>
+internal sealed class BuiltInProvider(
+    CAProviderConfig settings,
+    string id,
+    Signer? signer,
+    CAStore store,
+    ServerSeams seams
+) : ICAProvider
+{
+    // As in Consul: by then every proxy has long had the new root.
+    private static readonly TimeSpan CrossSignedLifetime = TimeSpan.FromDays(7);
+
+    private readonly ICertificateIssuer _issuer = seams.Certificates;
+
+    public string Name => ProviderSettings.BuiltIn;
+
+    private Signer Signer =>
+        signer ?? throw new CAException("the state store has no private key for the active root certificate");
+
+    public ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken) =>
+        ValueTask.FromResult(signer is not null);
+
+    /// <summary>What an earlier attempt has stored is used again.</summary>
+    public async ValueTask<string> RootAsync(CAState state, CancellationToken cancellationToken)
+    {
+        if (RecordIn(state) is { RootCert.Length: > 0 } stored)
+        {
+            return stored.RootCert;
+        }
+
+        var key = settings.PrivateKey.Length > 0 ? settings.PrivateKey : NewKey();
+        var publicKey = _issuer.PublicKeyOf(key);
+        var root = settings.RootCert;
+        if ((LeafRules.FaultOf(publicKey) ?? (root.Length > 0 ? FaultOfGiven(root, publicKey) : null)) is { } fault)
+        {
+            throw new CAException(fault);
+        }
+
+        var record = new CAProviderState { ID = id };
+        if (root.Length == 0)
+        {
+            // The count of serial numbers begins at the index of this entry.
+            await store.SetAsync(record, cancellationToken);
+            var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), cancellationToken);
+            var names = CANames.OfPrimary(Name, state.TrustDomain, seams.Ids);
+            root = _issuer.Sign(new(CertificateRole.Root, publicKey, names, terms), new Signer(key, null));
+        }
+
+        await store.SetAsync(record with { PrivateKey = key, RootCert = root }, cancellationToken);
+        return root;
+    }
+
+    public async ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken) =>
+        _issuer.CrossSign(root, await store.NewTermsAsync(CrossSignedLifetime, cancellationToken), Signer);
+
+    /// <summary>Key and intermediate are stored together, so the old ones sign until then.</summary>
+    public async ValueTask<PendingIntermediate> NewIntermediateAsync(
+        CAState state,
+        SubjectNames names,
+        CancellationToken cancellationToken
+    )
+    {
+        var record = new CAProviderState { ID = id, PrivateKey = await NextKeyAsync(state, cancellationToken) };
+        return new PendingIntermediate(
+            _issuer.NewRequest(record.PrivateKey, names),
+            (pem, root) =>
+                store.SetAsync(record with { RootCert = root.RootCert, IntermediateCert = pem }, cancellationToken)
+        );
+    }
+
+    public async ValueTask<string> SignIntermediateAsync(CheckedRequest request, CancellationToken cancellationToken)
+    {
+        var terms = await store.NewTermsAsync(settings.IntermediateCertTTL.ToTimeSpan(), cancellationToken);
+        return _issuer.Sign(new(CertificateRole.Intermediate, request.Key, request.Names, terms), Signer);
+    }
+
+    public async ValueTask<IssuedCert> SignLeafAsync(CheckedRequest request, CancellationToken cancellationToken)
+    {
+        var terms = await store.NewTermsAsync(settings.LeafCertTTL.ToTimeSpan(), cancellationToken);
+        return new IssuedCert
+        {
+            SerialNumber = ColonHex.Of(new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)),
+            CertPEM = _issuer.Sign(new(CertificateRole.Leaf, request.Key, request.Names, terms), Signer),
+            ValidAfter = GoTime.From(terms.NotBefore),
+            ValidBefore = GoTime.From(terms.NotAfter),
+        };
+    }
+
+    /// <summary>
+    /// The key of the next intermediate. The first one is stored at once, by Consul's two entries, so that retries do not make a key each. A
+    /// later one is not: it would replace the key that still signs.
+    /// </summary>
+    private async ValueTask<string> NextKeyAsync(CAState state, CancellationToken cancellationToken)
+    {
+        var stored = RecordIn(state);
+        if (stored is { PrivateKey.Length: > 0, IntermediateCert: "" })
+        {
+            return stored.PrivateKey;
+        }
+
+        var key = NewKey();
+        if (state.Signer is null && stored is not { IntermediateCert.Length: > 0 })
+        {
+            await store.SetAsync(new CAProviderState { ID = id }, cancellationToken);
+            await store.SetAsync(new CAProviderState { ID = id, PrivateKey = key }, cancellationToken);
+        }
+
+        return key;
+    }
+
+    private CAProviderState? RecordIn(CAState state) => state.Providers.FirstOrDefault(it => it.ID == id);
+
+    private string NewKey() => _issuer.NewKey(settings.PrivateKeyType, settings.PrivateKeyBits);
+
+    /// <summary>Consul takes such a root, and no leaf is valid from then on.</summary>
+    private string? FaultOfGiven(string root, SubjectKey key) =>
+        _issuer.DetailsOf(root) switch
+        {
+            { IsCA: false } => "the root cert is not a CA certificate",
+            var details when details.Key != key => "the root cert is for a different private key",
+            var details when details.Terms.NotAfter < seams.Time.GetUtcNow() => "the root cert has expired",
+            _ => null,
+        };
+}

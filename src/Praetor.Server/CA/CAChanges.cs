@@ -1,0 +1,255 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.CA;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.CA.Vault;
+using static Praetor.Server.CA.CAException;
+
+namespace Praetor.Server.CA;
+
+/// <summary>
+/// All changes of the certificate authority, one at a time. Each reads the state anew and proposes only what differs, so a leader continues
+/// what an earlier one began, whether that was Praetor or Consul, and a restored state needs nothing special.
+/// </summary>
+internal sealed partial class CAChanges(
+    CAStore store,
+    CAProviders providers,
+    PrimaryCA primary,
+    SecondaryCA secondary,
+    ServerSettings settings,
+    ServerSeams seams,
+    ILogger<CAChanges> logger
+)
+{
+    /// <summary>How often unused roots are looked for, as in Consul.</summary>
+    public static readonly TimeSpan PruningInterval = TimeSpan.FromHours(1);
+
+    // Held during a change. Guards the field below.
+    private readonly AsyncSlots _turn = new(1);
+    private long _pruned = seams.Time.GetTimestamp();
+
+    /// <summary>Gives the primary datacenter a root if it has none, and Vault a current intermediate. Answers the index of the roots.</summary>
+    public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
+        ChangeAsync(first, (state, stored) => primary.SettleAsync(state, stored, cancellationToken), cancellationToken);
+
+    /// <summary>Gives a secondary datacenter a current intermediate under the active one of these roots.</summary>
+    public ValueTask<RpcResult<ulong>> SettleSecondaryAsync(
+        CAConfiguration first,
+        IndexedCARoots roots,
+        CancellationToken cancellationToken
+    ) =>
+        ChangeAsync(
+            first,
+            async (state, stored) =>
+            {
+                var provider = providers.Of(state, stored);
+                if (!await provider.IsInUseAsync(state, cancellationToken) || !secondary.IsCurrent(state, roots))
+                {
+                    await secondary.RenewAsync(state, provider, stored, roots, isRenewal: true, cancellationToken);
+                }
+            },
+            cancellationToken
+        );
+
+    /// <summary>Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new intermediate.</summary>
+    /// <remarks>
+    /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last entry of this one is
+    /// applied, and delete the key of the new root as unused.
+    /// </remarks>
+    public ValueTask<RpcResult<ulong>> ConfigureAsync(CAConfiguration given, CancellationToken cancellationToken) =>
+        ChangeAsync(
+            given,
+            (state, stored) => ConfigureAsync(state, stored, given, CancellationToken.None),
+            cancellationToken
+        );
+
+    /// <summary>Completes when the changes that have begun are over.</summary>
+    public async ValueTask EndedAsync(CancellationToken cancellationToken)
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        _turn.Release();
+    }
+
+    private async ValueTask ConfigureAsync(
+        CAState state,
+        CAConfiguration stored,
+        CAConfiguration given,
+        CancellationToken cancellationToken
+    )
+    {
+        if (given.ModifyIndex != 0 && given.ModifyIndex != stored.ModifyIndex)
+        {
+            throw new CAException(WellKnownErrors.CAConfigurationChanged);
+        }
+
+        if (given.State is { Count: > 0 } && !IsSame(stored, stored with { State = given.State }))
+        {
+            throw new CAException(WellKnownErrors.CAStateReadOnly);
+        }
+
+        // A provider that was kept may not know what a later one has done to its mount.
+        providers.Forget();
+        var provider = providers.Of(state, given);
+        if (ProviderSettings.FaultOfChange(stored, given) is { } fault)
+        {
+            throw new CAException(fault);
+        }
+
+        var wanted = given with
+        {
+            ClusterID = stored.ClusterID,
+            State = null,
+            CreateIndex = 0,
+            ModifyIndex = stored.ModifyIndex,
+        };
+        if (await provider.IsInUseAsync(state, cancellationToken))
+        {
+            if (!IsSame(stored, wanted))
+            {
+                await store.SetAsync(wanted, cancellationToken);
+            }
+        }
+        else if (settings.IsPrimary)
+        {
+            await primary.ActivateAsync(state, provider, wanted, cancellationToken);
+        }
+        else
+        {
+            var roots = await secondary.PrimaryRootsAsync(0, cancellationToken);
+            await secondary.RenewAsync(state, provider, wanted, roots, isRenewal: false, cancellationToken);
+        }
+
+        if (stored.Provider == ProviderSettings.Vault && state.Active is not null)
+        {
+            await CleanUpAsync(state, stored, provider, cancellationToken);
+        }
+    }
+
+    /// <summary>The change is done, and stays so if the old Vault cannot be reached: that may be the reason for it.</summary>
+    private async ValueTask CleanUpAsync(
+        CAState before,
+        CAConfiguration old,
+        ICAProvider next,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            if (providers.Of(before, old) is VaultProvider vault)
+            {
+                await vault.CleanUpAsync(next, cancellationToken);
+            }
+        }
+        catch (CAException failed)
+        {
+            LogNotCleanedUp(logger, failed.Message);
+        }
+    }
+
+    private static bool IsSame(CAConfiguration one, CAConfiguration other) =>
+        new StoredRecord<CAConfiguration>(one).SameContent(new(other));
+
+    /// <param name="first">Stored before the change if the state has no configuration.</param>
+    /// <param name="change">Gets the state and its configuration.</param>
+    /// <param name="cancellationToken">Ends the wait for the turn.</param>
+    private async ValueTask<RpcResult<ulong>> ChangeAsync(
+        CAConfiguration first,
+        Func<CAState, CAConfiguration, ValueTask> change,
+        CancellationToken cancellationToken
+    )
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        try
+        {
+            return await CatchAsync(async () =>
+            {
+                var before = store.ReadNewest();
+                if (before.Configuration is null)
+                {
+                    await store.SetAsync(FirstOf(before, first), CancellationToken.None);
+                    before = store.Read();
+                }
+
+                // Without one, a snapshot was restored meanwhile.
+                await change(before, before.Configuration ?? throw new CAException(WellKnownErrors.CANotInitialized));
+                var after = store.ReadNewest();
+                if (
+                    after.Active is { } active
+                    && (active.ID, active.SigningKeyID) != (before.Active?.ID, before.Active?.SigningKeyID)
+                )
+                {
+                    LogSigningKey(logger, active.ID, active.SigningKeyID);
+                }
+
+                await RemoveUnusedAsync(after, CancellationToken.None);
+                return after.RootsIndex;
+            });
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
+    private CAConfiguration FirstOf(CAState state, CAConfiguration given)
+    {
+        providers.Of(state, given);
+        var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();
+        return new CAConfiguration
+        {
+            ClusterID = settings.IsPrimary ? cluster : "",
+            Provider = given.Provider,
+            Config = given.Config,
+        };
+    }
+
+    /// <summary>Deletes the keys of earlier providers, and the roots whose leaves have all expired.</summary>
+    private async ValueTask RemoveUnusedAsync(CAState state, CancellationToken cancellationToken)
+    {
+        if (state is not { CanSign: true, Settings: { } provider })
+        {
+            return;
+        }
+
+        // A root's key stays in a secondary datacenter: it was the primary one, and may have been demoted by mistake.
+        foreach (
+            var unused in state.Providers.Where(it =>
+                it.ID != state.Provider?.ID
+                && (settings.IsPrimary || it is not { RootCert: not "", IntermediateCert: "" })
+            )
+        )
+        {
+            await store.DeleteProviderAsync(unused.ID, cancellationToken);
+        }
+
+        if (seams.Time.GetElapsedTime(_pruned) < PruningInterval)
+        {
+            return;
+        }
+
+        _pruned = seams.Time.GetTimestamp();
+        var kept = RootList.Pruned(state.Roots, provider.LeafCertTTL.ToTimeSpan(), seams.Time.GetUtcNow());
+        if (kept.Count < state.Roots.Count)
+        {
+            await store.SetAsync(state, kept, configuration: null, cancellationToken);
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 5501,
+        Level = LogLevel.Information,
+        Message = "the certificate authority signs with a new certificate: root={Root} signing_key_id={KeyId}"
+    )]
+    private static partial void LogSigningKey(ILogger logger, string root, string keyId);
+
+    [LoggerMessage(
+        EventId = 5503,
+        Level = LogLevel.Warning,
+        Message = "could not delete the Vault mount of the old intermediate certificate. Delete the mount manually: error={Error}"
+    )]
+    private static partial void LogNotCleanedUp(ILogger logger, string error);
+}

@@ -1,0 +1,60 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Queries;
+using Praetor.Server.Requests;
+using Praetor.State;
+using static Praetor.Server.CA.CAException;
+
+namespace Praetor.Server.CA;
+
+/// <summary>The methods for the roots, which are public, and for the configuration, which may contain a key and so needs <c>operator:write</c>.</summary>
+internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChanges changes)
+{
+    public void AddTo(CAMethodTable table)
+    {
+        table.Add(CAMethods.Roots, ServedBy.UpToDateServer, RootsAsync, resolvesToken: false);
+        table.Add(CAMethods.ConfigurationGet, ServedBy.Leader, GetAsync);
+        table.Add(CAMethods.ConfigurationSet, ServedBy.Leader, SetAsync);
+    }
+
+    private async ValueTask<IndexedCARoots> RootsAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var reply = ValueOf(
+            await queries.RunAsync(request, caller, static (view, watch, _) => view.CARoots(watch), cancellationToken)
+        );
+        return reply.ActiveRootID.Length > 0 ? reply : throw new CAException(WellKnownErrors.CANotInitialized);
+    }
+
+    private ValueTask<CAConfiguration> GetAsync(
+        DCSpecificRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        RequireOperator(caller);
+        return ValueTask.FromResult(
+            store.View().CAConfiguration ?? throw new CAException(WellKnownErrors.CANotInitialized)
+        );
+    }
+
+    private async ValueTask<EmptyReply> SetAsync(CARequest request, Caller caller, CancellationToken cancellationToken)
+    {
+        RequireOperator(caller);
+        var given = (request.Config?.Value ?? new CAConfiguration()) with { ClusterID = "" };
+        ValueOf(await changes.ConfigureAsync(given, cancellationToken));
+        return new EmptyReply();
+    }
+
+    private static void RequireOperator(Caller caller)
+    {
+        if (caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        {
+            throw new CAException(denial);
+        }
+    }
+}

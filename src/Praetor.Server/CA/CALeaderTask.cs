@@ -1,0 +1,129 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Leadership;
+
+namespace Praetor.Server.CA;
+
+/// <summary>
+/// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or configuration change
+/// and once an hour, or with Vault once a minute; in a secondary one when the primary's roots change and once a minute.
+/// </summary>
+internal sealed partial class CALeaderTask(
+    CAChanges changes,
+    SecondaryCA secondary,
+    CAStore store,
+    ServerSettings settings,
+    Jitter jitter,
+    TimeProvider time,
+    ILogger<CALeaderTask> logger
+)
+{
+    // Those of replication: a secondary datacenter cannot sign before it has reached the primary one.
+    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(8));
+
+    // Vault can lose or replace its intermediate without a change of the state. A look costs two requests.
+    private static readonly TimeSpan VaultInterval = TimeSpan.FromMinutes(1);
+
+    // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not hide the next cause.
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5), burst: 2);
+    private bool _hasHadRound;
+
+    public void AddTo(LeaderTasks tasks)
+    {
+        if (settings.CA is not { } first)
+        {
+            return;
+        }
+
+        if (settings.IsPrimary)
+        {
+            tasks.AddRounds(term => FirstRoundAsync(first, term), reset: () => _hasHadRound = false);
+        }
+
+        var follower = new QueryFollower(Retries, jitter, time);
+        tasks.Add("ca", term => follower.RunAsync((index, ended) => RunOnceAsync(first, index, ended), term));
+    }
+
+    /// <summary>As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports errors.</summary>
+    /// <remarks>Not with Vault, which may be away: the leader's other tasks must not wait for it.</remarks>
+    private async ValueTask FirstRoundAsync(CAConfiguration first, CancellationToken term)
+    {
+        if (!_hasHadRound)
+        {
+            _hasHadRound = true;
+            if (!UsesVault(first))
+            {
+                await changes.SettlePrimaryAsync(first, term);
+            }
+        }
+    }
+
+    private bool UsesVault(CAConfiguration first) =>
+        (store.Read().Configuration ?? first).Provider == ProviderSettings.Vault;
+
+    private async ValueTask<RpcResult<ulong>> RunOnceAsync(CAConfiguration first, ulong index, CancellationToken term)
+    {
+        var result = await (
+            settings.IsPrimary ? SettleAndWaitAsync(first, term) : FollowPrimaryAsync(first, index, term)
+        );
+        if (result.Error is { } error && error != RpcError.NoLeader && _failures.IsDue(out _))
+        {
+            LogFailed(logger, error.Text);
+
+            // The usual cause is a token that has ended, and the usual answer is a new one in the file.
+            if (first.Provider == ProviderSettings.Vault && store.Read().Configuration is not null)
+            {
+                LogFileDoesNotCount(logger);
+            }
+        }
+
+        return result;
+    }
+
+    private async ValueTask<RpcResult<ulong>> SettleAndWaitAsync(CAConfiguration first, CancellationToken term)
+    {
+        using var watch = store.Watch();
+        var result = await changes.SettlePrimaryAsync(first, term);
+        if (result.Error is null)
+        {
+            await store.WaitAsync(watch, UsesVault(first) ? VaultInterval : CAChanges.PruningInterval, term);
+        }
+
+        return result;
+    }
+
+    private async ValueTask<RpcResult<ulong>> FollowPrimaryAsync(
+        CAConfiguration first,
+        ulong index,
+        CancellationToken term
+    )
+    {
+        var response = await CAException.CatchAsync(() => secondary.PrimaryRootsAsync(index, term));
+        if (!response.TryGet(out var roots, out var error))
+        {
+            return error;
+        }
+
+        return (await changes.SettleSecondaryAsync(first, roots, term)).Error is { } failed ? failed : roots.Index;
+    }
+
+    [LoggerMessage(
+        EventId = 5502,
+        Level = LogLevel.Warning,
+        Message = "could not set up or renew the certificate authority of the mesh, will retry: error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string error);
+
+    [LoggerMessage(
+        EventId = 5512,
+        Level = LogLevel.Warning,
+        Message = "the certificate authority uses its stored configuration and not connect.ca_config. "
+            + "To change the configuration or its token, run `praetor connect ca set-config`"
+    )]
+    private static partial void LogFileDoesNotCount(ILogger logger);
+}

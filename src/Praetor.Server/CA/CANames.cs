@@ -1,0 +1,23 @@
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Signing;
+using Praetor.Mesh.Spiffe;
+
+namespace Praetor.Server.CA;
+
+/// <summary>The names in roots and intermediates. Each has a random part, so that no two authorities of a cluster have one name.</summary>
+internal static class CANames
+{
+    public static SubjectNames OfPrimary(string provider, string trustDomain, IIdSource ids) =>
+        Of($"pri-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
+
+    /// <summary>Consul's built-in provider leaves the subject of an intermediate empty, which RFC 5280, section 4.1.2.6, forbids.</summary>
+    public static SubjectNames OfSecondary(string provider, string trustDomain, IIdSource ids) =>
+        Of($"sec-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
+
+    private static SubjectNames Of(string start, string trustDomain) =>
+        new()
+        {
+            CommonName = $"{start}.ca.{string.Concat(trustDomain.Take(8))}.consul",
+            Uris = [new CASpiffeId(trustDomain).ToString()],
+        };
+}

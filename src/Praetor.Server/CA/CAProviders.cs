@@ -1,0 +1,65 @@
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+using Praetor.Server.CA.Vault;
+using static Praetor.Server.CA.CAException;
+
+namespace Praetor.Server.CA;
+
+/// <summary>Gives the provider of a configuration. Those of Vault are kept while this server leads, for their tokens. From any thread.</summary>
+internal sealed class CAProviders(CAStore store, ServerSettings settings, ServerSeams seams)
+{
+    // That of the stored configuration, and that of the one which replaces it.
+    private const int KeptMax = 2;
+
+    private readonly VaultConfig? _ofFiles =
+        settings.CA is { } own && VaultSettings.Of(own).TryGet(out var vault, out _) ? vault : null;
+
+    // Guards the list, whose last element was used last.
+    private readonly Lock _gate = new();
+    private readonly List<VaultProvider> _kept = [];
+
+    /// <exception cref="CAException">The configuration cannot be used.</exception>
+    public ICAProvider Of(CAState state, CAConfiguration configuration)
+    {
+        var isStored = ReferenceEquals(configuration, state.Configuration);
+        var common = (isStored ? state.Settings : null) ?? ValueOf(ProviderSettings.Of(configuration));
+        if (configuration.Provider == ProviderSettings.Vault)
+        {
+            return VaultOf(common, ValueOf(VaultSettings.Of(configuration)));
+        }
+
+        var id = IdOf(common);
+        var isSame = isStored || (state is { Signer: not null, Settings: { } stored } && IdOf(stored) == id);
+        return new BuiltInProvider(common, id, isSame ? state.Signer : null, store, seams);
+    }
+
+    /// <summary>Drops the providers of Vault, so that the next one logs in and sets up its mount again: another leader may have changed it.</summary>
+    public void Forget()
+    {
+        lock (_gate)
+        {
+            _kept.Clear();
+        }
+    }
+
+    private string IdOf(CAProviderConfig common) => ProviderSettings.StateIdOf(common, settings.IsPrimary);
+
+    private VaultProvider VaultOf(CAProviderConfig common, VaultConfig config)
+    {
+        if (VaultSettings.DenialOf(config, _ofFiles) is { } denial)
+        {
+            throw new CAException($"error configuring provider: {denial}");
+        }
+
+        lock (_gate)
+        {
+            var provider =
+                _kept.Find(it => it.Common == common && it.Config.SameContent(config))
+                ?? new VaultProvider(common, config, settings.IsPrimary, seams);
+            _kept.Remove(provider);
+            _kept.Add(provider);
+            _kept.RemoveRange(0, Math.Max(0, _kept.Count - KeptMax));
+            return provider;
+        }
+    }
+}

@@ -1,0 +1,71 @@
+using Praetor.Foundation.Signing;
+using Praetor.Mesh.CA;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.State;
+
+namespace Praetor.Server.CA;
+
+/// <summary>What one version of the state says about the certificate authority. No server keeps more of it in memory.</summary>
+internal sealed class CAState
+{
+    public CAState(StateView view, bool isPrimary)
+    {
+        Configuration = view.CAConfiguration;
+        (Roots, RootsIndex) = view.StoredCARoots();
+        Providers = view.CAProviderStates;
+        Active = Roots.Select(static root => root.Value).FirstOrDefault(static root => root.Active);
+        Settings = Configuration is { } stored && ProviderSettings.Of(stored).TryGet(out var read, out _) ? read : null;
+        var isVault = Configuration?.Provider == ProviderSettings.Vault;
+        Provider = (Settings is null || isVault ? [] : ProviderSettings.StateIdsOf(Settings, isPrimary))
+            .Select(id => Providers.FirstOrDefault(provider => provider.ID == id))
+            .FirstOrDefault(static provider => provider is not null);
+        Signer = SignerOf(Provider, Active, isPrimary);
+        Intermediate = (isVault || !isPrimary) && Active?.IntermediateCerts is [.., var newest] ? newest : null;
+        CanSign = isVault ? Settings is not null && Intermediate is not null : Signer is not null;
+    }
+
+    /// <summary>Null until a leader has stored one.</summary>
+    public CAConfiguration? Configuration { get; }
+
+    /// <summary>Null unless the configuration is valid.</summary>
+    public CAProviderConfig? Settings { get; }
+
+    public IReadOnlyList<StoredRecord<CARoot>> Roots { get; }
+
+    /// <summary>The index of the last change of the roots, which is the condition of the next.</summary>
+    public ulong RootsIndex { get; }
+
+    public CARoot? Active { get; }
+
+    /// <summary>All records of the built-in provider, also those that a failed change has left.</summary>
+    public IReadOnlyList<CAProviderState> Providers { get; }
+
+    /// <summary>The record that belongs to the configuration.</summary>
+    public CAProviderState? Provider { get; }
+
+    /// <summary>The built-in provider's key and certificate; null unless the active root publishes that certificate.</summary>
+    public Signer? Signer { get; }
+
+    /// <summary>The certificate that signs this datacenter's leaves, in PEM; null where the root does, or nothing.</summary>
+    public string? Intermediate { get; }
+
+    /// <summary>Whether leaves can be signed, as far as the state knows.</summary>
+    public bool CanSign { get; }
+
+    public string TrustDomain => SpiffeId.TrustDomainOf(Configuration?.ClusterID ?? "");
+
+    private static Signer? SignerOf(CAProviderState? provider, CARoot? active, bool isPrimary)
+    {
+        if (provider is not { PrivateKey.Length: > 0 } || active is null)
+        {
+            return null;
+        }
+
+        var (own, published) = isPrimary
+            ? (provider.RootCert, active.RootCert)
+            : (provider.IntermediateCert, active.IntermediateCerts is [.., var newest] ? newest : null);
+        return own.Trim() == published?.Trim() ? new Signer(provider.PrivateKey, own) : null;
+    }
+}

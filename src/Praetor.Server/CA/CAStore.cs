@@ -1,0 +1,95 @@
+using Praetor.Foundation.Signing;
+using Praetor.Model.Encoded;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.State;
+using Praetor.State.Watches;
+using static Praetor.Server.CA.CAException;
+
+namespace Praetor.Server.CA;
+
+/// <summary>Reads the certificate authority's state, and proposes its log entries as Consul writes them.</summary>
+/// <remarks>A proposal that fails, or whose condition does not hold, throws <see cref="CAException"/>.</remarks>
+internal sealed class CAStore(StateStore store, Proposals proposals, ServerSettings settings, TimeProvider time)
+{
+    // A new certificate is valid also for machines whose clock is behind by this much. As in Consul.
+    private static readonly TimeSpan ClockSkewMax = TimeSpan.FromMinutes(1);
+
+    public CAState Read() => new(store.View(), settings.IsPrimary);
+
+    /// <summary>The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a condition.</summary>
+    public CAState ReadNewest() => proposals.HasNewestState ? Read() : throw new CAException(RpcError.NoLeader);
+
+    /// <summary>Begins to watch roots and configuration. A task calls it before it reads them, so that it misses no change.</summary>
+    public WatchSet Watch()
+    {
+        var watch = new WatchSet();
+        store.View().CARoots(watch);
+        return watch;
+    }
+
+    /// <summary>Waits until they have changed, the time is over or the term has ended.</summary>
+    public async ValueTask WaitAsync(WatchSet watch, TimeSpan max, CancellationToken term)
+    {
+        using var due = new CancellationTokenSource(max, time);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(due.Token, term);
+        await watch.WaitAsync(ended.Token);
+    }
+
+    /// <summary>Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.</summary>
+    public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>
+        ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, cancellationToken);
+
+    /// <summary>Replaces the roots, and the configuration if one is given, unless they have changed since they were read.</summary>
+    public ValueTask SetAsync(
+        CAState read,
+        IReadOnlyList<StoredRecord<CARoot>> roots,
+        CAConfiguration? configuration,
+        CancellationToken cancellationToken
+    ) =>
+        ProposeAsync(
+            new CARequest
+            {
+                Op = configuration is null ? "set-roots" : "set-roots-config",
+                Index = read.RootsIndex,
+                Roots = roots,
+                Config = configuration is null ? null : new(configuration),
+            },
+            cancellationToken
+        );
+
+    public ValueTask SetAsync(CAProviderState provider, CancellationToken cancellationToken) =>
+        ProposeAsync(new CARequest { Op = "set-provider-state", ProviderState = new(provider) }, cancellationToken);
+
+    public ValueTask DeleteProviderAsync(string id, CancellationToken cancellationToken) =>
+        ProposeAsync(
+            new CARequest { Op = "delete-provider-state", ProviderState = new(new CAProviderState { ID = id }) },
+            cancellationToken
+        );
+
+    /// <summary>Takes the next serial number, for a certificate that is valid from a minute ago.</summary>
+    public async ValueTask<CertificateTerms> NewTermsAsync(TimeSpan lifetime, CancellationToken cancellationToken)
+    {
+        var request = new CARequest { Op = "increment-provider-serial" };
+        var serial = ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCA, request, cancellationToken));
+        var start = DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() - ClockSkewMax).ToUnixTimeSeconds());
+        return new CertificateTerms(serial, start, start.AddSeconds(Math.Floor(lifetime.TotalSeconds)));
+    }
+
+    /// <summary>An index that is higher than that of every earlier leaf.</summary>
+    public async ValueTask<ulong> NewLeafIndexAsync(CancellationToken cancellationToken)
+    {
+        var request = new CALeafRequest { Op = "increment-index", Datacenter = settings.Datacenter };
+        return ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCALeaf, request, cancellationToken));
+    }
+
+    private async ValueTask ProposeAsync(CARequest request, CancellationToken cancellationToken)
+    {
+        if (!ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, cancellationToken)))
+        {
+            throw new CAException(WellKnownErrors.CAConfigurationChanged);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+using System.Globalization;
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Text;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.CA;
+
+/// <summary>Replaces the intermediate that signs the leaves of this datacenter: in a secondary one, and with Vault in the primary one too.</summary>
+internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time)
+{
+    // Every leaf carries the whole list, and Go tries 100 signatures. Renewals add two a year; repairs could add one a minute.
+    private const int KeptMax = 8;
+
+    /// <summary>Whether the state has an intermediate that is in the first half of its life.</summary>
+    public bool IsYoung(CAState state) =>
+        state.Intermediate is { } intermediate
+        && issuer.DetailsOf(intermediate).Terms is var terms
+        && time.GetUtcNow() < terms.NotBefore + ((terms.NotAfter - terms.NotBefore) / 2);
+
+    /// <summary>Checks the certificate for a new key, and has the provider use it.</summary>
+    /// <returns>The root with that intermediate as its last, for the caller to store.</returns>
+    public async ValueTask<CARoot> InstallAsync(PendingIntermediate pending, string pem, CARoot root, string uri)
+    {
+        var (details, now) = (issuer.DetailsOf(pem), time.GetUtcNow());
+        if ((FaultOf(details, uri, issuer.RequestOf(pending.Request).Key) ?? FaultOfChain(pem, root, now)) is { } fault)
+        {
+            throw new CAException(fault);
+        }
+
+        await pending.InstallAsync(pem, root);
+        var earlier = (root.IntermediateCerts ?? []).Where(it => issuer.DetailsOf(it).Terms.NotAfter > now).ToList();
+        return root with
+        {
+            SigningKeyID = details.KeyId,
+            // The first may be the cross-signed root.
+            IntermediateCerts = [.. earlier.Take(1), .. earlier.Skip(1).TakeLast(KeptMax - 2), pem.TrimEnd() + "\n"],
+        };
+    }
+
+    private static string? FaultOf(CertificateDetails intermediate, string uri, SubjectKey key) =>
+        intermediate switch
+        {
+            { IsCA: false } => "intermediate is not a CA certificate",
+            { Names.Uris.Count: not 1 and var count } => string.Create(
+                CultureInfo.InvariantCulture,
+                $"incoming intermediate cert has unexpected number of URIs: {count}"
+            ),
+            { Names.Uris: [var other] } when !NameCase.Same(other, uri) =>
+                $"incoming cert URI {GoQuote.Quote(other)} does not match current URI: {GoQuote.Quote(uri)}",
+            _ => intermediate.Key == key ? null : "intermediate cert is for a different private key",
+        };
+
+    private string? FaultOfChain(string intermediate, CARoot root, DateTimeOffset now) =>
+        issuer.FaultOfChain(intermediate, root.RootCert, now) is { } cause
+            ? $"could not verify intermediate cert against root: {cause}"
+            : null;
+}

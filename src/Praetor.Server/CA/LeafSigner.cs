@@ -1,0 +1,114 @@
+using Praetor.Foundation.Signing;
+using Praetor.Mesh.CA;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using static Praetor.Server.CA.CAException;
+
+namespace Praetor.Server.CA;
+
+/// <summary>A request for a leaf whose form is checked. The right to its identity is not.</summary>
+internal sealed record LeafRequest(string Pem, SigningRequest RecordQuery, SpiffeId Id);
+
+/// <summary>Signs leaves on the leader, for callers whose right to the identity is established. From any thread.</summary>
+/// <remarks>Every method throws <see cref="CAException"/>, or what <see cref="CatchAsync"/> catches.</remarks>
+internal sealed class LeafSigner(
+    CAStore store,
+    CAProviders providers,
+    CAChanges changes,
+    ServerSettings settings,
+    ServerSeams seams
+)
+{
+    // A request is parsed before the rights for it are known. This is enough for a gateway with a thousand host names.
+    private const int RequestLengthMax = 64 * 1024;
+
+    // As in Consul, a request waits half a second for an authority that is being set up or renewed.
+    private const int ReadyTriesMax = 10;
+    private static readonly TimeSpan ReadyPause = TimeSpan.FromMilliseconds(50);
+
+    private readonly SigningLimits _limits = new(seams.Time);
+
+    /// <summary>The key and the names in any signing request.</summary>
+    public SigningRequest ContentOf(string pem) =>
+        pem.Length <= RequestLengthMax
+            ? seams.Certificates.RequestOf(pem)
+            : throw new CAException("the CSR is longer than 64 KiB");
+
+    public LeafRequest RequestOf(string pem)
+    {
+        var requested = ContentOf(pem);
+        return new LeafRequest(pem, requested, ValueOf(LeafRules.IdentityOf(requested)));
+    }
+
+    /// <summary>The authority, if it can sign now or within half a second.</summary>
+    public async ValueTask<ReadyCA> ReadyAsync(CancellationToken cancellationToken)
+    {
+        var state = store.Read();
+        for (var tries = 0; !state.CanSign && tries < ReadyTriesMax; tries++)
+        {
+            await Task.Delay(ReadyPause, seams.Time, cancellationToken);
+            state = store.Read();
+        }
+
+        return ReadyCA.Of(state, providers, seams.Certificates, seams.Time.GetUtcNow());
+    }
+
+    /// <summary>The leaf, followed by the intermediates of the active root.</summary>
+    /// <param name="request">From <see cref="RequestOf"/>.</param>
+    /// <param name="cancellationToken">Ends the waits.</param>
+    public async ValueTask<IssuedCert> SignAsync(LeafRequest request, CancellationToken cancellationToken)
+    {
+        var first = await ReadyAsync(cancellationToken);
+        var result = await CatchAsync(() => SignAsync(first, request, cancellationToken));
+        if (result.Error is null or { Kind: RpcErrorKind.RateLimited } || first.Provider.Name != ProviderSettings.Vault)
+        {
+            return ValueOf(result);
+        }
+
+        // Vault and the state do not change at the same moment.
+        await changes.EndedAsync(cancellationToken);
+        var next = await ReadyAsync(cancellationToken);
+        return next.Root.SigningKeyID == first.Root.SigningKeyID
+            ? ValueOf(result)
+            : await SignAsync(next, request, cancellationToken);
+    }
+
+    private static IssuedCert WithIdentity(IssuedCert leaf, SpiffeId id, string uri) =>
+        id switch
+        {
+            ServiceSpiffeId service => leaf with { Service = service.Service, ServiceURI = uri },
+            AgentSpiffeId agent => leaf with { Agent = agent.Node, AgentURI = uri },
+            MeshGatewaySpiffeId => leaf with { Kind = "mesh-gateway", KindURI = uri },
+            _ => leaf with { ServerURI = uri },
+        };
+
+    private async ValueTask<IssuedCert> SignAsync(ReadyCA ca, LeafRequest request, CancellationToken cancellationToken)
+    {
+        var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
+        var names = ValueOf(rules.NamesOf(request.Id, request.RecordQuery.Names));
+        var leaf = await _limits.RunAsync(
+            ca.Settings,
+            () => ca.Provider.SignLeafAsync(new(request.Pem, request.RecordQuery.Key, names), cancellationToken),
+            cancellationToken
+        );
+        if (
+            ca.Provider.Name == ProviderSettings.Vault
+            && seams.Certificates.DetailsOf(leaf.CertPEM).AuthorityKeyId != ca.Root.SigningKeyID
+        )
+        {
+            throw new CAException(
+                "error issuing cert: Vault signed with an intermediate certificate that differs from the stored one"
+            );
+        }
+
+        var index = await store.NewLeafIndexAsync(cancellationToken);
+        var chain = (ca.Root.IntermediateCerts ?? []).Prepend(leaf.CertPEM);
+        return WithIdentity(leaf, request.Id, names.Uris[0]) with
+        {
+            CertPEM = string.Concat(chain.Select(static it => it.TrimEnd() + "\n")),
+            CreateIndex = index,
+            ModifyIndex = index,
+        };
+    }
+}

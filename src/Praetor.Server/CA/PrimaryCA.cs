@@ -1,0 +1,129 @@
+using Praetor.Foundation.Signing;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+using Praetor.Server.CA.Vault;
+
+namespace Praetor.Server.CA;
+
+/// <summary>Makes and replaces the root in the primary datacenter, and with Vault the intermediate under it.</summary>
+/// <remarks>
+/// A rotation is: 1. the new provider makes its root; 2. the old provider cross-signs that root; 3. Vault gets an intermediate; 4. one entry
+/// replaces roots and configuration. Nothing uses the new root before step 4, so a leader may be lost at any point.
+/// </remarks>
+internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeams seams)
+{
+    private const string NoCrossSigning =
+        "The current CA Provider does not support cross-signing. You can try again with ForceWithoutCrossSigningSet but this may cause disruption - see documentation for more.";
+
+    private const string ByForce = "set a configuration with ForceWithoutCrossSigning to replace it";
+
+    private readonly ICertificateIssuer _issuer = seams.Certificates;
+    private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
+
+    /// <summary>Makes the first root, or gives Vault a new intermediate if it has not the stored one or half of that one's life is over.</summary>
+    /// <exception cref="CAException">Among others: the root's key is lost. Another root would cut off every proxy, so that is left to an operator.</exception>
+    public async ValueTask SettleAsync(CAState state, CAConfiguration stored, CancellationToken cancellationToken)
+    {
+        var provider = providers.Of(state, stored);
+        if (state.Active is not { } active)
+        {
+            await ActivateAsync(state, provider, stored, cancellationToken);
+            return;
+        }
+
+        var isInUse = await provider.IsInUseAsync(state, cancellationToken);
+        if (provider is not VaultProvider vault)
+        {
+            Require(
+                isInUse,
+                $"the state store has no private key for the active root certificate ({active.ID}); {ByForce}"
+            );
+        }
+        else if (!isInUse || !_intermediates.IsYoung(state))
+        {
+            var id = await vault.RootIdAsync(cancellationToken);
+            Require(
+                id == active.ID,
+                $"stored CA root {GoQuote.Quote(id)} is not the active root ({active.ID}); {ByForce}"
+            );
+            var renewed = await WithIntermediateAsync(state, vault, active, cancellationToken);
+            await StoreAsync(state, renewed, configuration: null, cancellationToken);
+        }
+    }
+
+    /// <summary>Makes the root of a provider the active one, and stores its configuration in the same entry.</summary>
+    public async ValueTask ActivateAsync(
+        CAState state,
+        ICAProvider provider,
+        CAConfiguration wanted,
+        CancellationToken cancellationToken
+    )
+    {
+        var isCrossSigned = state.Active is not null && !wanted.ForceWithoutCrossSigning;
+        Require(!isCrossSigned || state is { CanSign: true, Settings.DisableCrossSigning: false }, NoCrossSigning);
+        var pem = await provider.RootAsync(state, cancellationToken);
+        var root = RootList.RecordOf(pem, _issuer.DetailsOf(pem), wanted);
+        if (root.ID == state.Active?.ID)
+        {
+            // The operator has given the same root in another way.
+            root = root with
+            {
+                IntermediateCerts = state.Active.IntermediateCerts,
+            };
+        }
+        else if (isCrossSigned && state is { Active: { } old, Configuration: { } stored })
+        {
+            var crossSigned = await providers.Of(state, stored).CrossSignAsync(pem, cancellationToken);
+            // Vault signs with whatever root its mount has by now.
+            Require(
+                stored.Provider != ProviderSettings.Vault
+                    || _issuer.FaultOfChain(crossSigned, old.RootCert, seams.Time.GetUtcNow()) is null,
+                $"Vault cannot cross-sign with the active root ({old.ID}); {ByForce}"
+            );
+            root = root with { IntermediateCerts = [crossSigned] };
+        }
+
+        if (provider is VaultProvider vault)
+        {
+            root = await WithIntermediateAsync(state, vault, root, cancellationToken);
+        }
+
+        await StoreAsync(state, root, wanted, cancellationToken);
+    }
+
+    private static void Require(bool condition, string fault)
+    {
+        if (!condition)
+        {
+            throw new CAException(fault);
+        }
+    }
+
+    private async ValueTask<CARoot> WithIntermediateAsync(
+        CAState state,
+        VaultProvider vault,
+        CARoot root,
+        CancellationToken cancellationToken
+    )
+    {
+        var names = CANames.OfPrimary(vault.Name, state.TrustDomain, seams.Ids);
+        var pending = await vault.NewIntermediateAsync(state, names, cancellationToken);
+        var request = new CheckedRequest(pending.Request, _issuer.RequestOf(pending.Request).Key, names);
+        var pem = await vault.SignIntermediateAsync(request, cancellationToken);
+        return await _intermediates.InstallAsync(pending, pem, root, names.Uris[0]);
+    }
+
+    private ValueTask StoreAsync(
+        CAState state,
+        CARoot active,
+        CAConfiguration? configuration,
+        CancellationToken cancellationToken
+    ) =>
+        store.SetAsync(
+            state,
+            RootList.WithActive(state.Roots, active, seams.Time.GetUtcNow()),
+            configuration,
+            cancellationToken
+        );
+}

@@ -1,0 +1,43 @@
+using Praetor.Foundation.Signing;
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.CA;
+
+/// <summary>A certificate authority that can sign, as of one version of the state.</summary>
+internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConfig Settings, string TrustDomain)
+{
+    private const string Unready = "CA is uninitialized and unable to sign certificates yet";
+
+    /// <exception cref="CAException">The authority of this state cannot sign at this time.</exception>
+    public static ReadyCA Of(CAState state, CAProviders providers, ICertificateIssuer issuer, DateTimeOffset now)
+    {
+        if (state is not { CanSign: true, Active: { } root, Settings: { } settings, Configuration: { } configuration })
+        {
+            var unusable = state.Configuration is { } stored ? ProviderSettings.Of(stored).Error?.Text : null;
+            throw new CAException(
+                $"{Unready}: {unusable ?? (state.Active is null ? "no root certificate" : "provider is nil")}"
+            );
+        }
+
+        RequireValid("root", root.NotAfter.ToDateTimeOffset(), now);
+        if (state.Intermediate is { } intermediate)
+        {
+            RequireValid("intermediate", issuer.DetailsOf(intermediate).Terms.NotAfter, now);
+        }
+
+        return new ReadyCA(providers.Of(state, configuration), root, settings, state.TrustDomain);
+    }
+
+    private static void RequireValid(string what, DateTimeOffset end, DateTimeOffset now)
+    {
+        if (end < now)
+        {
+            throw new CAException(
+                FormattableString.Invariant(
+                    $"{what} expired: certificate expired, expiration date: {end:yyyy-MM-dd HH:mm:ss} +0000 UTC "
+                )
+            );
+        }
+    }
+}

@@ -1,0 +1,75 @@
+using System.Globalization;
+using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.CA;
+using Praetor.Mesh.Spiffe;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Requests;
+
+namespace Praetor.Server.CA;
+
+/// <summary>The methods that sign: <c>ConnectCA.Sign</c> for leaves, <c>ConnectCA.SignIntermediate</c> for secondary datacenters.</summary>
+internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings, IIdSource ids)
+{
+    public void AddTo(CAMethodTable table)
+    {
+        table.Add(CAMethods.Sign, ServedBy.Leader, SignLeafAsync);
+        table.Add(CAMethods.SignIntermediate, ServedBy.Leader, SignIntermediateAsync);
+    }
+
+    private ValueTask<IssuedCert> SignLeafAsync(
+        CASignRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var requested = signer.RequestOf(request.CSR);
+        return DenialOf(requested.Id, caller.Permissions) is { } denial
+            ? throw new CAException(denial)
+            : signer.SignAsync(requested, cancellationToken);
+    }
+
+    private static RpcError? DenialOf(SpiffeId id, Authorizer permissions) =>
+        id switch
+        {
+            ServiceSpiffeId service => permissions.Require(AclResource.Service, AclAccess.Write, service.Service),
+            AgentSpiffeId agent => permissions.Require(AclResource.Node, AclAccess.Write, agent.Node),
+            MeshGatewaySpiffeId => permissions.Require(AclResource.Mesh, AclAccess.Write),
+            ServerSpiffeId => permissions.Require(AclResource.Acl, AclAccess.Write),
+            _ => RpcError.PermissionDenied,
+        };
+
+    private async ValueTask<string> SignIntermediateAsync(
+        CASignRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var refusal = settings.IsPrimary
+            ? caller.Permissions.Require(AclResource.Operator, AclAccess.Write)
+            : RpcError.Invalid("not the primary datacenter");
+        if (refusal is not null)
+        {
+            throw new CAException(refusal);
+        }
+
+        var ca = await signer.ReadyAsync(cancellationToken);
+        var requested = signer.ContentOf(request.CSR);
+        var names = CANames.OfSecondary(ca.Provider.Name, ca.TrustDomain, ids);
+        var fault = requested.Names.Uris switch
+        {
+            { Count: > 1 } uris => string.Create(
+                CultureInfo.InvariantCulture,
+                $"incoming CSR has unexpected number of URIs: {uris.Count}"
+            ),
+            [var uri] when !NameCase.Same(uri, names.Uris[0]) =>
+                $"incoming CSR domain {GoQuote.Quote(uri)} is not valid for our domain {GoQuote.Quote(names.Uris[0])}",
+            _ => LeafRules.FaultOf(requested.Key),
+        };
+        return fault is null
+            ? await ca.Provider.SignIntermediateAsync(new(request.CSR, requested.Key, names), cancellationToken)
+            : throw new CAException(fault);
+    }
+}

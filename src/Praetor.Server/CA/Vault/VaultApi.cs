@@ -1,0 +1,132 @@
+using System.Globalization;
+using System.Text;
+using Praetor.Acl.Jwt;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.CA.Vault;
+
+/// <summary>A request to Vault: https://developer.hashicorp.com/vault/api-docs.</summary>
+/// <param name="Method">Of HTTP.</param>
+/// <param name="Path">After <c>/v1/</c>, not escaped.</param>
+/// <param name="Namespace">Empty for none.</param>
+/// <param name="Body">The members of its JSON object; null for no body.</param>
+internal sealed record VaultCall(string Method, string Path, string Namespace, (string, object?)[]? Body = null);
+
+/// <summary>Sends requests to one Vault. The files of TLS are read for each, so that replaced ones count at once. From any thread.</summary>
+internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
+{
+    // Vault's errors go to callers and to the log.
+    private const int ErrorLengthMax = 600;
+
+    // A Vault that hangs must not use up the server's file descriptors. At 50 ms for a request these are 600 a second.
+    private readonly AsyncSlots _connections = new(32);
+
+    /// <summary>The members of the JSON object that an answer has; none for an empty body.</summary>
+    public static ForeignJson JsonOf(WebReply response)
+    {
+        try
+        {
+            return ForeignJson.Read(response.Body);
+        }
+        catch (AuthMethodException)
+        {
+            // The caller finds that the member which it needs is missing.
+            return default;
+        }
+    }
+
+    /// <summary>The answer if it is a success.</summary>
+    /// <exception cref="CAException">It is not.</exception>
+    public static WebReply SuccessOf(VaultCall call, WebReply response)
+    {
+        if (response.IsSuccess)
+        {
+            return response;
+        }
+
+        var errors = string.Join("; ", JsonOf(response)["errors"].Items.Select(static it => it.Text.Trim()));
+        var text = string.Concat(errors.Take(ErrorLengthMax).Select(static it => char.IsControl(it) ? ' ' : it));
+        throw new CAException(
+            string.Create(CultureInfo.InvariantCulture, $"{PlaceOf(call)} with status {response.Status}: {text}")
+        );
+    }
+
+    /// <summary>An object for a body, or for a member of one.</summary>
+    public static WireMap<object?> ObjectOf(params (string Name, object? Value)[] members) =>
+        WireMap.From(members.Select(static it => KeyValuePair.Create(it.Name, it.Value)));
+
+    /// <summary>The text of a file of this server, without white space at its ends.</summary>
+    /// <exception cref="CAException">It cannot be read.</exception>
+    public string TextOf(string path)
+    {
+        var reason = "this server has no file access";
+        return seams.Files?.Read(path, out reason)?.Trim() ?? throw new CAException($"open {path}: {reason}");
+    }
+
+    /// <summary>The answer, whatever its status. One that is no success does not contain the token.</summary>
+    /// <exception cref="CAException">There is none.</exception>
+    public async ValueTask<WebReply> SendAsync(VaultCall call, string token, CancellationToken cancellationToken)
+    {
+        await _connections.AcquireAsync(cancellationToken);
+        try
+        {
+            var response = await seams.Web.SendAsync(RequestOf(call, token), cancellationToken);
+            return response.IsSuccess || token.Length == 0 ? response : Without(token, response);
+        }
+        catch (IOException failure)
+        {
+            throw new CAException($"{PlaceOf(call)}: {failure.Message}");
+        }
+        finally
+        {
+            _connections.Release();
+        }
+    }
+
+    private static string PlaceOf(VaultCall call) => $"Vault request failed: {call.Method} /v1/{call.Path}";
+
+    private static WebReply Without(string token, WebReply response)
+    {
+        var text = Encoding.UTF8.GetString(response.Body).Replace(token, "<token>", StringComparison.Ordinal);
+        return response with { Body = Encoding.UTF8.GetBytes(text) };
+    }
+
+    private WebCall RequestOf(VaultCall call, string token)
+    {
+        (string, string Value)[] headers =
+        [
+            ("X-Vault-Request", "true"),
+            ("X-Vault-Token", token),
+            ("X-Vault-Namespace", call.Namespace),
+        ];
+        var path = string.Join('/', call.Path.Split('/').Select(Uri.EscapeDataString));
+        return new WebCall(
+            Uri.TryCreate($"{config.Address}/v1/{path}", UriKind.Absolute, out var url)
+                ? url
+                : throw new IOException("invalid URL")
+        )
+        {
+            Method = call.Method,
+            Headers = [.. headers.Where(static header => header.Value.Length > 0)],
+            Body = call.Body is { } body ? new ForeignJson(ObjectOf(body)).ToJson() : null,
+            CACertificates = CACertificates(),
+            Certificate = config.CertFile.Length > 0 ? (TextOf(config.CertFile), TextOf(config.KeyFile)) : null,
+            ServerName = config.TLSServerName,
+            TrustsAnyServer = config.TLSSkipVerify,
+        };
+    }
+
+    private string CACertificates()
+    {
+        var reason = "this server has no file access";
+        IReadOnlyList<string> files =
+            config.CAFile.Length > 0 ? [config.CAFile]
+            : config.CAPath.Length == 0 ? []
+            : seams.Files?.List(config.CAPath, out reason) ?? throw new CAException($"open {config.CAPath}: {reason}");
+        // Never empty if a file or folder is named: that would trust the authorities of the machine.
+        return config is { CAFile: "", CAPath: "" } ? "" : string.Join('\n', files.Select(TextOf)) + "\n";
+    }
+}

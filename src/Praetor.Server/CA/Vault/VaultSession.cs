@@ -1,0 +1,116 @@
+using Praetor.Acl.Jwt;
+using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
+using Praetor.Model.Mesh;
+
+namespace Praetor.Server.CA.Vault;
+
+/// <summary>Sends requests to Vault with a token, which is given or comes from a login, and keeps that token alive. From any thread.</summary>
+/// <remarks>Every method throws <see cref="CAException"/>.</remarks>
+internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
+{
+    private const int Forbidden = 403;
+
+    // A policy that lacks a path, or a wrong credential, must not cause a login for each leaf.
+    private static readonly TimeSpan LoginPause = TimeSpan.FromSeconds(5);
+
+    private readonly VaultApi _api = new(config, seams);
+
+    // Held during a login. Its holder alone writes the field below.
+    private readonly AsyncSlots _turn = new(1);
+    private volatile Login? _login;
+
+    /// <summary>The answer, whatever its status. If Vault refuses a token from a login, the request is repeated with a new one.</summary>
+    public async ValueTask<WebReply> SendAsync(VaultCall call, CancellationToken cancellationToken)
+    {
+        var token = await TokenAsync(spent: null, cancellationToken);
+        var response = await _api.SendAsync(call, token, cancellationToken);
+        return response.Status == Forbidden && await TokenAsync(token, cancellationToken) is var next && next != token
+            ? await _api.SendAsync(call, next, cancellationToken)
+            : response;
+    }
+
+    /// <summary>The member <c>data</c> of an answer that is a success.</summary>
+    public async ValueTask<ForeignJson> DataAsync(VaultCall call, CancellationToken cancellationToken) =>
+        VaultApi.JsonOf(VaultApi.SuccessOf(call, await SendAsync(call, cancellationToken)))["data"];
+
+    /// <summary>Renews the token if half of its time is over, and logs in again if that gains too little.</summary>
+    /// <returns>How long the token has left; null if it does not expire, or nothing can be done about that.</returns>
+    public async ValueTask<TimeSpan?> KeepAliveAsync(CancellationToken cancellationToken)
+    {
+        var token = await DataAsync(new("GET", "auth/token/lookup-self", config.Namespace), cancellationToken);
+        var (left, lease) = (SecondsOf(token["ttl"]), SecondsOf(token["creation_ttl"]));
+        var isRenewable = token["renewable"].Value is true;
+        if (left == 0 || (!isRenewable && config.AuthMethod is null))
+        {
+            return null;
+        }
+
+        if (isRenewable && 2 * left <= lease)
+        {
+            var call = new VaultCall("PUT", "auth/token/renew-self", config.Namespace, [("increment", lease)]);
+            var renewed = VaultApi.SuccessOf(call, await SendAsync(call, cancellationToken));
+            left = SecondsOf(VaultApi.JsonOf(renewed)["auth"]["lease_duration"]);
+        }
+
+        if (2 * left <= lease)
+        {
+            // It has reached its longest life.
+            await TokenAsync(_login?.Token, cancellationToken);
+        }
+
+        return TimeSpan.FromSeconds(left);
+    }
+
+    private static long SecondsOf(ForeignJson value) =>
+        value.Value is double seconds ? (long)Math.Clamp(seconds, 0, int.MaxValue) : 0;
+
+    /// <param name="spent">A token that is to be replaced, if that is possible now.</param>
+    /// <param name="cancellationToken">Ends the login.</param>
+    private async ValueTask<string> TokenAsync(string? spent, CancellationToken cancellationToken)
+    {
+        if (config.AuthMethod is not { } method)
+        {
+            return config.Token;
+        }
+
+        if (_login is { Token: { } usable } && usable != spent)
+        {
+            return usable;
+        }
+
+        await _turn.AcquireAsync(cancellationToken);
+        try
+        {
+            var last = _login;
+            if (
+                last is null
+                || ((last.Token is null || last.Token == spent) && seams.Time.GetElapsedTime(last.At) >= LoginPause)
+            )
+            {
+                var result = await CAException.CatchAsync(() => LogInAsync(method, cancellationToken));
+                _login = last = result.TryGet(out var token, out var error)
+                    ? new Login(token, "", seams.Time.GetTimestamp())
+                    : new Login(null, error.Text, seams.Time.GetTimestamp());
+            }
+
+            return last.Token ?? throw new CAException(last.Failure);
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async ValueTask<string> LogInAsync(VaultAuthMethod method, CancellationToken cancellationToken)
+    {
+        var call = await new VaultLogin(method, _api, seams).CallAsync(config.Namespace, cancellationToken);
+        var response = VaultApi.SuccessOf(call, await _api.SendAsync(call, token: "", cancellationToken));
+        return VaultApi.JsonOf(response)["auth"]["client_token"].Text is { Length: > 0 } token
+            ? token
+            : throw new CAException("login response did not return client token");
+    }
+
+    /// <summary>The last attempt to log in: its token or why it failed, and its timestamp.</summary>
+    private sealed record Login(string? Token, string Failure, long At);
+}

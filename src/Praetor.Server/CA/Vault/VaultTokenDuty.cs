@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+using Praetor.Foundation.Loops;
+using Praetor.Mesh.CA;
+
+namespace Praetor.Server.CA.Vault;
+
+/// <summary>The leader's task that keeps the token for Vault alive, while the stored configuration has that provider.</summary>
+internal sealed partial class VaultTokenDuty(
+    CAStore store,
+    CAProviders providers,
+    TimeProvider time,
+    ILogger<VaultTokenDuty> logger
+)
+{
+    private static readonly TimeSpan PauseMin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PauseMax = TimeSpan.FromHours(1);
+    private static readonly Backoff Retries = new(PauseMin, TimeSpan.FromSeconds(30));
+
+    private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5));
+
+    /// <summary>Looks at the token after a quarter of the time that it has left, and when the configuration changes, until the term ends.</summary>
+    public async Task RunAsync(CancellationToken term)
+    {
+        try
+        {
+            for (var failures = 0; ; term.ThrowIfCancellationRequested())
+            {
+                using var watch = store.Watch();
+                var result = await CAException.CatchAsync(() => KeepAliveAsync(term));
+                failures = result.TryGet(out var pause, out var error) ? 0 : failures + 1;
+                if (error is not null && _failures.IsDue(out _))
+                {
+                    LogFailed(logger, error.Text);
+                }
+
+                await store.WaitAsync(watch, failures > 0 ? Retries.After(failures) : pause, term);
+            }
+        }
+        finally
+        {
+            providers.Forget();
+        }
+    }
+
+    private async ValueTask<TimeSpan> KeepAliveAsync(CancellationToken term) =>
+        store.Read() is { Configuration: { Provider: ProviderSettings.Vault } stored } state
+        && providers.Of(state, stored) is VaultProvider vault
+        && await vault.Session.KeepAliveAsync(term) is { } left
+            ? TimeSpan.FromTicks(Math.Clamp(left.Ticks / 4, PauseMin.Ticks, PauseMax.Ticks))
+            : PauseMax;
+
+    [LoggerMessage(
+        EventId = 5504,
+        Level = LogLevel.Warning,
+        Message = "could not renew the token for Vault, will retry: error={Error}"
+    )]
+    private static partial void LogFailed(ILogger logger, string error);
+}

@@ -1,0 +1,138 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Proxies;
+using Praetor.Model.Rpc;
+using Praetor.Server.ConfigEntries;
+using Praetor.State;
+using Praetor.State.Catalog;
+
+namespace Praetor.Server.Catalog;
+
+/// <summary>
+/// The rights that a change of the catalog needs: for what the request names, and for the stored record that it replaces or removes.
+/// The two differ because records are found by ID and without regard to case, while rules match exact names. Each method returns the
+/// refusal, or null.
+/// </summary>
+internal readonly struct CatalogWritePermissions(Authorizer permissions, StateView view)
+{
+    public RpcError? Register(RegisterRequest request)
+    {
+        if (permissions.AllowsEverything)
+        {
+            return null;
+        }
+
+        var refusal =
+            (request.Service is { } service ? WriteService(request.Node, service) : null)
+            ?? (ChangesNode(request) ? WriteNode(RegisteredNode.Of(request)) : null);
+        foreach (var check in request.Checks ?? [])
+        {
+            refusal ??= WriteCheck(check, request.Service);
+        }
+
+        return refusal;
+    }
+
+    /// <summary>Whether a registration creates its node or changes it.</summary>
+    public bool ChangesNode(RegisterRequest request) =>
+        NodeNamed(request.Node) is not { } present
+        || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
+
+    /// <summary>The right to write a node includes removing everything on it: its agent removes the services that it does not know.</summary>
+    public RpcError? Deregister(DeregisterRequest request)
+    {
+        var refusal = WriteNode(request.Node);
+        if (refusal is null)
+        {
+            return refusal;
+        }
+
+        if (request.ServiceID.Length > 0)
+        {
+            return view.FindService(request.Node, request.ServiceID) is { } service
+                ? permissions.RequireServiceWrite(service.Service)
+                : RpcError.Invalid($"{WellKnownErrors.UnknownServiceId} '{request.ServiceID}'");
+        }
+
+        return request.CheckID.Length == 0 ? refusal
+            : view.FindCheck(request.Node, request.CheckID) is { } check ? WriteStored(check)
+            : RpcError.Invalid($"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
+    }
+
+    /// <summary>The ID of another node renames that node, which deletes all that is registered on it.</summary>
+    public RpcError? WriteNode(Node node) =>
+        WriteNode(node.Name)
+        ?? (view.FindNode(node) is { } renamed ? permissions.RequireNodeWrite(renamed.Name) : null);
+
+    public RpcError? WriteNode(string name) => permissions.RequireWriteOnNode(view, AclResource.Node, name);
+
+    public RpcError? WriteService(string node, NodeService service) =>
+        permissions.RequireWrite(service)
+        ?? (
+            view.FindService(node, service.ID) is { } replaced
+                ? permissions.RequireServiceWrite(replaced.Service)
+                : null
+        )
+        ?? permissions.RequireForCode(NewCodeOf(view, node, service));
+
+    /// <param name="check">
+    /// The check of the request. Its <c>ServiceName</c> counts only if no service has its <c>ServiceID</c>. A check of a node keeps that name,
+    /// and is listed among the checks of that service.
+    /// </param>
+    /// <param name="registered">The service that the same request writes; null for none.</param>
+    public RpcError? WriteCheck(HealthCheck check, NodeService? registered) =>
+        WriteOwner(check, registered)
+        ?? (check is { ServiceID: "", ServiceName: not "" } ? permissions.RequireServiceWrite(check.ServiceName) : null)
+        ?? (view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null);
+
+    /// <summary>
+    /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with the proxy's token. So code
+    /// needs its right only if neither the entries nor the stored instance have it.
+    /// </summary>
+    private static IEnumerable<string> NewCodeOf(StateView view, string node, NodeService service)
+    {
+        if (!ProxyCode.In(service.Proxy).Any())
+        {
+            yield break;
+        }
+
+        var central = ServiceConfigResolution.Resolve(
+            view,
+            null,
+            ServiceConfigRequest.For(service.Service, service.Proxy)
+        );
+        var stored =
+            view.FindService(node, service.ID) is { } present
+            && present.Service == service.Service
+            && present.ProxiedName == service.ProxiedName
+                ? present.Proxy
+                : ConnectProxyConfig.Empty;
+        foreach (
+            var code in ProxyCode
+                .In(service.Proxy)
+                .Except(
+                    ProxyCode.In(stored).Concat(ProxyCode.In(central ?? ServiceConfigResponse.Empty)),
+                    StringComparer.Ordinal
+                )
+        )
+        {
+            yield return code;
+        }
+    }
+
+    private RpcError? WriteStored(HealthCheck check) => WriteOwner(check, registered: null);
+
+    private RpcError? WriteOwner(HealthCheck check, NodeService? registered)
+    {
+        if (check.ServiceID.Length == 0)
+        {
+            return WriteNode(check.Node);
+        }
+
+        var service = registered?.ID == check.ServiceID ? registered : view.FindService(check.Node, check.ServiceID);
+        return permissions.RequireServiceWrite(service?.Service ?? check.ServiceName);
+    }
+
+    private Node? NodeNamed(string name) => view.FindNode(new Node { Name = name });
+}

@@ -1,0 +1,55 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Rpc;
+using Praetor.State;
+
+namespace Praetor.Server.Catalog;
+
+/// <summary>Records are found without regard to case, and rules match exact names. So a request needs its right for the stored name too.</summary>
+internal static class StoredNamePermissions
+{
+    extension(Authorizer permissions)
+    {
+        /// <summary>The right to write a node, or the sessions of one.</summary>
+        public RpcError? RequireWriteOnNode(StateView view, AclResource resource, string node) =>
+            permissions.Require(resource, AclAccess.Write, node)
+            ?? (
+                view.Node(null, node).Value is { } stored
+                    ? permissions.Require(resource, AclAccess.Write, stored.Name)
+                    : null
+            );
+
+        /// <summary>The right to read what is derived from the <c>service-defaults</c> of a service.</summary>
+        public RpcError? RequireDefaultsRead(StateView view, string service) =>
+            permissions.Require(AclResource.Service, AclAccess.Read, service)
+            ?? (
+                view.ConfigEntry(null, ConfigEntryKinds.ServiceDefaults, service).Value is { } stored
+                    ? permissions.Require(AclResource.Service, AclAccess.Read, stored.Name)
+                    : null
+            );
+
+        /// <summary>The right to read which services a gateway serves.</summary>
+        public RpcError? RequireGatewayRead(StateView view, string gateway) =>
+            (
+                (string[])
+                    [ConfigEntryKinds.IngressGateway, ConfigEntryKinds.TerminatingGateway, ConfigEntryKinds.ApiGateway]
+            )
+                .Select(kind =>
+                    permissions.RequireEntryRead(kind, view.ConfigEntry(null, kind, gateway).Value?.Name ?? gateway)
+                )
+                .Prepend(permissions.Require(AclResource.Service, AclAccess.Read, gateway))
+                .FirstOrDefault(static denial => denial is not null);
+
+        /// <summary>The right to read the discovery chain of a service, and to send requests to it from another service's entry.</summary>
+        public RpcError? RequireChainRead(StateView view, string service) =>
+            permissions.RequireDefaultsRead(view, service)
+            ?? RoutingEntries
+                .Kinds.Select(kind =>
+                    view.ConfigEntry(null, kind, service).Value is { } stored
+                        ? permissions.RequireEntryRead(kind, stored.Name)
+                        : null
+                )
+                .FirstOrDefault(static denial => denial is not null);
+    }
+}

@@ -1,0 +1,120 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.PeerStreams;
+
+namespace Praetor.Server.PeerStreams;
+
+/// <summary>The status of one peering's stream, over all its connections in this server's term.</summary>
+internal sealed record PeerStreamStatus
+{
+    // Only the first is shown. Further refusals are only logged.
+    private const int RefusedMax = 64;
+
+    // As in Consul: a stream that is back within this time was never unhealthy.
+    private static readonly TimeSpan Tolerance = TimeSpan.FromMinutes(2);
+
+    public static PeerStreamStatus None { get; } = new();
+
+    public bool IsConnected { get; init; }
+
+    /// <summary>Whether a stream has ever been open.</summary>
+    public bool WasConnected { get; init; }
+
+    /// <summary>Whether the last stream has ended with an error. False for a dialer that has never reached the acceptor.</summary>
+    public bool IsFailing { get; init; }
+
+    /// <summary>Why there is no stream; empty while there is one, and before the first attempt.</summary>
+    public string Failure { get; init; } = "";
+
+    /// <summary>The first of the failures since the last open stream.</summary>
+    public DateTimeOffset? FailingSince { get; init; }
+
+    /// <summary>The first NACK that the peer has sent since its last ACK.</summary>
+    public DateTimeOffset? RefusedByPeerSince { get; init; }
+
+    /// <summary>The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are still served.</summary>
+    public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
+
+    /// <summary>The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.</summary>
+    public (string Text, DateTimeOffset? Since) Trouble =>
+        !IsConnected ? (Failure, FailingSince)
+        : Refused is [var first, ..] ? (first.Reason, first.Since)
+        : (
+            RefusedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
+            RefusedByPeerSince
+        );
+
+    public IReadOnlyList<string> Imported { get; init; } = [];
+
+    public IReadOnlyList<string> Exported { get; init; } = [];
+
+    public DateTimeOffset? LastHeartbeat { get; init; }
+
+    /// <summary>The last heartbeat or resource.</summary>
+    public DateTimeOffset? LastReceive { get; init; }
+
+    /// <summary>When the last resource was sent.</summary>
+    public DateTimeOffset? LastSend { get; init; }
+
+    /// <summary>The value of the gauge <c>peering.healthy</c>.</summary>
+    public bool IsHealthyAt(DateTimeOffset now) =>
+        WasConnected
+        && !(
+            now - FailingSince > Tolerance
+            || now - RefusedByPeerSince > Tolerance
+            || Refused.Any(it => now - it.Since > Tolerance)
+        );
+
+    public PeerStreamStatus Connected() =>
+        this with
+        {
+            IsConnected = true,
+            WasConnected = true,
+            IsFailing = false,
+            Failure = "",
+            FailingSince = null,
+            Refused = [],
+        };
+
+    /// <param name="id">Of the resource, shortened.</param>
+    /// <param name="reason">Why it was refused; null if it was applied.</param>
+    public PeerStreamStatus RecordResponse(string url, string id, string? reason, DateTimeOffset now)
+    {
+        var earlier = Refused.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));
+        return reason is null ? this with { Refused = [.. Refused.Where(it => it != earlier)] }
+            : earlier is null && Refused.Count < RefusedMax
+                ? this with
+                {
+                    Refused = [.. Refused, new(url, id, reason, now)],
+                }
+            : this;
+    }
+
+    /// <summary>The peer has sent the list of the services that it exports.</summary>
+    public PeerStreamStatus Listed(IReadOnlyList<string> names)
+    {
+        var listed = Refused.Count > 0 ? names.ToHashSet(NameCase.Comparer) : [];
+        return this with
+        {
+            Imported = names,
+            Refused =
+            [
+                .. Refused.Where(it => it.Url != ResourceUrls.Instances || ExportedInstances.IsKeptBy(listed, it.Id)),
+            ],
+        };
+    }
+
+    /// <summary>A stream has ended or could not be opened.</summary>
+    /// <param name="reason">For the operator.</param>
+    /// <param name="isError">Whether the peering is shown as failing from now on.</param>
+    /// <param name="now">The time.</param>
+    public PeerStreamStatus Ended(string reason, bool isError, DateTimeOffset now) =>
+        this with
+        {
+            IsConnected = false,
+            IsFailing = IsFailing || isError,
+            Failure = reason,
+            FailingSince = FailingSince ?? now,
+        };
+}
+
+internal sealed record RefusedResource(string Url, string Id, string Reason, DateTimeOffset Since);

@@ -1,0 +1,110 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
+using Praetor.State;
+
+namespace Praetor.Server.Requests;
+
+/// <summary>Runs a method with the rights of the request's token: step 3 of <see cref="RequestPath"/>.</summary>
+/// <remarks>
+/// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
+/// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
+/// </remarks>
+internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, bool namesAuthors)
+{
+    public ValueTask<RpcResult<TReply>> RunAsync<TRequest, TReply>(
+        MethodEntry<TRequest, TReply> method,
+        TRequest request,
+        bool isStateConfirmed,
+        CancellationToken cancellationToken
+    )
+    {
+        var token = (request as IServerRequest)?.Token ?? "";
+        var unresolved = tokens.IsEnabled ? Authorizer.DenyAll : Authorizer.ManageAll;
+        var caller = new Caller(method.Method.Name, token, unresolved, isStateConfirmed);
+        return tokens.IsEnabled && method.ResolvesToken
+            ? ResolveAndRunAsync(method, request, caller, cancellationToken)
+            : method.Run(request, caller, cancellationToken);
+    }
+
+    /// <summary>The request as another datacenter receives it: a local token stays here, and the request is anonymous there.</summary>
+    public TRequest WithoutLocalToken<TRequest>(TRequest request)
+    {
+        if (
+            request is not IServerRequest { Token: { Length: > 0 } secret }
+            || store.View().AclTokenBySecret(secret) is not { Local: true }
+        )
+        {
+            return request;
+        }
+
+        return request switch
+        {
+            QueryOptions read => (TRequest)(object)(read with { Token = "" }),
+            WriteRequest write => (TRequest)(object)(write with { Token = "" }),
+            _ => request,
+        };
+    }
+
+    private async ValueTask<RpcResult<TReply>> ResolveAndRunAsync<TRequest, TReply>(
+        MethodEntry<TRequest, TReply> method,
+        TRequest request,
+        Caller unresolved,
+        CancellationToken cancellationToken
+    )
+    {
+        if (
+            !(await tokens.ResolveAsync(unresolved.Token, cancellationToken)).TryGet(
+                out var permissions,
+                out var refusal
+            )
+        )
+        {
+            return refusal;
+        }
+
+        var caller = unresolved with { Permissions = permissions };
+        if (namesAuthors && !method.Method.IsRead)
+        {
+            CommandAuthor.Set(permissions.AccessorId);
+        }
+
+        if (request is not QueryOptions { MinQueryIndex: > 0 } query)
+        {
+            return await method.Run(request, caller, cancellationToken);
+        }
+
+        return await WaitAsync(method, request, caller, cancellationToken)
+            ?? await ResolveAndRunAsync(
+                method,
+                (TRequest)(object)(query with { MinQueryIndex = 0 }),
+                unresolved,
+                cancellationToken
+            );
+    }
+
+    /// <summary>Null if the token has changed meanwhile.</summary>
+    private async ValueTask<RpcResult<TReply>?> WaitAsync<TRequest, TReply>(
+        MethodEntry<TRequest, TReply> method,
+        TRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        using var watch = tokens.Watch(caller.Token, caller.Permissions);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(watch.Changed, cancellationToken);
+        try
+        {
+            var result = await method.Run(request, caller, ended.Token);
+            return await tokens.StillHasAsync(caller.Token, caller.Permissions, cancellationToken)
+                ? result
+                : default(RpcResult<TReply>?);
+        }
+        catch (OperationCanceledException)
+            when (watch.Changed.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,82 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Acl.Tokens;
+using Praetor.Model.Catalog;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Server.Catalog;
+using Praetor.State;
+
+namespace Praetor.Server.Transactions;
+
+/// <summary>
+/// The rights of one transaction. An operation needs what the same change needs outside of a transaction; one that only gets records
+/// needs nothing, and its results are filtered.
+/// </summary>
+internal sealed class TxnPermissions(Authorizer permissions, StateView view, AclSettings acl)
+{
+    private readonly CatalogWritePermissions _catalog = new(permissions, view);
+
+    /// <summary>Why the operation is denied; null if it is allowed.</summary>
+    /// <param name="operation">The operation, completed by <see cref="CatalogRules"/>.</param>
+    /// <param name="earlier">The allowed operations before it, which may register the service of a check.</param>
+    public RpcError? DenialOf(TxnOp operation, IReadOnlyList<TxnOp> earlier) =>
+        // In the order in which the state looks at the members: a request may set several.
+        operation switch
+        {
+            _ when permissions.AllowsEverything => null,
+            { KV: { } kv } => DenialOf(kv),
+            { Node: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteNode(it.Node),
+            { Service: { } it } => it.Verb == TxnVerb.Get ? null : _catalog.WriteService(it.Node, it.Service),
+            { Check: { } it } => it.Verb == TxnVerb.Get
+                ? null
+                : _catalog.WriteCheck(it.Check, ServiceOf(it.Check, earlier)),
+            { Session.Session: { } session } => permissions.RequireWriteOnNode(
+                view,
+                AclResource.Session,
+                (view.SessionGet(null, session.ID).Value ?? session).Node
+            ),
+            _ => null,
+        };
+
+    /// <summary>The results that the caller may read.</summary>
+    public static IReadOnlyList<TxnResult>? Readable(IReadOnlyList<TxnResult>? results, Authorizer permissions) =>
+        results is null ? null : permissions.Readable(results, CanRead);
+
+    private RpcError? DenialOf(TxnKvOp operation) =>
+        operation.Verb switch
+        {
+            KvOp.Get or KvOp.GetOrEmpty => null,
+            KvOp.GetTree => permissions.RequireKeyList(operation.Entry.Key.Span, acl),
+            KvOp.DeleteTree => permissions.RequireTreeWrite(operation.Entry.Key.Span),
+            KvOp.CheckIndex or KvOp.CheckSession => permissions.Require(
+                AclResource.Key,
+                AclAccess.Read,
+                operation.Entry.Key.Span
+            ),
+            _ => permissions.Require(AclResource.Key, AclAccess.Write, operation.Entry.Key.Span),
+        };
+
+    private static NodeService? ServiceOf(HealthCheck check, IReadOnlyList<TxnOp> earlier) =>
+        earlier
+            .Select(static it => it is { KV: null, Node: null } ? it.Service : null)
+            .LastOrDefault(it =>
+                it is { Verb: TxnVerb.Set or TxnVerb.Cas } && it.Node == check.Node && it.Service.ID == check.ServiceID
+            )
+            ?.Service;
+
+    private static bool CanRead(Authorizer permissions, TxnResult result) =>
+        result switch
+        {
+            { KV: { } entry } => permissions.Allows(AclResource.Key, AclAccess.Read, entry.Key.Span),
+            { Node: { } node } => permissions.CanRead(node),
+            { Service: { } service } => permissions.CanRead(service),
+            { Check: { ServiceID.Length: > 0 } check } => permissions.CanRead(
+                AclResource.Service,
+                check.ServiceName,
+                check.PeerName
+            ),
+            { Check: { } check } => permissions.CanRead(AclResource.Node, check.Node, check.PeerName),
+            _ => false,
+        };
+}

@@ -1,0 +1,174 @@
+using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
+using Envoy.Config.Listener.V3;
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Peers;
+using Praetor.Xds.Resources;
+using Praetor.Xds.Snapshots;
+
+namespace Praetor.Xds.Gateways;
+
+/// <summary>
+/// Puts together the resources of a mesh gateway. By the name in the TLS handshake it passes a connection to a proxy of this datacenter, or to a
+/// gateway of another. It ends TLS only for the HTTP services that are exported to peers.
+/// </summary>
+internal static class MeshGatewayProxy
+{
+    public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
+    {
+        var gateway = Gateway.Of(context, proxy);
+        var resources = new ResourceSet(context.Budget)
+        {
+            SentWhenEmpty = [ResourceType.Cluster],
+            HasAllListeners = true,
+        };
+        var domain = context.Require(new RootsQuery())?.TrustDomain;
+        var servers = ServerRoutes.Of(context, proxy.Service);
+        var known = context.Read(new DatacentersQuery()) ?? [];
+        var keepalive = KeepaliveOf(new FreeSettings(proxy.Service.Proxy.Config, context));
+        var others = (servers?.With(known) ?? known)
+            .Where(it => it != context.AgentSettings.Datacenter)
+            .Select(it => (Datacenter: it, Cluster: $"{it}.internal.{domain}"))
+            .ToList();
+        foreach (var (datacenter, name) in others)
+        {
+            var cluster = gateway.Reaching(
+                context,
+                new LoadAssignment(name, servers?.GatewaysOf(datacenter) ?? new MeshGatewaysQuery(datacenter)),
+                resources
+            );
+            cluster.UpstreamConnectionOptions = keepalive;
+            resources.Add(cluster);
+        }
+
+        servers?.AddClusters(gateway, keepalive, resources);
+        AddServices(context, gateway, resources);
+        var peers = PeerPassages.Add(context, gateway, resources, keepalive);
+        foreach (var address in BindAddress.AllOf(context, proxy.Service))
+        {
+            resources.Add(
+                peers.AddTo(ListenerOf(context, gateway.Style, address, others, servers), address),
+                peers.Routes
+            );
+        }
+
+        return resources;
+    }
+
+    /// <summary>The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added first, and keeps the SNI.</summary>
+    private static void AddServices(RenderContext context, Gateway gateway, ResourceSet resources)
+    {
+        var parts = (context.Read(new ServiceNamesQuery()) ?? []).Select(it =>
+            (Service: it, Derived: context.Read(new PassedService(gateway, it)))
+        );
+        foreach (var (service, part) in parts.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
+        {
+            if (
+                part?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is { } name
+            )
+            {
+                context.Note(ServerNames.TakenNote(service, name));
+            }
+
+            resources.Add(part);
+        }
+    }
+
+    private static Listener ListenerOf(
+        RenderContext context,
+        ListenerStyle style,
+        BindAddress address,
+        List<(string Datacenter, string Cluster)> others,
+        ServerRoutes? servers
+    )
+    {
+        var listener = style.NewListener(
+            context,
+            address.Name,
+            Basics.AddressOf(address.Host, address.Port),
+            TrafficDirection.Unspecified
+        );
+        listener.FilterChains.Add(
+            others.Select(it => new FilterChain
+            {
+                FilterChainMatch = new FilterChainMatch { ServerNames = { $"*.{it.Cluster}" } },
+                Filters = { style.Tcp(context, $"mesh_gateway_remote.{address.Name}.{it.Datacenter}", it.Cluster) },
+            })
+        );
+        listener.FilterChains.Add(servers?.Chains(style, address.Name) ?? []);
+        listener.FilterChains.Add(ServerNames.ToClusterOfName(context, style, $"mesh_gateway_local.{address.Name}"));
+        listener.ListenerFilters.Add(ListenerStyle.TlsInspector());
+        return listener;
+    }
+
+    /// <summary>For connections to other datacenters; null unless the settings ask for it. Times are in seconds.</summary>
+    private static UpstreamConnectionOptions? KeepaliveOf(FreeSettings settings)
+    {
+        return !settings.Flag("envoy_gateway_remote_tcp_enable_keepalive")
+            ? null
+            : new UpstreamConnectionOptions
+            {
+                TcpKeepalive = new TcpKeepalive
+                {
+                    KeepaliveTime = Setting("time"),
+                    KeepaliveInterval = Setting("interval"),
+                    KeepaliveProbes = Setting("probes"),
+                },
+            };
+
+        uint? Setting(string name) =>
+            settings.Number($"envoy_gateway_remote_tcp_keepalive_{name}") is > 0 and var value ? (uint)value : null;
+    }
+
+    /// <summary>The clusters of a service and of its subsets; none while it has no instance in the mesh.</summary>
+    private sealed record PassedService(Gateway Gateway, string Service) : ResourcePart
+    {
+        public override string Subject => $"the service {GoQuote.Quote(Service)}";
+
+        public override long TextLength => Gateway.Style.TextLength;
+
+        public override bool IsCommon => true;
+
+        protected override ResourceSet? Render(RenderContext context)
+        {
+            var resources = new ResourceSet(context.Budget);
+            if (Service.Contains(ChainNames.ExportedPrefix, StringComparison.Ordinal))
+            {
+                context.Note(
+                    $"{Subject} is left out, because its name contains \"{ChainNames.ExportedPrefix}\". "
+                        + "That text is reserved for the Envoy clusters of exported services"
+                );
+                return resources;
+            }
+
+            var all = new MeshInstancesQuery(Service, "", "");
+            if (
+                context.Read(new InstanceSurvey(new LoadAssignment(Service, all))) is not { HasAny: true }
+                || context.Require(new RootsQuery()) is not { } roots
+            )
+            {
+                return resources;
+            }
+
+            var resolver =
+                EntriesQuery.One<ServiceResolver>(context, ConfigEntryKinds.ServiceResolver, Service)
+                ?? ServiceResolver.Empty;
+
+            // The gateway sees no request to hash.
+            var balancer = resolver.LoadBalancer?.IsHashBased() == true ? null : resolver.LoadBalancer;
+            foreach (var (name, subset) in ServerNames.OfService(Service, resolver, context.AgentSettings, roots))
+            {
+                var instances = new LoadAssignment(name, all with { Filter = subset.Filter })
+                {
+                    OnlyPassing = subset.OnlyPassing,
+                    MayBeEmpty = true,
+                };
+                resources.Add(Gateway.For(resolver).Discovered(instances, resources).Balanced(balancer));
+            }
+
+            return resources;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Logging;
+
+namespace Praetor.Xds;
+
+/// <summary>Logs why proxies lack something. A cause that thousands of proxies share is one line, with the first of them. From any thread.</summary>
+internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
+{
+    // At the limit all are forgotten, and the rate bounds the lines that are repeated.
+    private const int CausesMax = 4096;
+
+    private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(10);
+
+    // Any client can open streams with ever new names.
+    private readonly RateLimitedLog _rate = new(time, TimeSpan.FromMinutes(1), burst: 60);
+
+    // Guards the field below.
+    private readonly Lock _gate = new();
+    private readonly Dictionary<string, long> _logged = new(StringComparer.Ordinal);
+
+    public void Note(string proxy, string cause, bool isWaiting)
+    {
+        if (!IsDue(cause, out var suppressed))
+        {
+            return;
+        }
+
+        if (isWaiting)
+        {
+            LogWaiting(logger, proxy, cause, suppressed);
+        }
+        else
+        {
+            LogNote(logger, proxy, cause, suppressed);
+        }
+    }
+
+    public void Ended(string proxy, string cause)
+    {
+        if (IsDue(cause, out var suppressed))
+        {
+            LogEnded(logger, proxy, cause, suppressed);
+        }
+    }
+
+    private bool IsDue(string cause, out long suppressed)
+    {
+        suppressed = 0;
+        lock (_gate)
+        {
+            if (_logged.TryGetValue(cause, out var last) && time.GetElapsedTime(last) < RepeatAfter)
+            {
+                return false;
+            }
+
+            if (_logged.Count >= CausesMax)
+            {
+                _logged.Clear();
+            }
+
+            _logged[cause] = time.GetTimestamp();
+        }
+
+        return _rate.IsDue(out suppressed);
+    }
+
+    [LoggerMessage(
+        EventId = 16003,
+        Level = LogLevel.Warning,
+        Message = "A proxy waits for its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+    )]
+    private static partial void LogWaiting(ILogger logger, string proxy, string cause, long suppressed);
+
+    [LoggerMessage(
+        EventId = 16004,
+        Level = LogLevel.Warning,
+        Message = "A proxy lacks a part of its configuration: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+    )]
+    private static partial void LogNote(ILogger logger, string proxy, string cause, long suppressed);
+
+    [LoggerMessage(
+        EventId = 16005,
+        Level = LogLevel.Warning,
+        Message = "The xDS stream of a proxy was closed: proxy={Proxy} cause={Cause} suppressed={Suppressed}"
+    )]
+    private static partial void LogEnded(ILogger logger, string proxy, string cause, long suppressed);
+}

@@ -1,0 +1,59 @@
+using Praetor.Agent.Diagnosis;
+using Praetor.Certificates.Trust;
+using Praetor.Configuration;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using Praetor.Platform.Machine;
+using Praetor.Platform.Tls;
+
+namespace Praetor.Composition;
+
+/// <summary>The part of an agent's report that comes from its disk, its certificates and its configuration.</summary>
+internal static class HostReport
+{
+    public static AgentReport Read(AgentConfig config, TlsProfiles tls, bool hasGossipKey)
+    {
+        var disk = DiskOf(config);
+        ChainExpiry?[] ends = [tls.Rpc.Expiry, tls.Https.Expiry, tls.Grpc.Expiry];
+        return new AgentReport
+        {
+            DiskBytes = disk.BytesUsed + disk.BytesAvailable,
+            DiskBytesFree = disk.BytesAvailable,
+            Certificates = [.. ends.OfType<ChainExpiry>().Distinct().Select(EndOf), .. IssuedEndOf(tls.Rpc)],
+            MissingSettings = OpenSettings.MissingIn(config, hasGossipKey),
+        };
+    }
+
+    public static LoadSample Measure(AgentConfig config) =>
+        new() { MemoryBytes = Environment.WorkingSet, DiskBytesFree = DiskOf(config).BytesAvailable };
+
+    private static DiskUsage DiskOf(AgentConfig config) =>
+        (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
+
+    /// <summary>The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life, so only the last twentieth warns.</summary>
+    private static CertificateEnd[] IssuedEndOf(TlsProfile profile)
+    {
+        if (ChainExpiry.Of(profile.Certificate, profile.CACertificates) is not { } shown || shown == profile.Expiry)
+        {
+            return [];
+        }
+
+        var end = EndOf(shown) with { Subject = OwnReport.IssuedSubject };
+        var isOverdue = shown.NotAfter - TimeProvider.System.GetUtcNow() < (shown.NotAfter - shown.NotBefore) / 20;
+        return [end.Status == HealthStatus.Warning && !isOverdue ? end with { Status = HealthStatus.Passing } : end];
+    }
+
+    private static CertificateEnd EndOf(ChainExpiry expiry) =>
+        new()
+        {
+            Subject = expiry.Subject,
+            NotAfter = GoTime.From(expiry.NotAfter),
+            Status = expiry.AgeAt(TimeProvider.System.GetUtcNow()) switch
+            {
+                CertificateAge.Valid => HealthStatus.Passing,
+                CertificateAge.NearExpiry => HealthStatus.Warning,
+                _ => HealthStatus.Critical,
+            },
+        };
+}

@@ -1,0 +1,48 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Agent;
+using Praetor.Http.WebUi;
+using Praetor.Platform.Files;
+using Praetor.Platform.Ids;
+using Praetor.Platform.Network;
+
+namespace Praetor.Composition;
+
+/// <summary>The console that an agent serves: the files of <c>ui/dist</c>, which are resources of the executable, or a folder.</summary>
+internal static class WebUiSetup
+{
+    private const string ResourcePrefix = "console/";
+
+    public static WebUiFiles Create(LocalAgent agent, ILoggerFactory loggers)
+    {
+        var ui = agent.Config.Ui;
+        var isEmbedded = ui.Directory.Length == 0;
+        return new WebUiFiles(
+            ui.ContentPath.Trim('/') is { Length: > 0 } inner ? $"/{inner}/" : "/",
+            new WebUiSources
+            {
+                Config = () => agent.Config,
+                IsEmbedded = isEmbedded,
+                ReadFile = isEmbedded ? ReadResourceAsync : new ServedFolder(ui.Directory).ReadAsync,
+                ReadScript = File.ReadAllTextAsync,
+                QueryMetricsBackend = MetricsBackend.GetAsync,
+                Entropy = new SystemEntropy(),
+                Logger = loggers.CreateLogger<WebUiFiles>(),
+            }
+        );
+    }
+
+    private static async ValueTask<byte[]?> ReadResourceAsync(string name, CancellationToken cancellationToken)
+    {
+        // The name comes from a request, so only an exact match counts.
+        var assembly = typeof(WebUiSetup).Assembly;
+        if (!assembly.GetManifestResourceNames().Contains(ResourcePrefix + name))
+        {
+            return null;
+        }
+
+        await using var resource = assembly.GetManifestResourceStream(ResourcePrefix + name)!; // It is in the list.
+        var bytes = new byte[resource.Length];
+        await resource.ReadExactlyAsync(bytes, cancellationToken);
+        return bytes;
+    }
+}

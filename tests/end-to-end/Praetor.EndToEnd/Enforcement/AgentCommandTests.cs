@@ -1,0 +1,50 @@
+namespace Praetor.EndToEnd.Enforcement;
+
+/// <summary>Orders that are given at a server for a client agent, under the default policy deny.</summary>
+[Collection(nameof(GuardedEstate))]
+public sealed class AgentCommandTests(GuardedEstate estate)
+{
+    private const string Management = TokenRequests.Management;
+
+    [Fact]
+    public async Task Instance_is_kept_with_its_own_token_and_never_with_that_of_the_caller()
+    {
+        const string Kiosk = "'ServiceID':'kiosk-1','ServiceName':'kiosk'";
+        const string Health = "GET /v1/health/service/kiosk";
+        var own = await estate.Server.IssueAsync("service:write:kiosk");
+        var stranger = await estate.Server.IssueAsync("service:write:other", "node:read:gamma");
+
+        Assert.True((await OrderAsync(Management, "register", Kiosk)).Has("has no ACL token"));
+        await SucceedsAsync("register", $"{Kiosk},'ServiceToken':'{own.Secret}'");
+        Assert.True(
+            (await OrderAsync(stranger.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(
+                "Unknown service ID"
+            )
+        );
+
+        await SucceedsAsync("set-weights", Kiosk + ",'Weights':{'Passing':54321}");
+        await SucceedsAsync("start-maintenance", Kiosk + ",'Reason':'new disk'");
+        await estate.Server.UntilAsync(Management, Health, static it => it.Has("54321") && it.Has("new disk"));
+
+        await estate.Server.RevokeAsync(own);
+        await SucceedsAsync("deregister", Kiosk);
+        await estate.Server.UntilAsync(Management, Health, static it => !it.Has("kiosk"));
+    }
+
+    [Fact]
+    public async Task Maintenance_of_a_node_reaches_the_catalog_with_the_token_of_its_agent()
+    {
+        const string Health = "GET /v1/health/node/gamma";
+        await SucceedsAsync("start-maintenance", "'Reason':'new kernel'");
+        await estate.Server.UntilAsync(Management, Health, static it => it.Has("new kernel"));
+
+        await SucceedsAsync("end-maintenance", "'Reason':''");
+        await estate.Server.UntilAsync(Management, Health, static it => !it.Has("new kernel"));
+    }
+
+    private async Task SucceedsAsync(string action, string fields) =>
+        Assert.Equal("true", (await OrderAsync(Management, action, fields)).Text.Trim());
+
+    private Task<Reply> OrderAsync(string token, string action, string fields) =>
+        estate.Server.SendAsync(token, "PUT /v1/praetor/order", $"{{'Action':'{action}','Node':'gamma',{fields}}}");
+}

@@ -1,0 +1,91 @@
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Praetor.Foundation.Limits;
+using Praetor.Http.Exchanges;
+using Praetor.Model.Kv;
+using Praetor.Model.Rpc;
+using Xunit;
+
+namespace Praetor.Http.Tests.Exchanges;
+
+public sealed class ResponseBudgetTests
+{
+    private readonly FairQueue _queue = new(processors: 1, requestBytes: 1 << 19, TimeProvider.System);
+
+    [Theory]
+    [InlineData("GET", typeof(BadHttpRequestException))]
+    [InlineData("PUT", typeof(ConnectionResetException))]
+    public async Task Large_answer_counts_for_the_budget_until_its_request_ends(string method, Type refusal)
+    {
+        using var first = Begin(method);
+        using var second = Begin(method);
+        await RespondAsync(first, 100_000);
+
+        await Assert.ThrowsAsync(refusal, () => RespondAsync(second, 100_000));
+        await RespondAsync(second, 1000);
+        first.End();
+
+        Assert.Equal(0, _queue.Memory.Held);
+    }
+
+    [Fact]
+    public async Task Response_that_can_never_fit_is_not_worth_a_retry()
+    {
+        using var exchange = Begin("GET");
+
+        var refusal = await Assert.ThrowsAsync<BadHttpRequestException>(() => RespondAsync(exchange, 200_000));
+
+        Assert.Equal((500, WellKnownErrors.ReplyTooLong), (refusal.StatusCode, refusal.Message));
+    }
+
+    /// <summary>Bug: the 250 requests of one connection could hold 500 MiB of headers.</summary>
+    [Fact]
+    public void Headers_of_HTTP2_count()
+    {
+        var features = RequestFeatures.Of("GET");
+        features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
+        using var exchange = new ApiExchange();
+        exchange.Begin(features);
+        exchange.Client = _queue.ClientOf("", address: null);
+        exchange.RequestHeaders["x"] = new string('x', 1 << 20);
+
+        Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
+    }
+
+    /// <summary>Bug: twenty clients that did not read a list of 30 MB filled the memory of a follower.</summary>
+    [Fact]
+    public void Reply_of_another_server_counts_at_once()
+    {
+        using var first = Begin("GET");
+        using var second = Begin("GET");
+        var reply = new IndexedDirEntries();
+        ReplyCopies.Add(reply, 300_000);
+        first.Keep(KvMethods.List, RpcResult.Of(reply));
+
+        // Bug: a reply that 64 requests shared counted 64 times.
+        second.Keep(KvMethods.List, RpcResult.Of(reply));
+        reply = new IndexedDirEntries();
+        ReplyCopies.Add(reply, 300_000);
+
+        var refusal = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Of(reply)));
+        first.End();
+
+        Assert.Equal((429, 0L), (refusal.StatusCode, _queue.Memory.Held));
+    }
+
+    // The writer asks for three bytes for each character.
+    private static async Task RespondAsync(ApiExchange exchange, int length) =>
+        await exchange.RespondWithJsonAsync(
+            new string('a', length),
+            static (json, text) => json.WriteStringValue(text)
+        );
+
+    private ApiExchange Begin(string method)
+    {
+        var exchange = new ApiExchange();
+        exchange.Begin(RequestFeatures.Of(method));
+        exchange.Client = _queue.ClientOf("", address: null);
+        return exchange;
+    }
+}

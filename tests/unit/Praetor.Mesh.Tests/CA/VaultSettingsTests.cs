@@ -1,0 +1,86 @@
+using Praetor.Mesh.CA;
+using Praetor.Model.Mesh;
+using Xunit;
+
+namespace Praetor.Mesh.Tests.CA;
+
+public sealed class VaultSettingsTests
+{
+    private static readonly VaultConfig OfFiles = new()
+    {
+        Address = "https://vault",
+        AuthMethod = Jwt("path", "/run/jwt"),
+        CertFile = "/cert",
+        KeyFile = "/key",
+    };
+
+    [Theory]
+    [InlineData("Token", "", "must provide a Vault token or configure a Vault auth method")]
+    [InlineData("RootPKIPath", "", "must provide a valid path to a root PKI backend")]
+    [InlineData("IntermediatePKIPath", "a/../sys", "must provide a valid path for the intermediate PKI backend")]
+    [InlineData("IntermediatePKIPath", "/root/", "must be different mounts")]
+    [InlineData("Address", "file:///etc", "not an HTTP or HTTPS URL")]
+    [InlineData("LeafCertTTL", "1m", "leaf cert TTL must be greater or equal than 1h0m0s")]
+    public void Setting_that_cannot_work_is_refused(string key, string value, string fault) =>
+        Assert.EndsWith(fault, ProviderSettings.Of(With(key, value)).Error?.Text, StringComparison.Ordinal);
+
+    [Fact]
+    public void Size_of_the_key_cannot_change_under_the_same_root() =>
+        Assert.Equal(
+            (true, false),
+            (
+                ProviderSettings.FaultOfChange(With("PrivateKeyBits", "384"), With("PrivateKeyBits", "521"))
+                    is not null,
+                ProviderSettings.FaultOfChange(With("PrivateKeyBits", "384"), With("RootPKIPath", "other")) is not null
+            )
+        );
+
+    [Fact]
+    public void Files_are_used_only_as_the_server_itself_names_them()
+    {
+        Assert.Null(VaultSettings.DenialOf(OfFiles with { AuthMethod = Jwt("path", "/run/jwt") }, OfFiles));
+        Assert.Null(VaultSettings.DenialOf(new VaultConfig { AuthMethod = Jwt("jwt", "a.b.c") }, ofFiles: null));
+        Assert.All(
+            [
+                OfFiles with
+                {
+                    Address = "https://attacker",
+                },
+                OfFiles with
+                {
+                    Address = "https://attacker",
+                    AuthMethod = null,
+                },
+                OfFiles with
+                {
+                    AuthMethod = Jwt("path", "/etc/shadow"),
+                },
+                OfFiles with
+                {
+                    KeyFile = "/other",
+                },
+            ],
+            static settings => Assert.NotNull(VaultSettings.DenialOf(settings, OfFiles))
+        );
+    }
+
+    private static VaultAuthMethod Jwt(string key, string value) =>
+        new()
+        {
+            Type = "jwt",
+            Params = new SortedList<string, object?> { [key] = value },
+        };
+
+    private static CAConfiguration With(string key, string value) =>
+        new()
+        {
+            Provider = "vault",
+            Config = new SortedList<string, object?>
+            {
+                ["Token"] = "t",
+                ["RootPKIPath"] = "root",
+                ["IntermediatePKIPath"] = "leaves",
+                [key] = value,
+            },
+        };
+}

@@ -1,0 +1,240 @@
+using Praetor.Foundation.Network;
+using Praetor.Foundation.Storage;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Signing;
+using Praetor.TestKit.Simulation;
+using Xunit;
+using static Praetor.Server.Tests.CA.TestCAs;
+
+namespace Praetor.Server.Tests.CA;
+
+/// <summary>One server that begins with the built-in provider, and a simulated Vault, in simulated time.</summary>
+public sealed class VaultTests
+{
+    private static readonly (string, object?) Token = ("Token", SimulatedVault.RootToken);
+
+    private readonly SimWorld _world = new(1);
+    private readonly SimulatedVault _vault;
+
+    public VaultTests() => _vault = new SimulatedVault(Issuer, _world);
+
+    [Fact]
+    public void Leaves_are_valid_under_the_old_root_after_a_change_to_Vault_and_back() =>
+        Run(async server =>
+        {
+            foreach (var next in new[] { Vault(Token), Config() })
+            {
+                var old = await ActiveAsync(server);
+                await server.CallAsync(CAMethods.ConfigurationSet, Set(next));
+                var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
+                Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
+                Assert.NotEqual(old.ID, active.ID);
+            }
+
+            Assert.Equal(["root"], _vault.Mounts);
+        });
+
+    [Fact]
+    public void Leaf_that_Vault_signs_during_a_rotation_is_signed_again_under_the_new_root() =>
+        Run(async server =>
+        {
+            await ChangeAsync(server, Vault(Token));
+            var request = RequestFor("spiffe://unknown/agent/client/dc/dc1/id/a");
+            // The leader has looked at Vault by then, so only the signing is held.
+            await PassAsync(minutes: 0.1);
+            var held = new TaskCompletionSource();
+            server.Web.Released = held.Task;
+            var signing = server.CallAsync(CAMethods.Sign, request);
+            await PassAsync(minutes: 0.1);
+            server.Web.Released = Task.CompletedTask;
+
+            var root = await ChangeAsync(server, Vault(Token, ("RootPKIPath", "next")));
+            held.SetResult();
+
+            Assert.Null(FaultOf(await signing, root));
+        });
+
+    [Fact]
+    public void Other_change_keeps_the_intermediate() =>
+        Run(async server =>
+        {
+            var before = await ChangeAsync(server, Vault(Token));
+            var after = await ChangeAsync(server, Vault(Token, ("LeafCertTTL", "2h")));
+            Assert.Equal(before.ModifyIndex, after.ModifyIndex);
+        });
+
+    [Fact]
+    public void Intermediate_is_renewed_after_half_its_life_and_the_cross_signed_root_stays() =>
+        Run(async server =>
+        {
+            var old = await ActiveAsync(server);
+            var first = await ChangeAsync(server, Vault(Token, ("IntermediateCertTTL", "10m"), ("SkipValidate", true)));
+            await PassAsync(minutes: 4);
+            Assert.Equal(first.SigningKeyID, (await ActiveAsync(server)).SigningKeyID);
+
+            await PassAsync(minutes: 3);
+            Assert.NotEqual(first.SigningKeyID, (await ActiveAsync(server)).SigningKeyID);
+            Assert.Null(FaultOf((await SignAsync(server)).Value, old));
+        });
+
+    [Fact]
+    public void Replaced_root_is_dropped_after_two_lifetimes_of_a_leaf() =>
+        Run(async server =>
+        {
+            await ChangeAsync(server, Config(("PrivateKeyBits", 384L), ("LeafCertTTL", "40m"), ("SkipValidate", true)));
+            foreach (var count in (int[])[2, 1])
+            {
+                await PassAsync(minutes: 61);
+                Assert.Equal(count, (await server.CallAsync(CAMethods.Roots, new DCSpecificRequest())).Roots?.Count);
+            }
+        });
+
+    [Fact]
+    public void Lost_intermediate_is_replaced_and_a_lost_root_is_left_to_the_operator() =>
+        Run(async server =>
+        {
+            var root = await ChangeAsync(server, Vault(Token));
+            _vault.Lose("leaves");
+            await PassAsync(minutes: 2);
+            Assert.Null(FaultOf((await SignAsync(server)).Value, root));
+
+            _vault.Lose("root");
+            await PassAsync(minutes: 2);
+            var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Token)));
+            Assert.StartsWith("Vault cannot cross-sign", refused.Error?.Text, StringComparison.Ordinal);
+            Assert.Equal(root.ID, (await ActiveAsync(server)).ID);
+            Assert.NotEqual(
+                root.ID,
+                (await ChangeAsync(server, Vault(Token) with { ForceWithoutCrossSigning = true })).ID
+            );
+        });
+
+    [Fact]
+    public void Leaf_with_other_names_than_the_checked_ones_is_not_handed_out() =>
+        Run(async server =>
+        {
+            var root = await ChangeAsync(server, Vault(Token));
+            var request = RequestFor("spiffe://unknown/agent/client/dc/dc1/id/a");
+            var leaf = await server.CallAsync(CAMethods.Sign, request);
+            Assert.Contains(
+                root.ExternalTrustDomain,
+                Issuer.DetailsOf(leaf.CertPEM).Names.Uris[0],
+                StringComparison.Ordinal
+            );
+
+            _vault.CopiesNames = true;
+            Assert.Contains(
+                "differ from the requested names",
+                (await server.TryAsync(CAMethods.Sign, request)).Error?.Text,
+                StringComparison.Ordinal
+            );
+        });
+
+    [Fact]
+    public void Token_is_renewed_and_replaced_before_it_ends() =>
+        Run(async server =>
+        {
+            await ChangeAsync(server, Vault(Method("userpass", ("username", "u"), ("password", "p"))));
+            await PassAsync(minutes: 15);
+            Assert.Null((await SignAsync(server)).Error);
+            Assert.Equal((0, 2), (_vault.Refusals, _vault.Logins.Count));
+            Assert.Equal("""auth/userpass/login/u {"password":"p","username":"u"}""", _vault.Logins[0]);
+        });
+
+    [Fact]
+    public void Error_does_not_contain_the_token() =>
+        Run(async server =>
+            Assert.Equal(
+                "Vault request failed: GET /v1/leaves/ca/pem with status 403: permission denied to <token>",
+                (await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(("Token", "s3cret"))))).Error?.Text
+            )
+        );
+
+    [Theory]
+    [InlineData("kubernetes")]
+    [InlineData("gcp")]
+    [InlineData("aws")]
+    public void Credential_of_the_machine_is_not_used_for_a_configuration_from_the_API(string type) =>
+        Run(async server =>
+        {
+            var refused = await server.TryAsync(CAMethods.ConfigurationSet, Set(Vault(Method(type, ("role", "r")))));
+            Assert.Contains("connect.ca_config", refused.Error?.Text, StringComparison.Ordinal);
+            Assert.Empty(server.Web.Requests);
+        });
+
+    [Theory]
+    [InlineData("gcp", """auth/gcp/login {"jwt":"of-google","role":"r"}""")]
+    [InlineData(
+        "azure",
+        """auth/azure/login {"jwt":"of-azure","resource_group_name":"g","role":"r","subscription_id":"s","vm_name":"vm","vmss_name":""}"""
+    )]
+    public void Identity_of_the_machine_logs_in_where_the_files_of_the_server_say_so(string type, string login)
+    {
+        var vault = Vault(Method(type, ("role", "r"), ("resource", "https://vault")));
+        Run(
+            async server =>
+            {
+                await ChangeAsync(server, vault);
+                Assert.Equal([login], _vault.Logins);
+            },
+            vault with
+            {
+                Provider = "consul",
+            }
+        );
+    }
+
+    private static CAConfiguration Vault(params (string, object?)[] settings) =>
+        Config([
+            .. settings.UnionBy(
+                [("Address", "http://vault:8200"), ("RootPKIPath", "root"), ("IntermediatePKIPath", "leaves/")],
+                static it => it.Item1
+            ),
+        ]) with
+        {
+            Provider = "vault",
+        };
+
+    private static (string, object?) Method(string type, params (string Key, object? Value)[] parameters) =>
+        ("AuthMethod", new Dictionary<string, object?> { ["Type"] = type, ["Params"] = parameters.ToDictionary() });
+
+    private static async Task<CARoot> ChangeAsync(RunningServer server, CAConfiguration next)
+    {
+        await server.CallAsync(CAMethods.ConfigurationSet, Set(next));
+        return await ActiveAsync(server);
+    }
+
+    private Task PassAsync(double minutes) => Task.Delay(TimeSpan.FromMinutes(minutes), _world);
+
+    private WebReply Answer(WebCall call) =>
+        call.Url.Host switch
+        {
+            "metadata.google.internal" => new(200, [.. "of-google"u8]),
+            "169.254.169.254" => new(
+                200,
+                [
+                    .. """{"access_token":"of-azure","compute":{"name":"vm","resourceGroupName":"g","subscriptionId":"s"}}"""u8,
+                ]
+            ),
+            _ => _vault.Answer(call),
+        };
+
+    private void Run(Func<RunningServer, Task> test, CAConfiguration? ofFiles = null) =>
+        _world.Run(
+            async () =>
+            {
+                var settings = RunningServer.Settings with
+                {
+                    CA = ofFiles ?? Config(),
+                    CoordinatePeriod = TimeSpan.FromHours(1),
+                };
+                await using var server = await RunningServer.StartAsync(_world, new MemoryDisk(), settings);
+                server.Web.Answer = Answer;
+                await server.AwaitFirstRoundAsync();
+                await test(server);
+            },
+            TimeSpan.FromDays(1)
+        );
+}
