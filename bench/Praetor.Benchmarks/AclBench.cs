@@ -7,7 +7,8 @@ using Praetor.Server.Tests.Running;
 namespace Praetor.Benchmarks;
 
 /// <summary>
-/// What access control adds to the read of a key in a whole server, without HTTP. The cases alternate in short rounds, and the median counts.
+/// What access control adds to the read of a key in a whole server, without HTTP. The cases alternate in short rounds,
+/// and the median counts.
 /// </summary>
 internal static class AclBench
 {
@@ -52,7 +53,10 @@ internal static class AclBench
         }
     }
 
-    /// <summary>Creates as many policies of five rules, and tokens, each with another 20 of the policies. Returns a request for each token.</summary>
+    /// <summary>
+    /// Creates as many policies of five rules, and tokens, each with another 20 of the policies. Returns a request for
+    /// each token.
+    /// </summary>
     private static async Task<KeyRequest[]> FillAsync(RunningServer server, int count)
     {
         for (var at = 0; at < count; at++)

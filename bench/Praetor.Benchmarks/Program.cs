@@ -1,8 +1,8 @@
 using Praetor.Benchmarks;
 using Praetor.Benchmarks.State;
 
-// dotnet run -c Release --project bench/Praetor.Benchmarks -- raft [--folder DIR] [--callers N] [--bytes N] [--seconds N]
-// dotnet run -c Release --project bench/Praetor.Benchmarks -- acl | state-memory | state-watchers | state-speed
+// dotnet run -c Release --project bench/Praetor.Benchmarks -- raft [--folder DIR] [--callers N] [--bytes N] [--seconds
+// N] dotnet run -c Release --project bench/Praetor.Benchmarks -- acl | state-memory | state-watchers | state-speed
 switch (args)
 {
     case ["raft", .. var options]:

@@ -4,8 +4,8 @@ using System.Net.Sockets;
 namespace Praetor.Floor;
 
 /// <summary>
-/// Answers each datagram with the same bytes under the ID of the question: what a DNS server cannot do without. One socket and one
-/// blocking thread a core, as the agent has.
+/// Answers each datagram with the same bytes under the ID of the question: what a DNS server cannot do without. One
+/// socket and one blocking thread a core, as the agent has.
 /// </summary>
 internal static class DatagramFloor
 {

@@ -2,7 +2,9 @@ using System.Collections.Concurrent;
 
 namespace Praetor.Floor;
 
-/// <summary>The least that a durable log does: one thread appends what has queued and syncs once for all of it.</summary>
+/// <summary>
+/// The least that a durable log does: one thread appends what has queued and syncs once for all of it.
+/// </summary>
 internal sealed class GroupedLog : IDisposable
 {
     private readonly BlockingCollection<(byte[] Entry, TaskCompletionSource Durable)> _queue = new(4096);

@@ -7,13 +7,13 @@ using Microsoft.Extensions.Logging;
 using Praetor.Floor;
 
 // The floors beside which the agent is measured: the same Kestrel on the same machine, that answers the same bytes and
-// does nothing else. `get` is the floor of a read, `put` adds what a write cannot do without: the bytes of the log entry
-// on the disk, synced for all requests that wait.
+// does nothing else. `get` is the floor of a read, `put` adds what a write cannot do without: the bytes of the log
+// entry on the disk, synced for all requests that wait.
 //
 //   Praetor.Floor PORT FOLDER BYTES single|replicated
 //
-// BYTES is the size of a log entry, as docs/performance.md gives it. `replicated` writes as a group of three does. Datagrams to the same
-// port get the posted bytes too.
+// BYTES is the size of a log entry, as docs/performance.md gives it. `replicated` writes as a group of three does.
+// Datagrams to the same port get the posted bytes too.
 if (args is not [var port, var folder, var size, ("single" or "replicated") and var mode])
 {
     Console.Error.WriteLine("usage: Praetor.Floor PORT FOLDER BYTES single|replicated");
@@ -31,7 +31,8 @@ builder.WebHost.ConfigureKestrel(kestrel =>
 builder.WebHost.UseSockets(sockets => sockets.UnsafePreferInlineScheduling = true); // As the agent has it.
 var app = builder.Build();
 
-// What a read answers: the agent's own bytes, which the bench posts here first. Those who wait for them get the next ones.
+// What a read answers: the agent's own bytes, which the bench posts here first. Those who wait for them get the next
+// ones.
 var response = new byte[2];
 var posted = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
 DatagramFloor.Start(int.Parse(port, CultureInfo.InvariantCulture), () => response);

@@ -7,8 +7,14 @@ using Praetor.XdsReplay;
 
 namespace Praetor.ProxyBench;
 
-/// <summary>One server, and proxies of its catalog with a connection each: five of a service, which calls five others and one that all call.</summary>
-/// <remarks>Transparent proxies are set up as on Kubernetes: access control denies by default, each has its own token, and intentions give the upstreams.</remarks>
+/// <summary>
+/// One server, and proxies of its catalog with a connection each: five of a service, which calls five others and one
+/// that all call.
+/// </summary>
+/// <remarks>
+/// Transparent proxies are set up as on Kubernetes: access control denies by default, each has its own token, and
+/// intentions give the upstreams.
+/// </remarks>
 internal sealed class SimulatedMesh(string binary, int count, bool isTransparent) : IAsyncDisposable
 {
     private const int Instances = 5;

@@ -6,8 +6,9 @@ namespace Aspire.Hosting;
 public static class PraetorBuilderExtensions
 {
     /// <summary>
-    /// Runs <c>praetor agent -dev</c> from this package, with its state in memory and a link to its console. It is healthy when it has a leader
-    /// (<c>GET /v1/catalog/nodes</c>). A published application gets no agent, but a parameter for the connection string.
+    /// Runs <c>praetor agent -dev</c> from this package, with its state in memory and a link to its console. It is
+    /// healthy when it has a leader (<c>GET /v1/catalog/nodes</c>). A published application gets no agent, but a
+    /// parameter for the connection string.
     /// </summary>
     /// <param name="builder">The application.</param>
     /// <param name="name">The name of the resource and of its connection string.</param>

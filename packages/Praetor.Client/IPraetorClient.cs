@@ -1,8 +1,8 @@
 namespace Praetor.Client;
 
 /// <summary>
-/// The HTTP API of Praetor or Consul, for any number of threads. <see cref="WatchExtensions"/> and <see cref="LockExtensions"/> build on
-/// it.
+/// The HTTP API of Praetor or Consul, for any number of threads. <see cref="WatchExtensions"/> and
+/// <see cref="LockExtensions"/> build on it.
 /// </summary>
 public interface IPraetorClient
 {

@@ -3,10 +3,15 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Praetor.Client;
 
-/// <summary>The client to create once and share. With dependency injection, call <c>AddPraetorClient</c> instead.</summary>
+/// <summary>
+/// The client to create once and share. With dependency injection, call <c>AddPraetorClient</c> instead.
+/// </summary>
 public sealed class PraetorClient : IPraetorClient, IDisposable
 {
-    /// <summary>The name of the <c>ActivitySource</c>, which has a span for each call, and of the <c>HttpClient</c> in its factory.</summary>
+    /// <summary>
+    /// The name of the <c>ActivitySource</c>, which has a span for each call, and of the <c>HttpClient</c> in its
+    /// factory.
+    /// </summary>
     public const string Name = "Praetor.Client";
 
     private readonly HttpClient? _owned;

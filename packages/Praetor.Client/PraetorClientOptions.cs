@@ -6,21 +6,31 @@ namespace Praetor.Client;
 public sealed class PraetorClientOptions
 {
     /// <summary>
-    /// The agents. When one fails the next is asked, but a write is repeated only if it was never sent. If empty: <c>CONSUL_HTTP_ADDR</c> with
-    /// <c>CONSUL_HTTP_SSL</c>, or else <c>http://127.0.0.1:8500</c>. <c>unix:///PATH</c> must be the only one.
+    /// The agents. When one fails the next is asked, but a write is repeated only if it was never sent. If empty:
+    /// <c>CONSUL_HTTP_ADDR</c> with <c>CONSUL_HTTP_SSL</c>, or else <c>http://127.0.0.1:8500</c>. <c>unix:///PATH</c>
+    /// must be the only one.
     /// </summary>
     public IList<Uri> Addresses { get; } = [];
 
-    /// <summary>The ACL token. If neither this nor the file is set: <c>CONSUL_HTTP_TOKEN_FILE</c>, or else <c>CONSUL_HTTP_TOKEN</c>.</summary>
+    /// <summary>
+    /// The ACL token. If neither this nor the file is set: <c>CONSUL_HTTP_TOKEN_FILE</c>, or else
+    /// <c>CONSUL_HTTP_TOKEN</c>.
+    /// </summary>
     public string? Token { get; set; }
 
-    /// <summary>A file with the token, which wins over <see cref="Token"/>. It is read for each call, so it may change at any time.</summary>
+    /// <summary>
+    /// A file with the token, which wins over <see cref="Token"/>. It is read for each call, so it may change at any
+    /// time.
+    /// </summary>
     public string? TokenFile { get; set; }
 
     /// <summary>The datacenter of calls that name none; null means the agent's.</summary>
     public string? Datacenter { get; set; }
 
-    /// <summary>How long one agent may take, beyond the wait of a blocking query. 15 seconds by default, since an agent waits 7 for a leader.</summary>
+    /// <summary>
+    /// How long one agent may take, beyond the wait of a blocking query. 15 seconds by default, since an agent waits 7
+    /// for a leader.
+    /// </summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
 
     /// <summary>The certificates for <c>https://</c>.</summary>

@@ -7,8 +7,14 @@ namespace Microsoft.Extensions.DependencyInjection;
 /// <summary>Adds the client to dependency injection.</summary>
 public static class PraetorClientServiceCollectionExtensions
 {
-    /// <summary>Adds <see cref="IPraetorClient"/> as a singleton, and returns the builder of its <c>HttpClient</c>. May be called repeatedly.</summary>
-    /// <remarks>The handlers of <c>ConfigureHttpClientDefaults</c> are left out: their timeouts would end blocking queries, and their retries repeat writes.</remarks>
+    /// <summary>
+    /// Adds <see cref="IPraetorClient"/> as a singleton, and returns the builder of its <c>HttpClient</c>. May be
+    /// called repeatedly.
+    /// </summary>
+    /// <remarks>
+    /// The handlers of <c>ConfigureHttpClientDefaults</c> are left out: their timeouts would end blocking queries, and
+    /// their retries repeat writes.
+    /// </remarks>
     public static IHttpClientBuilder AddPraetorClient(
         this IServiceCollection services,
         Action<PraetorClientOptions>? configure = null

@@ -2,7 +2,10 @@ using System.Net;
 
 namespace Praetor.Client;
 
-/// <summary>A call failed. If the agent answered, the message is its text. The derived types are the failures that a caller can handle.</summary>
+/// <summary>
+/// A call failed. If the agent answered, the message is its text. The derived types are the failures that a caller can
+/// handle.
+/// </summary>
 public class PraetorException(string message, Exception? innerException = null) : Exception(message, innerException)
 {
     /// <summary>The status of the agent's refusal; null if there was none.</summary>
@@ -40,7 +43,9 @@ public class PraetorException(string message, Exception? innerException = null) 
 public sealed class PraetorDeniedException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);
 
-/// <summary>The agent reaches no leader; try again later. A write during which the leader changed may have been applied.</summary>
+/// <summary>
+/// The agent reaches no leader; try again later. A write during which the leader changed may have been applied.
+/// </summary>
 public sealed class PraetorNoLeaderException(string message) : PraetorException(message);
 
 /// <summary>A transaction was rolled back, or the keys of a lock are in use for something else.</summary>

@@ -5,19 +5,30 @@ using static Praetor.Client.PraetorClientOptions;
 
 namespace Praetor.Client;
 
-/// <summary>How the client and an agent at <c>https://</c> recognize each other. The files are PEM, and are read once.</summary>
+/// <summary>
+/// How the client and an agent at <c>https://</c> recognize each other. The files are PEM, and are read once.
+/// </summary>
 public sealed class PraetorTlsOptions
 {
-    /// <summary>The only root authorities to trust; null means <c>CONSUL_CACERT</c>, or else those of the system.</summary>
+    /// <summary>
+    /// The only root authorities to trust; null means <c>CONSUL_CACERT</c>, or else those of the system.
+    /// </summary>
     public string? CaFile { get; set; }
 
-    /// <summary>The client's certificate, followed by its intermediates; null means <c>CONSUL_CLIENT_CERT</c>, or else none.</summary>
+    /// <summary>
+    /// The client's certificate, followed by its intermediates; null means <c>CONSUL_CLIENT_CERT</c>, or else none.
+    /// </summary>
     public string? CertificateFile { get; set; }
 
-    /// <summary>The key of that certificate; null means <c>CONSUL_CLIENT_KEY</c>, or else the certificate's file.</summary>
+    /// <summary>
+    /// The key of that certificate; null means <c>CONSUL_CLIENT_KEY</c>, or else the certificate's file.
+    /// </summary>
     public string? KeyFile { get; set; }
 
-    /// <summary>The name in the agent's certificate, also sent as <c>Host</c>; null means <c>CONSUL_TLS_SERVER_NAME</c>, or else the host of the address.</summary>
+    /// <summary>
+    /// The name in the agent's certificate, also sent as <c>Host</c>; null means <c>CONSUL_TLS_SERVER_NAME</c>, or else
+    /// the host of the address.
+    /// </summary>
     public string? ServerName { get; set; }
 
     internal string? ResolveServerName() => ServerName ?? Variable("CONSUL_TLS_SERVER_NAME");

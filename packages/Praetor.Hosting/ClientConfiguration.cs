@@ -5,7 +5,10 @@ namespace Praetor.Hosting;
 
 internal static class ClientConfiguration
 {
-    /// <summary>Takes from the application's configuration what its code has not set. Aspire passes the address as a connection string.</summary>
+    /// <summary>
+    /// Takes from the application's configuration what its code has not set. Aspire passes the address as a connection
+    /// string.
+    /// </summary>
     public static void Fill(PraetorClientOptions options, IConfiguration configuration)
     {
         if (

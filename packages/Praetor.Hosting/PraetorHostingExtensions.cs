@@ -6,13 +6,16 @@ using Praetor.Hosting;
 
 namespace Microsoft.Extensions.Hosting;
 
-/// <summary>Connects an application to Praetor or Consul. It starts and keeps serving while the agent is away.</summary>
+/// <summary>
+/// Connects an application to Praetor or Consul. It starts and keeps serving while the agent is away.
+/// </summary>
 public static class PraetorHostingExtensions
 {
     /// <summary>
-    /// Registers the web application as an instance of the service while it runs (<c>/v1/agent/service</c>), publishes its health checks
-    /// (<c>/v1/agent/check/update</c>), and calls <see cref="AddPraetorServiceDiscovery"/>. The options are bound to <c>Praetor:Service</c>; if they are
-    /// not valid, the start fails with an <c>OptionsValidationException</c>.
+    /// Registers the web application as an instance of the service while it runs (<c>/v1/agent/service</c>), publishes
+    /// its health checks (<c>/v1/agent/check/update</c>), and calls <see cref="AddPraetorServiceDiscovery"/>. The
+    /// options are bound to <c>Praetor:Service</c>; if they are not valid, the start fails with an
+    /// <c>OptionsValidationException</c>.
     /// </summary>
     public static IHostApplicationBuilder AddPraetor(
         this IHostApplicationBuilder builder,
@@ -48,8 +51,9 @@ public static class PraetorHostingExtensions
     }
 
     /// <summary>
-    /// Adds <c>IPraetorClient</c>, configured by the section <c>Praetor</c>, and lets every client of <c>IHttpClientFactory</c> call <c>http://SERVICE</c>. The
-    /// instances are followed in the background (<c>/v1/health/service</c>). The application is not registered.
+    /// Adds <c>IPraetorClient</c>, configured by the section <c>Praetor</c>, and lets every client of
+    /// <c>IHttpClientFactory</c> call <c>http://SERVICE</c>. The instances are followed in the background
+    /// (<c>/v1/health/service</c>). The application is not registered.
     /// </summary>
     public static IHostApplicationBuilder AddPraetorServiceDiscovery(this IHostApplicationBuilder builder)
     {

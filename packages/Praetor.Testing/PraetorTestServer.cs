@@ -4,7 +4,10 @@ using Praetor.Client;
 
 namespace Praetor.Testing;
 
-/// <summary>A real server in this process, on free ports of 127.0.0.1, with its state in memory. Any number can run side by side.</summary>
+/// <summary>
+/// A real server in this process, on free ports of 127.0.0.1, with its state in memory. Any number can run side by
+/// side.
+/// </summary>
 public sealed class PraetorTestServer : IAsyncDisposable
 {
     // Another program can take a port between its choice and the start.
@@ -49,7 +52,9 @@ public sealed class PraetorTestServer : IAsyncDisposable
         _arguments = ["-dev", "-hcl", defaults, "-hcl", options.EnableAcls ? acls : "", "-hcl", options.Configuration];
     }
 
-    /// <summary>The HTTP API, for the setting <c>Praetor:Address</c> or any client of Consul. The console is at <c>/ui</c>.</summary>
+    /// <summary>
+    /// The HTTP API, for the setting <c>Praetor:Address</c> or any client of Consul. The console is at <c>/ui</c>.
+    /// </summary>
     public Uri Address { get; }
 
     /// <summary>A client with all rights, which is disposed with the server.</summary>
@@ -61,11 +66,16 @@ public sealed class PraetorTestServer : IAsyncDisposable
     /// <summary>The server's log so far, up to a million characters.</summary>
     public string Log => _log.ToString();
 
-    /// <summary>Completes when the server has stopped. Fails with the log if it stopped by itself, as after a defect; the process continues.</summary>
+    /// <summary>
+    /// Completes when the server has stopped. Fails with the log if it stopped by itself, as after a defect; the
+    /// process continues.
+    /// </summary>
     public Task Completion { get; private set; } = Task.CompletedTask;
 
     /// <summary>Starts a server, and waits until it leads and its node is in the catalog.</summary>
-    /// <exception cref="InvalidOperationException">The configuration is not valid, a port is in use, or the server does not lead within a minute.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The configuration is not valid, a port is in use, or the server does not lead within a minute.
+    /// </exception>
     public static async Task<PraetorTestServer> StartAsync(
         PraetorTestServerOptions? options = null,
         CancellationToken cancellationToken = default

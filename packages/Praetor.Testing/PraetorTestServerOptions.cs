@@ -3,10 +3,16 @@ namespace Praetor.Testing;
 /// <summary>What a test server does differently from <c>praetor agent -dev</c>.</summary>
 public sealed class PraetorTestServerOptions
 {
-    /// <summary>More of the agent's configuration, in HCL, such as <c>datacenter = "east"</c>. DNS and gRPC are off unless it gives them ports.</summary>
+    /// <summary>
+    /// More of the agent's configuration, in HCL, such as <c>datacenter = "east"</c>. DNS and gRPC are off unless it
+    /// gives them ports.
+    /// </summary>
     public string Configuration { get; set; } = "";
 
-    /// <summary>Whether access control is on and denies by default. <see cref="PraetorTestServer.ManagementToken"/> then has all rights.</summary>
+    /// <summary>
+    /// Whether access control is on and denies by default. <see cref="PraetorTestServer.ManagementToken"/> then has all
+    /// rights.
+    /// </summary>
     public bool EnableAcls { get; set; }
 
     /// <summary>The port of the HTTP API, as for a server that replaces a stopped one; null means a free one.</summary>

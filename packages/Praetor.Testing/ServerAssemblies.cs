@@ -5,7 +5,10 @@ using System.Runtime.Loader;
 
 namespace Praetor.Testing;
 
-/// <summary>Loads the server once, apart from the test's assemblies: both may use other versions of a library, and both have a <c>Praetor.Client</c>.</summary>
+/// <summary>
+/// Loads the server once, apart from the test's assemblies: both may use other versions of a library, and both have a
+/// <c>Praetor.Client</c>.
+/// </summary>
 internal sealed class ServerAssemblies : AssemblyLoadContext
 {
     private static readonly Lazy<ServerAssemblies> Loaded = new(() => new());

@@ -3,7 +3,10 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.Packages.Tests;
 
-/// <summary>A development agent as a process: the program in <c>PRAETOR_BINARY</c>, which may be Consul, or else the server beside the tests.</summary>
+/// <summary>
+/// A development agent as a process: the program in <c>PRAETOR_BINARY</c>, which may be Consul, or else the server
+/// beside the tests.
+/// </summary>
 public sealed class AgentProcess : IAsyncLifetime
 {
     public const string RootToken = "6d1c0f3e-5a52-4b7e-9c55-0d6f3a1b2c4d";

@@ -7,7 +7,10 @@ using Yarp.ReverseProxy.Configuration;
 
 namespace Praetor.Packages.Tests;
 
-/// <summary>Starts applications and calls them. A comment such as <c>Ocelot#350</c> above a test names the public report that it comes from.</summary>
+/// <summary>
+/// Starts applications and calls them. A comment such as <c>Ocelot#350</c> above a test names the public report that it
+/// comes from.
+/// </summary>
 public abstract class ApplicationTests(AgentProcess agent) : IClassFixture<AgentProcess>
 {
     protected AgentProcess Agent => agent;

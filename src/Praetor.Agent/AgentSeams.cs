@@ -14,7 +14,9 @@ namespace Praetor.Agent;
 /// <summary>What an agent needs from outside: real in the executable, simulated in tests.</summary>
 public sealed record AgentSeams
 {
-    /// <summary>How the agent calls a server: within the process in a server agent, over the network in a client agent.</summary>
+    /// <summary>
+    /// How the agent calls a server: within the process in a server agent, over the network in a client agent.
+    /// </summary>
     public required IServerLink Server { get; init; }
 
     /// <summary>Resolves the tokens of requests. The caller owns and runs it.</summary>
@@ -29,7 +31,9 @@ public sealed record AgentSeams
     /// <summary>One probe for each supported check type, besides TTL and alias checks, which need none.</summary>
     public required IReadOnlyList<ICheckProbe> Probes { get; init; }
 
-    /// <summary>How many file descriptors the process may have, which limits the probes under way; null for no limit.</summary>
+    /// <summary>
+    /// How many file descriptors the process may have, which limits the probes under way; null for no limit.
+    /// </summary>
     public int? OpenFilesMax { get; init; }
 
     /// <summary>Runs the commands of <c>consul exec</c>.</summary>

@@ -208,7 +208,9 @@ public sealed class LocalAgent
         }
     }
 
-    /// <summary>Starts probing, and ending TTLs. Called when the agent's own ports listen, since a check may probe one of them.</summary>
+    /// <summary>
+    /// Starts probing, and ending TTLs. Called when the agent's own ports listen, since a check may probe one of them.
+    /// </summary>
     public void RunChecks(Background background, CancellationToken stopping) =>
         background.Run("checks", _runner.RunAsync, stopping);
 
@@ -235,8 +237,8 @@ public sealed class LocalAgent
     }
 
     /// <summary>
-    /// A server joined the datacenter's pool. The servers may have lost their data, and this agent may not receive the event of their
-    /// leader's election, because that was broadcast before they joined. Does not wait.
+    /// A server joined the datacenter's pool. The servers may have lost their data, and this agent may not receive the
+    /// event of their leader's election, because that was broadcast before they joined. Does not wait.
     /// </summary>
     public void ServerJoined() => _antiEntropy.CompareSoon();
 

@@ -3,7 +3,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>Which addresses the agent binds and advertises, with every template expanded and every default filled in.</summary>
+/// <summary>
+/// Which addresses the agent binds and advertises, with every template expanded and every default filled in.
+/// </summary>
 public sealed record AddressesConfig
 {
     /// <summary>The default address of gossip and RPC (<c>bind_addr</c>).</summary>
@@ -45,7 +47,9 @@ public sealed record AddressesConfig
     /// <summary>Networks that members of other datacenters may come from; all when empty.</summary>
     public required IReadOnlyList<IPNetwork> SerfWanAllowed { get; init; }
 
-    /// <summary>The node's addresses by name, <c>lan</c>, <c>wan</c> and their <c>_ipv4</c> or <c>_ipv6</c> forms among them.</summary>
+    /// <summary>
+    /// The node's addresses by name, <c>lan</c>, <c>wan</c> and their <c>_ipv4</c> or <c>_ipv6</c> forms among them.
+    /// </summary>
     public required IReadOnlyDictionary<string, string> Tagged { get; init; }
 
     /// <summary>Whether answers about nodes of other datacenters have their <c>wan</c> addresses.</summary>

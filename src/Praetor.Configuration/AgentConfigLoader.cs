@@ -9,7 +9,8 @@ namespace Praetor.Configuration;
 
 /// <summary>
 /// Loads a configuration: flags that are lists, then files in the order of the command line, then flags with one value,
-/// then <c>-hcl</c> pieces, each laid over what came before; the values of <c>auto_config</c> and then defaults fill the rest.
+/// then <c>-hcl</c> pieces, each laid over what came before; the values of <c>auto_config</c> and then defaults fill
+/// the rest.
 /// </summary>
 public static class AgentConfigLoader
 {
@@ -64,8 +65,9 @@ public static class AgentConfigLoader
     }
 
     /// <summary>
-    /// The configuration that is in effect after a reload: the loaded values of the keys that reload, and the running values of all others.
-    /// Otherwise a changed <c>node_name</c> or port would reach some parts of the agent and not its listeners and pools.
+    /// The configuration that is in effect after a reload: the loaded values of the keys that reload, and the running
+    /// values of all others. Otherwise a changed <c>node_name</c> or port would reach some parts of the agent and not
+    /// its listeners and pools.
     /// </summary>
     public static ConfigOutcome Reloaded(AgentConfig running, AgentConfig loaded, IHostNetwork network)
     {

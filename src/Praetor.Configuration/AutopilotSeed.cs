@@ -4,7 +4,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration;
 
-/// <summary>The configuration of autopilot that the first leader of a datacenter writes; operators change it later by the API.</summary>
+/// <summary>
+/// The configuration of autopilot that the first leader of a datacenter writes; operators change it later by the API.
+/// </summary>
 public sealed record AutopilotSeed
 {
     /// <summary>What applies when nothing is configured.</summary>

@@ -3,10 +3,14 @@ using Praetor.Configuration.Schema;
 
 namespace Praetor.Configuration;
 
-/// <summary>What a reload changes: the parts to which the new values are given, and the keys that need a restart.</summary>
+/// <summary>
+/// What a reload changes: the parts to which the new values are given, and the keys that need a restart.
+/// </summary>
 /// <param name="Parts">The parts that changed, each once, in the order of <see cref="ReloadPart"/>.</param>
 /// <param name="ReloadedKeys">Paths of the keys that changed and take effect now.</param>
-/// <param name="RestartKeys">Paths of the keys that changed and take effect only after a restart: worth a warning.</param>
+/// <param name="RestartKeys">
+/// Paths of the keys that changed and take effect only after a restart: worth a warning.
+/// </param>
 public sealed record ConfigDifference(
     IReadOnlyList<ReloadPart> Parts,
     IReadOnlyList<string> ReloadedKeys,
@@ -16,7 +20,9 @@ public sealed record ConfigDifference(
     /// <summary>Whether anything of the part changed.</summary>
     public bool Touches(ReloadPart part) => Parts.Contains(part);
 
-    /// <summary>Compares key by key. Setting a key to its default is no change, nor is setting one without effect.</summary>
+    /// <summary>
+    /// Compares key by key. Setting a key to its default is no change, nor is setting one without effect.
+    /// </summary>
     public static ConfigDifference Between(AgentConfig before, AgentConfig after)
     {
         List<ConfigKey> changed =

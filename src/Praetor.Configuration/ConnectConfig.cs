@@ -17,7 +17,9 @@ public sealed record ConnectConfig
     /// <summary>Whether this cluster may have peers.</summary>
     public required bool IsPeeringEnabled { get; init; }
 
-    /// <summary>The configuration of the certificate authority, which counts only while the servers have stored none.</summary>
+    /// <summary>
+    /// The configuration of the certificate authority, which counts only while the servers have stored none.
+    /// </summary>
     public required CAConfiguration CA { get; init; }
 
     /// <summary>Whether configuration entries are merged into the agent's proxies and gateways.</summary>

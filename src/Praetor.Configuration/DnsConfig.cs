@@ -13,7 +13,9 @@ public sealed record DnsConfig
     /// <summary>Let any server answer.</summary>
     public required bool AllowStale { get; init; }
 
-    /// <summary>Whether the health of services and the results of prepared queries are read from the agent's cache.</summary>
+    /// <summary>
+    /// Whether the health of services and the results of prepared queries are read from the agent's cache.
+    /// </summary>
     public required bool UseCache { get; init; }
 
     /// <summary>How old the result of a prepared query from the cache may be; 0 for any age.</summary>

@@ -18,7 +18,9 @@ public sealed record EncryptionConfig
     /// <summary>Encrypt gossip that is sent.</summary>
     public required bool VerifyOutgoing { get; init; }
 
-    /// <summary>The paths of the two keys above that the operator has set to true, and so expects encrypted gossip.</summary>
+    /// <summary>
+    /// The paths of the two keys above that the operator has set to true, and so expects encrypted gossip.
+    /// </summary>
     public required IReadOnlyList<string> VerificationKeysSet { get; init; }
 
     /// <summary>Do not keep the gossip keys in data_dir.</summary>

@@ -51,7 +51,9 @@ public sealed record HttpConfig
     /// <summary>Whether ?cached is honoured.</summary>
     public required bool UseCache { get; init; }
 
-    /// <summary>How old answers of the catalog and of health may be if the client does not say; 0 reads from the leader.</summary>
+    /// <summary>
+    /// How old answers of the catalog and of health may be if the client does not say; 0 reads from the leader.
+    /// </summary>
     public required GoDuration DiscoveryMaxStale { get; init; }
 
     internal static HttpConfig Read(ConfigReader read) =>

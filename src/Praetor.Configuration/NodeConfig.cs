@@ -49,7 +49,9 @@ public sealed record NodeConfig
     /// <summary>Whether this server never votes, and only serves reads.</summary>
     public required bool ReadReplica { get; init; }
 
-    /// <summary>The name that checks expect in certificates if they use the agent's TLS; empty for the node name.</summary>
+    /// <summary>
+    /// The name that checks expect in certificates if they use the agent's TLS; empty for the node name.
+    /// </summary>
     public required string ServerName { get; init; }
 
     /// <summary>A server absent for longer refuses to come back; 6h or more.</summary>

@@ -6,7 +6,9 @@ public sealed class PrefixFilter
     private readonly List<(string Prefix, bool IsAllowed)> _rules = [];
     private readonly bool _allowsOthers;
 
-    /// <param name="rules">Prefixes of whole names, each after a + or a -. Others are ignored, with a warning when the agent starts.</param>
+    /// <param name="rules">
+    /// Prefixes of whole names, each after a + or a -. Others are ignored, with a warning when the agent starts.
+    /// </param>
     /// <param name="allowsOthers">Whether names that match none are reported.</param>
     /// <param name="withheld">Prefixes that must be allowed by a rule of their own.</param>
     public PrefixFilter(IReadOnlyList<string> rules, bool allowsOthers, IReadOnlyList<string> withheld)

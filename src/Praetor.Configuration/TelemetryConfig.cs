@@ -6,7 +6,9 @@ namespace Praetor.Configuration;
 /// <summary>Which metrics are reported, under which names, and to whom.</summary>
 public sealed record TelemetryConfig
 {
-    /// <summary>Has one series for each method and caller: Consul reports it only where a prefix rule allows it.</summary>
+    /// <summary>
+    /// Has one series for each method and caller: Consul reports it only where a prefix rule allows it.
+    /// </summary>
     public const string PerMethodMetric = "rpc.server.call";
 
     /// <summary>What applies when nothing is configured.</summary>
@@ -24,7 +26,9 @@ public sealed record TelemetryConfig
     /// <summary>Whether metrics are reported that no rule names.</summary>
     public required bool AllowsByDefault { get; init; }
 
-    /// <summary>How long a series without new measurements stays in the Prometheus format; the format is off if it is 0.</summary>
+    /// <summary>
+    /// How long a series without new measurements stays in the Prometheus format; the format is off if it is 0.
+    /// </summary>
     public required TimeSpan PrometheusRetention { get; init; }
 
     /// <summary>Host and port of the statsd server; empty for none.</summary>
@@ -33,7 +37,9 @@ public sealed record TelemetryConfig
     /// <summary>Host and port of the statsite server; empty for none.</summary>
     public required string StatsiteAddress { get; init; }
 
-    /// <summary>Host and port of the DogStatsD server, or <c>unix://</c> and the path of its socket; empty for none.</summary>
+    /// <summary>
+    /// Host and port of the DogStatsD server, or <c>unix://</c> and the path of its socket; empty for none.
+    /// </summary>
     public required string DogstatsdAddress { get; init; }
 
     /// <summary>Tags of everything that DogStatsD gets.</summary>
@@ -46,8 +52,8 @@ public sealed record TelemetryConfig
     public required bool MeasuresHost { get; init; }
 
     /// <summary>
-    /// Where a collector of OpenTelemetry takes metrics; null for nowhere. Consul has no key for it: it is from the variables that all programs
-    /// with OpenTelemetry read.
+    /// Where a collector of OpenTelemetry takes metrics; null for nowhere. Consul has no key for it: it is from the
+    /// variables that all programs with OpenTelemetry read.
     /// </summary>
     public Uri? OtlpAddress { get; init; }
 

@@ -17,7 +17,10 @@ public sealed record DnsSettings
     /// <summary>The agent's node: prepared queries sort by the distance from it if they say so.</summary>
     public string NodeName { get; init; } = "";
 
-    /// <summary>Whether answers about other datacenters have the addresses that are tagged for the WAN (<c>translate_wan_addrs</c>).</summary>
+    /// <summary>
+    /// Whether answers about other datacenters have the addresses that are tagged for the WAN
+    /// (<c>translate_wan_addrs</c>).
+    /// </summary>
     public bool TranslateWanAddresses { get; init; }
 
     /// <summary>The secret with which servers are asked; empty for anonymous.</summary>

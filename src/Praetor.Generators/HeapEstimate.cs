@@ -1,6 +1,9 @@
 namespace Praetor.Generators;
 
-/// <summary>Generates a record's method <c>HeapBytes</c>. No interface has it, so the executable keeps it only for records that are measured.</summary>
+/// <summary>
+/// Generates a record's method <c>HeapBytes</c>. No interface has it, so the executable keeps it only for records that
+/// are measured.
+/// </summary>
 internal static class HeapEstimate
 {
     public static void Write(SourceText text, RecordModel record)

@@ -103,8 +103,8 @@ internal static class JsonCodec
     }
 
     /// <summary>
-    /// A null empties a pointer, slice or map, and leaves anything else as it is. A duration that Consul's own decoders read
-    /// decides for itself.
+    /// A null empties a pointer, slice or map, and leaves anything else as it is. A duration that Consul's own decoders
+    /// read decides for itself.
     /// </summary>
     private static bool KeepsOnNull(FieldModel field) =>
         !field.Type.IsNullable
@@ -135,8 +135,8 @@ internal static class JsonCodec
     private static string NameOf(TypeModel type) => type.Name.TrimEnd('?');
 
     /// <summary>
-    /// What errors call a member. Where Consul decodes a type by a method of its own, the members are those of an embedded
-    /// <c>Alias</c>, and the further names are members beside it.
+    /// What errors call a member. Where Consul decodes a type by a method of its own, the members are those of an
+    /// embedded <c>Alias</c>, and the further names are members beside it.
     /// </summary>
     private static string PathOf(RecordModel record, FieldModel field, string name) =>
         !record.DecodesItself ? field.WireName

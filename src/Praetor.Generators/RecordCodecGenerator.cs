@@ -5,8 +5,9 @@ namespace Praetor.Generators;
 
 /// <summary>
 /// Writes the msgpack form, the JSON form and the comparison of every partial record that carries
-/// <c>[WireRecord]</c> or <c>[JsonRecord]</c>, and the fields for filter expressions and for lenient decoding if it carries
-/// <c>[FilterRecord]</c> or <c>[ShapedRecord]</c> too, so that none of this is written by hand and none uses reflection.
+/// <c>[WireRecord]</c> or <c>[JsonRecord]</c>, and the fields for filter expressions and for lenient decoding if it
+/// carries <c>[FilterRecord]</c> or <c>[ShapedRecord]</c> too, so that none of this is written by hand and none uses
+/// reflection.
 /// </summary>
 /// <remarks>
 /// A record is read by a private constructor: it alone may set init-only properties after the initializers ran,

@@ -22,7 +22,9 @@ internal sealed record RecordModel(
 /// <summary>One property of a record, its own or a base record's.</summary>
 internal sealed record FieldModel(string Property, string WireName, TypeModel Type, WireRules Wire, JsonRules Json)
 {
-    /// <summary>The property of the containing record that holds this one, if its members stand among the record's own.</summary>
+    /// <summary>
+    /// The property of the containing record that holds this one, if its members stand among the record's own.
+    /// </summary>
     public string Owner { get; init; } = "";
 
     /// <summary>The name that JSON is written with, where its case differs from that in msgpack.</summary>

@@ -37,7 +37,9 @@ internal static class RecordReading
         );
     }
 
-    /// <summary>The members of the JSON object: the fields, and instead of one that is inlined those of its record.</summary>
+    /// <summary>
+    /// The members of the JSON object: the fields, and instead of one that is inlined those of its record.
+    /// </summary>
     private static IEnumerable<FieldModel> JsonFields(INamedTypeSymbol record)
     {
         foreach (var property in Properties(record))

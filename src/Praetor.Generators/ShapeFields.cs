@@ -1,6 +1,8 @@
 namespace Praetor.Generators;
 
-/// <summary>Writes <c>Shape</c>: the fields with their types, by which a record is read from configuration files.</summary>
+/// <summary>
+/// Writes <c>Shape</c>: the fields with their types, by which a record is read from configuration files.
+/// </summary>
 internal static class ShapeFields
 {
     private const string Shape = "global::Praetor.Foundation.Decoding.RecordShape";

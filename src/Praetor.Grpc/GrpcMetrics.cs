@@ -2,7 +2,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Grpc;
 
-/// <summary>Counts gRPC calls of one side: those that a server answers, or those that a client makes. From any thread.</summary>
+/// <summary>
+/// Counts gRPC calls of one side: those that a server answers, or those that a client makes. From any thread.
+/// </summary>
 internal sealed class GrpcMetrics : IDisposable
 {
     private readonly Meter _meter;

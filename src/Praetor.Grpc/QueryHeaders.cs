@@ -5,7 +5,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc;
 
-/// <summary>The headers in which a blocking query over gRPC has its options, and its reply the index and freshness.</summary>
+/// <summary>
+/// The headers in which a blocking query over gRPC has its options, and its reply the index and freshness.
+/// </summary>
 internal static class QueryHeaders
 {
     private const string MinIndex = "min-query-index";
@@ -35,7 +37,9 @@ internal static class QueryHeaders
         return headers;
     }
 
-    /// <summary>The query with the token and the options of the call. An option that cannot be read is not set.</summary>
+    /// <summary>
+    /// The query with the token and the options of the call. An option that cannot be read is not set.
+    /// </summary>
     public static TQuery With<TQuery>(this TQuery query, ServerCallContext call)
         where TQuery : QueryOptions
     {
@@ -61,8 +65,8 @@ internal static class QueryHeaders
         };
 
     /// <summary>
-    /// The reply with what its headers say. A follower of Consul that forwards a call drops them: the reply then keeps the index that
-    /// its message has, and comes from a leader.
+    /// The reply with what its headers say. A follower of Consul that forwards a call drops them: the reply then keeps
+    /// the index that its message has, and comes from a leader.
     /// </summary>
     public static TReply With<TReply>(this TReply reply, Metadata headers)
         where TReply : QueryMeta =>

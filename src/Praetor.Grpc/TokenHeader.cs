@@ -13,12 +13,15 @@ public static class TokenHeader
     private const int LengthMax = 4096;
 
     /// <summary>The secret that the caller sent; empty for none.</summary>
-    /// <remarks>Not from <see cref="ServerCallContext.RequestHeaders"/>, which throws if any other header is malformed.</remarks>
+    /// <remarks>
+    /// Not from <see cref="ServerCallContext.RequestHeaders"/>, which throws if any other header is malformed.
+    /// </remarks>
     public static string Token(this ServerCallContext call) => call.GetHttpContext().Request.Headers[Name].ToString();
 
     /// <summary>
-    /// The headers of a call with this secret. One that no header can carry is replaced by a text that is no secret either: the call would
-    /// fail like one whose connection broke, and any client could make its agent change the server.
+    /// The headers of a call with this secret. One that no header can carry is replaced by a text that is no secret
+    /// either: the call would fail like one whose connection broke, and any client could make its agent change the
+    /// server.
     /// </summary>
     public static Metadata Of(string token) =>
         token.Length == 0 ? []

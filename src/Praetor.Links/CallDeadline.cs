@@ -5,7 +5,9 @@ namespace Praetor.Links;
 /// <summary>Limits how long a caller waits for the answer of a server.</summary>
 public static class CallDeadline
 {
-    /// <summary>The call's result, or an error if it takes too long. Only the caller's own cancellation throws.</summary>
+    /// <summary>
+    /// The call's result, or an error if it takes too long. Only the caller's own cancellation throws.
+    /// </summary>
     public static async ValueTask<RpcResult<TReply>> RunAsync<TReply>(
         Func<CancellationToken, ValueTask<RpcResult<TReply>>> call,
         TimeSpan timeout,

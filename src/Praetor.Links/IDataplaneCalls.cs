@@ -5,9 +5,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Links;
 
 /// <summary>
-/// What a server answers to clients that have no agent, such as consul-dataplane. Any server answers from its own state, as for a stale read. Each
-/// call counts as one read for the request limits. A stream gives the present value at once and then each change; its last item is an error: the
-/// token is gone, or the server stops.
+/// What a server answers to clients that have no agent, such as consul-dataplane. Any server answers from its own
+/// state, as for a stale read. Each call counts as one read for the request limits. A stream gives the present value at
+/// once and then each change; its last item is an error: the token is gone, or the server stops.
 /// </summary>
 public interface IDataplaneCalls
 {
@@ -17,13 +17,17 @@ public interface IDataplaneCalls
     /// <summary>The roots of the mesh, for any token but the anonymous one. Waits while there are none yet.</summary>
     IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(string token, CancellationToken cancellationToken);
 
-    /// <summary>The servers of this datacenter that can take calls, by ID, for any token but the anonymous one.</summary>
+    /// <summary>
+    /// The servers of this datacenter that can take calls, by ID, for any token but the anonymous one.
+    /// </summary>
     IAsyncEnumerable<RpcResult<IReadOnlyList<ReadyServer>>> WatchServersAsync(
         string token,
         CancellationToken cancellationToken
     );
 
-    /// <summary>An instance of the catalog with the central configuration merged in. Needs <c>service:read</c> on it.</summary>
+    /// <summary>
+    /// An instance of the catalog with the central configuration merged in. Needs <c>service:read</c> on it.
+    /// </summary>
     /// <param name="instance">The node's name or ID, and the instance's ID.</param>
     ValueTask<RpcResult<CatalogProxy>> FindProxyAsync(
         string token,
@@ -32,7 +36,9 @@ public interface IDataplaneCalls
     );
 }
 
-/// <summary>A server that dataplanes may connect to. The addresses have no port: the client is configured with it.</summary>
+/// <summary>
+/// A server that dataplanes may connect to. The addresses have no port: the client is configured with it.
+/// </summary>
 public sealed record ReadyServer
 {
     public required string Id { get; init; }

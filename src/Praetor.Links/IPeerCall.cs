@@ -4,8 +4,8 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// One side of the stream between two peers. Messages arrive in order and once. One reader and one writer at a time; a token that is cancelled
-/// during a call may break the stream.
+/// One side of the stream between two peers. Messages arrive in order and once. One reader and one writer at a time; a
+/// token that is cancelled during a call may break the stream.
 /// </summary>
 public interface IPeerCall
 {
@@ -13,7 +13,9 @@ public interface IPeerCall
     ValueTask<PeerMessage> ReadAsync(CancellationToken cancellationToken);
 
     /// <summary>Sends a message, and waits while the other side does not read.</summary>
-    /// <returns>Null if it was sent; else <see cref="PeerLimits.TooLong"/>, or why the stream takes no more messages.</returns>
+    /// <returns>
+    /// Null if it was sent; else <see cref="PeerLimits.TooLong"/>, or why the stream takes no more messages.
+    /// </returns>
     ValueTask<CallStatus?> SendAsync(PeerMessage message, CancellationToken cancellationToken);
 }
 

@@ -4,8 +4,9 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// Calls the servers of a peer, each call on a connection of its own. A server that cannot be reached, or whose certificate is refused, is the
-/// status <see cref="CallCode.Unavailable"/> with the reason; no method throws but for its token. From any thread.
+/// Calls the servers of a peer, each call on a connection of its own. A server that cannot be reached, or whose
+/// certificate is refused, is the status <see cref="CallCode.Unavailable"/> with the reason; no method throws but for
+/// its token. From any thread.
 /// </summary>
 public interface IPeerDialer
 {
@@ -18,7 +19,9 @@ public interface IPeerDialer
         CancellationToken cancellationToken
     );
 
-    /// <summary>Begins to open a stream, and does not wait. If that fails, the stream's first message is its end.</summary>
+    /// <summary>
+    /// Begins to open a stream, and does not wait. If that fails, the stream's first message is its end.
+    /// </summary>
     IDialedCall Open(PeerTarget target);
 }
 

@@ -7,7 +7,8 @@ namespace Praetor.Links;
 public interface ISubscriptions
 {
     /// <summary>
-    /// Delivers events until the caller cancels, or until a <see cref="SubscriptionEnd"/>. Without an event for the caller, it waits.
+    /// Delivers events until the caller cancels, or until a <see cref="SubscriptionEnd"/>. Without an event for the
+    /// caller, it waits.
     /// </summary>
     IAsyncEnumerable<SubscriptionEvent> SubscribeAsync(SubscribeRequest request, CancellationToken cancellationToken);
 }

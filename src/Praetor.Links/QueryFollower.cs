@@ -10,24 +10,30 @@ namespace Praetor.Links;
 public delegate ValueTask<RpcResult<ulong>> FollowedQuery(ulong index, CancellationToken cancellationToken);
 
 /// <summary>
-/// Repeats a blocking query, so that its caller gets each new answer. It decides which index the next query waits for, and how long to pause
-/// before that query. Each run keeps its own state.
+/// Repeats a blocking query, so that its caller gets each new answer. It decides which index the next query waits for,
+/// and how long to pause before that query. Each run keeps its own state.
 /// </summary>
 /// <param name="retries">The pauses after errors.</param>
-/// <param name="jitter">Varies those pauses: all followers lose a server at the same moment. Null keeps them exact.</param>
+/// <param name="jitter">
+/// Varies those pauses: all followers lose a server at the same moment. Null keeps them exact.
+/// </param>
 /// <param name="time">The clock.</param>
 public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider time)
 {
-    // Between the beginnings of two queries if the first brought no news. A server that stops answers waiting queries at once, and would be
-    // asked again without end; in the process of that server, the loop would keep it from stopping.
+    // Between the beginnings of two queries if the first brought no news. A server that stops answers waiting queries
+    // at once, and would be asked again without end; in the process of that server, the loop would keep it from
+    // stopping.
     private static readonly TimeSpan UnchangedInterval = TimeSpan.FromSeconds(1);
 
-    /// <summary>Limits how often it asks when the answer changes all the time; read before each query. By default there is no limit.</summary>
+    /// <summary>
+    /// Limits how often it asks when the answer changes all the time; read before each query. By default there is no
+    /// limit.
+    /// </summary>
     public Func<QueryRate> Rate { get; init; } = static () => default;
 
     /// <summary>
-    /// Read after an error: a task that completes when its cause may be gone, or null. It ends the pause, but not within its
-    /// first second.
+    /// Read after an error: a task that completes when its cause may be gone, or null. It ends the pause, but not
+    /// within its first second.
     /// </summary>
     public Func<Task?>? RetryDue { get; init; }
 
@@ -57,7 +63,8 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             {
                 failures++;
                 await BackOffAsync(failures, cancellationToken);
-                // The servers may have been rebuilt during the outage. Their indexes are lower then, and a query for the old one would block.
+                // The servers may have been rebuilt during the outage. Their indexes are lower then, and a query for
+                // the old one would block.
                 (index, pause) = (0, TimeSpan.Zero);
             }
 

@@ -8,7 +8,8 @@ public readonly record struct QueryRate(double PerSecond, int BurstMax);
 /// <summary>When a query may be repeated within its rate. Pure; not thread-safe.</summary>
 public sealed class QueryPace
 {
-    // A lower rate or a larger burst counts as these: a timer waits for 49 days at most, and their product must fit a TimeSpan.
+    // A lower rate or a larger burst counts as these: a timer waits for 49 days at most, and their product must fit a
+    // TimeSpan.
     private const int IntervalSecondsMax = 24 * 60 * 60;
     private const int BurstMax = 1_000_000;
 

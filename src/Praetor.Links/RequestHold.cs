@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Links;
 
 /// <summary>
-/// Decides how long a request is held that found no leader or no server, and how it is repeated. One for each request, created before
-/// its first attempt.
+/// Decides how long a request is held that found no leader or no server, and how it is repeated. One for each request,
+/// created before its first attempt.
 /// </summary>
 /// <param name="request">The request; null for one that is no query.</param>
 /// <param name="time">For the durations.</param>
@@ -14,7 +14,8 @@ namespace Praetor.Links;
 /// <param name="timeout">How long a request is held (<c>performance.rpc_hold_timeout</c>).</param>
 public sealed class RequestHold(object? request, TimeProvider time, Jitter jitter, TimeSpan timeout)
 {
-    // Each pause is about a quarter of the time waited so far: an election delays a request by hardly more than it takes.
+    // Each pause is about a quarter of the time waited so far: an election delays a request by hardly more than it
+    // takes.
     private static readonly Backoff Pauses = new(TimeSpan.FromMilliseconds(15), TimeSpan.FromMilliseconds(750))
     {
         Growth = 1.25,
@@ -34,8 +35,9 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     /// <summary>After an attempt failed: whether to try again, and after which pause.</summary>
     public bool TryHold(out TimeSpan pause)
     {
-        // A blocking query waits for minutes before its leader is lost: it is held from then on. An attempt that a server has held itself
-        // takes one timeout and is no such wait, or an agent without a leader would repeat the query for ever.
+        // A blocking query waits for minutes before its leader is lost: it is held from then on. An attempt that a
+        // server has held itself takes one timeout and is no such wait, or an agent without a leader would repeat the
+        // query for ever.
         var hasWaited = _isBlocking && time.GetElapsedTime(_attemptBegan) > 2 * timeout;
         if (_failures == 0 || hasWaited)
         {
@@ -48,8 +50,9 @@ public sealed class RequestHold(object? request, TimeProvider time, Jitter jitte
     }
 
     /// <summary>
-    /// After an attempt failed: begins the hold anew if a blocking query has waited in that attempt. For a caller that knows that the attempt
-    /// met a new fault, which its duration alone does not show: a server may have held it for the old one.
+    /// After an attempt failed: begins the hold anew if a blocking query has waited in that attempt. For a caller that
+    /// knows that the attempt met a new fault, which its duration alone does not show: a server may have held it for
+    /// the old one.
     /// </summary>
     public bool TryRestart()
     {

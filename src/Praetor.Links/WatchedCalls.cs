@@ -7,19 +7,24 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Links;
 
 /// <summary>
-/// Calls a server and does not wait for its answer any longer when it is lost or another one has taken its place. A process that hangs keeps its
-/// connections open: without this its callers would wait until it continues, long after a new leader was elected.
+/// Calls a server and does not wait for its answer any longer when it is lost or another one has taken its place. A
+/// process that hangs keeps its connections open: without this its callers would wait until it continues, long after a
+/// new leader was elected.
 /// </summary>
 public static class WatchedCalls
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
-    /// <summary>As <see cref="IRemoteServers.CallAsync"/>; as after a broken connection when the server is lost.</summary>
+    /// <summary>
+    /// As <see cref="IRemoteServers.CallAsync"/>; as after a broken connection when the server is lost.
+    /// </summary>
     /// <param name="remote">Calls the server.</param>
     /// <param name="server">The server.</param>
     /// <param name="method">The method.</param>
     /// <param name="request">The request.</param>
-    /// <param name="faultOfServer">The error's text if another server is to be called by now, otherwise null. Asked every second, from any thread.</param>
+    /// <param name="faultOfServer">
+    /// The error's text if another server is to be called by now, otherwise null. Asked every second, from any thread.
+    /// </param>
     /// <param name="time">The clock.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     public static async ValueTask<RpcResult<TReply>> CallWhileCurrentAsync<TRequest, TReply>(
@@ -77,7 +82,9 @@ public static class WatchedCalls
         }
     }
 
-    /// <summary>What the caller is told when a server has failed, has left, or is unreachable. A write may have been done.</summary>
+    /// <summary>
+    /// What the caller is told when a server has failed, has left, or is unreachable. A write may have been done.
+    /// </summary>
     public static string Lost(ServerAddress server) =>
         $"lost contact with server {server.Name} at {server.Address} before it responded";
 

@@ -6,13 +6,16 @@ using Praetor.RestClient.Connecting;
 namespace Praetor.Probes;
 
 /// <summary>
-/// The probes of all check types that this machine supports. A type that is missing here is refused when it is registered.
+/// The probes of all check types that this machine supports. A type that is missing here is refused when it is
+/// registered.
 /// </summary>
 public static class CheckProbes
 {
     /// <summary>One probe of each kind.</summary>
     /// <param name="time">The clock for their time limits.</param>
-    /// <param name="agent">Gives the agent's own TLS, or null if checks do not use it. Asked for each connection.</param>
+    /// <param name="agent">
+    /// Gives the agent's own TLS, or null if checks do not use it. Asked for each connection.
+    /// </param>
     public static IReadOnlyList<ICheckProbe> All(TimeProvider time, Func<AgentTls?> agent) =>
         [
             new TcpProbe(time, agent),

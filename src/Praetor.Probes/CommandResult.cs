@@ -10,7 +10,9 @@ namespace Praetor.Probes;
 /// <param name="Output">What it wrote; without an exit code, why there is none.</param>
 internal readonly record struct CommandResult(int? ExitCode, string Output)
 {
-    /// <summary>The command ran to its end. Of an output that was too long, the note in front says how much is missing.</summary>
+    /// <summary>
+    /// The command ran to its end. Of an output that was too long, the note in front says how much is missing.
+    /// </summary>
     public static CommandResult Ended(int exitCode, TailBuffer output) =>
         new(
             exitCode,

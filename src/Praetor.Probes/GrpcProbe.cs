@@ -11,7 +11,9 @@ using ServingStatus = Grpc.Health.V1.HealthCheckResponse.Types.ServingStatus;
 
 namespace Praetor.Probes;
 
-/// <summary>Asks a server for its status by gRPC's health protocol: one call of <c>grpc.health.v1.Health/Check</c>.</summary>
+/// <summary>
+/// Asks a server for its status by gRPC's health protocol: one call of <c>grpc.health.v1.Health/Check</c>.
+/// </summary>
 /// <remarks>https://github.com/grpc/grpc/blob/master/doc/health-checking.md</remarks>
 public sealed class GrpcProbe(TimeProvider time, Func<AgentTls?> agent) : ICheckProbe
 {

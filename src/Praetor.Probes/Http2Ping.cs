@@ -4,8 +4,8 @@ using System.Globalization;
 namespace Praetor.Probes;
 
 /// <summary>
-/// The beginning of an HTTP/2 connection with one ping on it. .NET's HTTP client sends pings only to keep connections alive, and
-/// reports none, so that the few frames are encoded and decoded here.
+/// The beginning of an HTTP/2 connection with one ping on it. .NET's HTTP client sends pings only to keep connections
+/// alive, and reports none, so that the few frames are encoded and decoded here.
 /// </summary>
 /// <remarks>RFC 9113, sections 3.4 (preface), 4.1 (frames), 6.5 (settings), 6.7 (ping) and 6.8 (goaway).</remarks>
 internal static class Http2Ping

@@ -9,8 +9,8 @@ namespace Praetor.Probes;
 
 /// <summary>
 /// One request of an HTTP check: the first, or one that follows a redirect. Redirects are followed by the rules of Go's
-/// client, which Consul uses: https://pkg.go.dev/net/http#Client. The redirects of .NET's client were rejected, because it
-/// never sends <c>Authorization</c> again and does not follow a redirect from https to http.
+/// client, which Consul uses: https://pkg.go.dev/net/http#Client. The redirects of .NET's client were rejected, because
+/// it never sends <c>Authorization</c> again and does not follow a redirect from https to http.
 /// </summary>
 /// <param name="Check">The check's definition.</param>
 /// <param name="Method">The method, which a redirect may change.</param>
@@ -59,7 +59,10 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
         return null;
     }
 
-    /// <summary>The URL of a check. As in Go, a URL with a port and no host, such as <c>http://:8080/health</c>, means the local host.</summary>
+    /// <summary>
+    /// The URL of a check. As in Go, a URL with a port and no host, such as <c>http://:8080/health</c>, means the local
+    /// host.
+    /// </summary>
     public static string UrlOf(CheckType check) =>
         check.Http.Split("://", 2) is [var scheme, [':', ..] rest]
         && !rest.Split('/')[0].Contains('@', StringComparison.Ordinal)

@@ -6,8 +6,8 @@ using System.IO.Pipes;
 namespace Praetor.Probes;
 
 /// <summary>
-/// Ends the processes that a command has left in the background and that keep its output open. Once their parent has ended they are
-/// no longer its descendants, and .NET cannot start a command in a process group of its own. Linux only.
+/// Ends the processes that a command has left in the background and that keep its output open. Once their parent has
+/// ended they are no longer its descendants, and .NET cannot start a command in a process group of its own. Linux only.
 /// </summary>
 internal static class OrphanedWriters
 {
@@ -37,7 +37,10 @@ internal static class OrphanedWriters
         }
     }
 
-    /// <summary>What a descriptor refers to: both ends of a pipe are <c>pipe:[INODE]</c>. Null if the process is gone or another user's.</summary>
+    /// <summary>
+    /// What a descriptor refers to: both ends of a pipe are <c>pipe:[INODE]</c>. Null if the process is gone or another
+    /// user's.
+    /// </summary>
     private static string? TargetOf(string process, nint descriptor) =>
         new FileInfo($"{process}/fd/{descriptor}").LinkTarget;
 

@@ -30,7 +30,8 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         try
         {
             using var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
-            // Not "localhost" for an empty host: only its first address would get the datagram, which may be that of IPv6.
+            // Not "localhost" for an empty host: only its first address would get the datagram, which may be that of
+            // IPv6.
             await socket.ConnectAsync(target.Host.Length > 0 ? target.Host : "127.0.0.1", target.Port, ended.Token);
             await socket.SendAsync(new byte[] { (byte)' ' }, ended.Token);
             await socket.ReceiveAsync(new byte[1], ended.Token);

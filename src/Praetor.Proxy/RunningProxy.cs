@@ -11,8 +11,8 @@ using Praetor.Proxy.Sources;
 namespace Praetor.Proxy;
 
 /// <summary>
-/// One sidecar or gateway: its source, its tables, its ports and its connections. After each change of the listeners it compares ports and connections
-/// with them.
+/// One sidecar or gateway: its source, its tables, its ports and its connections. After each change of the listeners it
+/// compares ports and connections with them.
 /// </summary>
 internal sealed class RunningProxy : IDisposable
 {
@@ -51,7 +51,9 @@ internal sealed class RunningProxy : IDisposable
         loops.Run($"listeners of {Id}", token => FollowListenersAsync(loops, token), stopping);
     }
 
-    /// <summary>Opens no more ports, and has clients of HTTP/1.1 use new connections. The configuration is still followed.</summary>
+    /// <summary>
+    /// Opens no more ports, and has clients of HTTP/1.1 use new connections. The configuration is still followed.
+    /// </summary>
     public void Drain()
     {
         _isDraining = true;

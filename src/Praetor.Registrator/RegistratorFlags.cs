@@ -6,7 +6,9 @@ using Praetor.Templates;
 
 namespace Praetor.Registrator;
 
-/// <summary>The flags of <c>registrator</c>: those of gliderlabs/registrator 7.4, with <c>-network</c> and <c>-owner</c>.</summary>
+/// <summary>
+/// The flags of <c>registrator</c>: those of gliderlabs/registrator 7.4, with <c>-network</c> and <c>-owner</c>.
+/// </summary>
 /// <param name="flags">Gets the declarations.</param>
 public sealed class RegistratorFlags(GoFlagSet flags)
 {

@@ -5,7 +5,10 @@ using Praetor.Templates;
 
 namespace Praetor.Registrator;
 
-/// <summary>One run of <c>registrator</c>: connects the parts, and runs them until it is cancelled. It deregisters nothing when it ends.</summary>
+/// <summary>
+/// One run of <c>registrator</c>: connects the parts, and runs them until it is cancelled. It deregisters nothing when
+/// it ends.
+/// </summary>
 /// <param name="web">For <c>httpGet</c> in <c>-tags</c>.</param>
 /// <param name="time">The clock of all periods and time limits.</param>
 /// <param name="log">Gets each line of the log, from one thread at a time.</param>
@@ -43,7 +46,9 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
         return true;
     }
 
-    /// <summary>With a limited number of attempts, waits for the agent's first answer. Otherwise the loop does.</summary>
+    /// <summary>
+    /// With a limited number of attempts, waits for the agent's first answer. Otherwise the loop does.
+    /// </summary>
     private async Task ReachAsync(ApiClient agent, RegistratorSettings settings, CancellationToken stopping)
     {
         var writer = new AgentWriter(agent.Agent, time, log);

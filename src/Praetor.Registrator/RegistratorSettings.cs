@@ -24,10 +24,14 @@ internal sealed record RegistratorSettings
     /// <summary>The time between two lists of all containers; null for the default.</summary>
     public required TimeSpan? Resync { get; init; }
 
-    /// <summary><c>-cleanup</c>: whether services that were kept are removed at the start and with each <see cref="Resync"/>.</summary>
+    /// <summary>
+    /// <c>-cleanup</c>: whether services that were kept are removed at the start and with each <see cref="Resync"/>.
+    /// </summary>
     public required bool CleansUp { get; init; }
 
-    /// <summary>How often the first request to the agent is repeated before the process ends; negative for no end.</summary>
+    /// <summary>
+    /// How often the first request to the agent is repeated before the process ends; negative for no end.
+    /// </summary>
     public required long RetryAttempts { get; init; }
 
     public required TimeSpan RetryInterval { get; init; }

@@ -129,7 +129,10 @@ internal sealed class TagTemplate
         }
     }
 
-    /// <summary>Functions cannot wait. So httpGet ends the execution with a missing URL, and the template is executed again with its answer.</summary>
+    /// <summary>
+    /// Functions cannot wait. So httpGet ends the execution with a missing URL, and the template is executed again with
+    /// its answer.
+    /// </summary>
     private sealed class WebResponses
     {
         public Dictionary<string, string> ByUrl { get; } = [];

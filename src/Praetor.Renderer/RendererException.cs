@@ -9,7 +9,10 @@ internal enum ExitCode
     BadConfiguration = 15,
 }
 
-/// <summary>A failure that is reported to the operator by its message, and ends the process unless its template tolerates errors.</summary>
+/// <summary>
+/// A failure that is reported to the operator by its message, and ends the process unless its template tolerates
+/// errors.
+/// </summary>
 internal sealed class RendererException(string message, ExitCode code = ExitCode.Failed) : Exception(message)
 {
     public ExitCode Code { get; } = code;

@@ -8,7 +8,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Renderer;
 
-/// <summary>The command <c>template</c>, which stands in for consul-template: reads the settings, runs a render loop, and handles signals.</summary>
+/// <summary>
+/// The command <c>template</c>, which stands in for consul-template: reads the settings, runs a render loop, and
+/// handles signals.
+/// </summary>
 /// <param name="standardOutput">Not buffered: commands share it.</param>
 /// <param name="standardError">Gets the log; not buffered either.</param>
 /// <param name="time">The clock of all waits.</param>

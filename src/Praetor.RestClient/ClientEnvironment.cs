@@ -7,7 +7,9 @@ public static class ClientEnvironment
 {
     /// <summary>The settings that the environment asks for.</summary>
     /// <param name="variable">Gives a variable's value; null or empty when it is not set.</param>
-    /// <param name="warn">Receives a warning for each variable that cannot be read, with the reason; the variable is ignored.</param>
+    /// <param name="warn">
+    /// Receives a warning for each variable that cannot be read, with the reason; the variable is ignored.
+    /// </param>
     public static ClientSettings Read(Func<string, string?> variable, Action<string, string> warn)
     {
         string Text(string name, string fallback = "") => variable(name) is { Length: > 0 } text ? text : fallback;

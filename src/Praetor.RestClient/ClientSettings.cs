@@ -3,7 +3,9 @@ namespace Praetor.RestClient;
 /// <summary>The address of the agent, and the credentials for it.</summary>
 public sealed record ClientSettings
 {
-    /// <summary><c>host:port</c>, <c>http://…</c>, <c>https://…</c> (both with an optional path), or <c>unix://path</c>.</summary>
+    /// <summary>
+    /// <c>host:port</c>, <c>http://…</c>, <c>https://…</c> (both with an optional path), or <c>unix://path</c>.
+    /// </summary>
     public string Address { get; init; } = "127.0.0.1:8500";
 
     /// <summary>Whether an address without scheme is asked by TLS.</summary>
@@ -30,12 +32,14 @@ public sealed record ClientSettings
     /// <summary>How the agent's certificate is checked and which one it is shown.</summary>
     public ClientTlsSettings Tls { get; init; } = new();
 
-    /// <summary>How the headers of token and index begin. Vault and Nomad have the same kind of API, with their own names here.</summary>
+    /// <summary>
+    /// How the headers of token and index begin. Vault and Nomad have the same kind of API, with their own names here.
+    /// </summary>
     public string HeaderPrefix { get; init; } = "X-Consul-";
 
     /// <summary>
-    /// Whether any request follows one redirect to any host, as Vault's client does: a standby names the active node. Otherwise only reads
-    /// follow redirects, and only at the same server. None leads from https to http.
+    /// Whether any request follows one redirect to any host, as Vault's client does: a standby names the active node.
+    /// Otherwise only reads follow redirects, and only at the same server. None leads from https to http.
     /// </summary>
     public bool FollowsStandby { get; init; }
 

@@ -1,6 +1,8 @@
 namespace Praetor.RestClient;
 
-/// <summary>Why a file could not be read, as Go says it: scripts and people see the same words as from Consul.</summary>
+/// <summary>
+/// Why a file could not be read, as Go says it: scripts and people see the same words as from Consul.
+/// </summary>
 public static class FileFailure
 {
     /// <summary><c>open PATH: no such file or directory</c> and the like.</summary>

@@ -1,12 +1,16 @@
 namespace Praetor.RestClient;
 
-/// <summary>Finds a program as a shell does. .NET would look in the working directory first, where others may write.</summary>
+/// <summary>
+/// Finds a program as a shell does. .NET would look in the working directory first, where others may write.
+/// </summary>
 public static class ProgramPath
 {
     private const UnixFileMode Executable =
         UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
 
-    /// <summary>The name itself if it is a path, else the first program of that name in <c>PATH</c>; null if there is none.</summary>
+    /// <summary>
+    /// The name itself if it is a path, else the first program of that name in <c>PATH</c>; null if there is none.
+    /// </summary>
     public static string? Of(string name) =>
         OperatingSystem.IsWindows() ? name
         : name.Contains('/', StringComparison.Ordinal) ? Path.Combine(Environment.CurrentDirectory, name)

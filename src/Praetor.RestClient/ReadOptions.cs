@@ -53,5 +53,7 @@ public sealed record ReadOptions
 
 /// <summary>What was read, and when it last changed.</summary>
 /// <param name="Value">What was read.</param>
-/// <param name="Index">The Raft index of the last change: waiting for more goes from here. 0 where the agent gives none.</param>
+/// <param name="Index">
+/// The Raft index of the last change: waiting for more goes from here. 0 where the agent gives none.
+/// </param>
 public readonly record struct ReadResult<T>(T Value, ulong Index);

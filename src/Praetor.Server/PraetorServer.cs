@@ -98,7 +98,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <inheritdoc cref="RaftNode.UseTimes"/>
     public void UseRaftTimes(RaftOptions times) => _raft.UseTimes(times);
 
-    /// <summary>Replaces the configuration entries that the leader writes where they are missing. From any thread.</summary>
+    /// <summary>
+    /// Replaces the configuration entries that the leader writes where they are missing. From any thread.
+    /// </summary>
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
         _bootstrapEntries.Replace(entries);
@@ -171,8 +173,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Makes another server the leader if this one leads, since it is about to stop: without this, clients could not write until the others have
-    /// noticed it.
+    /// Makes another server the leader if this one leads, since it is about to stop: without this, clients could not
+    /// write until the others have noticed it.
     /// </summary>
     public async ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken)
     {
@@ -183,8 +185,8 @@ public sealed partial class PraetorServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Ends every subscription, and every blocking query with its current result, also those that another server answers, and no longer holds
-    /// requests while there is no leader: the server is about to stop.
+    /// Ends every subscription, and every blocking query with its current result, also those that another server
+    /// answers, and no longer holds requests while there is no leader: the server is about to stop.
     /// </summary>
     public void EndWaits() => _leaving.Cancel();
 
@@ -229,8 +231,8 @@ public sealed record ServerSeams
     public required ILoopThreads Threads { get; init; }
 
     /// <summary>
-    /// Returns the servers of every datacenter that are alive according to the WAN pool, this one included. May be called from any
-    /// thread; does not wait, and the list never changes.
+    /// Returns the servers of every datacenter that are alive according to the WAN pool, this one included. May be
+    /// called from any thread; does not wait, and the list never changes.
     /// </summary>
     public required Func<IReadOnlyList<ServerCoordinate>> Servers { get; init; }
 
@@ -240,7 +242,9 @@ public sealed record ServerSeams
     /// <summary>Reads the files that the configuration of Vault names; null for a server that has none.</summary>
     public IConfigFiles? Files { get; init; }
 
-    /// <summary>Signs a login with this machine's credentials of AWS, as <see cref="AwsLoginFormat"/> says; null for none.</summary>
+    /// <summary>
+    /// Signs a login with this machine's credentials of AWS, as <see cref="AwsLoginFormat"/> says; null for none.
+    /// </summary>
     public Func<AwsLoginOptions, CancellationToken, Task<string>>? AwsLogin { get; init; }
 
     /// <summary>Makes the keys and certificates of the mesh's authority.</summary>
@@ -249,11 +253,15 @@ public sealed record ServerSeams
     /// <summary>The TLS of the server port as it is now. From any thread.</summary>
     public Func<ServerTlsDetails> Tls { get; init; } = static () => new(new(), []);
 
-    /// <summary>The report of the agent in which the server runs, for the member with this name. From any thread.</summary>
+    /// <summary>
+    /// The report of the agent in which the server runs, for the member with this name. From any thread.
+    /// </summary>
     public Func<string, CancellationToken, ValueTask<RpcResult<AgentReport>>> MakeReport { get; init; } =
         static (_, _) => new(RpcError.Invalid("this server is not running inside an agent"));
 
-    /// <summary>The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.</summary>
+    /// <summary>
+    /// The key of the servers' authority in PEM, for servers that join; null if join tokens are refused.
+    /// </summary>
     public string? CAKey { get; init; }
 
     /// <summary>The last hour of the agent in which the server runs. From any thread.</summary>

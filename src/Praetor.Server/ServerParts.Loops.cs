@@ -37,7 +37,10 @@ internal sealed partial class ServerParts
             Logger = Logger<StreamSession>(),
         };
 
-    /// <summary>Creates the server's gauges. Call it only after Raft has started, because a metrics sink can read a gauge as soon as it exists.</summary>
+    /// <summary>
+    /// Creates the server's gauges. Call it only after Raft has started, because a metrics sink can read a gauge as
+    /// soon as it exists.
+    /// </summary>
     public void CreateGauges()
     {
         Metrics.Observe(_store, Quota, Raft, _seams.Lan, _autopilot, _ca);
@@ -76,7 +79,9 @@ internal sealed partial class ServerParts
     public ConfigEntryBootstrap CreateEntryBootstrap() =>
         new(_store, _proposals, _directory, _settings, Logger<ConfigEntryBootstrap>());
 
-    /// <summary>Adds all tasks of the leader. Those with rounds have their first round of a term in this order.</summary>
+    /// <summary>
+    /// Adds all tasks of the leader. Those with rounds have their first round of a term in this order.
+    /// </summary>
     public LeaderLoop CreateLeaderLoop(
         ConfigEntryBootstrap entries,
         GroupLoop group,

@@ -26,8 +26,8 @@ using Praetor.State;
 namespace Praetor.Server;
 
 /// <summary>
-/// Builds a server for <see cref="PraetorServer"/>, which starts and disposes the parts. This file has the parts that requests and loops
-/// share; the facets build the others from them, each once.
+/// Builds a server for <see cref="PraetorServer"/>, which starts and disposes the parts. This file has the parts that
+/// requests and loops share; the facets build the others from them, each once.
 /// </summary>
 internal sealed partial class ServerParts
 {

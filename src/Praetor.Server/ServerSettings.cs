@@ -34,7 +34,9 @@ public sealed record ServerSettings
     /// <summary>Access control; off by default.</summary>
     public AclSettings Acl { get; init; } = new();
 
-    /// <summary>Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.</summary>
+    /// <summary>
+    /// Whether the service mesh is on (<c>connect.enabled</c>). Without it intentions cannot be read or changed.
+    /// </summary>
     public bool IsMeshEnabled => CA is not null;
 
     /// <summary>Whether this cluster may have peers (<c>peering.enabled</c>).</summary>
@@ -46,19 +48,25 @@ public sealed record ServerSettings
     /// <summary>Where this server runs, as peers are told; null if it is not configured.</summary>
     public Locality? Locality { get; init; }
 
-    /// <summary>Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local tokens.</summary>
+    /// <summary>
+    /// Whether this datacenter stores tokens. Otherwise the primary one is asked for each, and there are no local
+    /// tokens.
+    /// </summary>
     public bool HasLocalTokens => IsPrimary || Acl.EnableTokenReplication;
 
     /// <summary>The configuration entries that a new leader writes where they are missing.</summary>
     public IReadOnlyList<ConfigEntry> BootstrapEntries { get; init; } = [];
 
     /// <summary>
-    /// How many voters this server expects before they found a group together (<c>bootstrap_expect</c>). 0 for a server that founds
-    /// a group alone (see <see cref="Consensus.Driver.RaftOptions.BootstrapConfiguration"/>) or waits until a leader adds it.
+    /// How many voters this server expects before they found a group together (<c>bootstrap_expect</c>). 0 for a server
+    /// that founds a group alone (see <see cref="Consensus.Driver.RaftOptions.BootstrapConfiguration"/>) or waits until
+    /// a leader adds it.
     /// </summary>
     public int BootstrapExpect { get; init; }
 
-    /// <summary>The configuration of autopilot that the first leader writes; operators change it later by the API.</summary>
+    /// <summary>
+    /// The configuration of autopilot that the first leader writes; operators change it later by the API.
+    /// </summary>
     public AutopilotConfig Autopilot { get; init; } =
         new()
         {
@@ -89,7 +97,9 @@ public sealed record ServerSettings
     /// <summary>The memory that the process may use. The default quota and the sizes of feeds depend on it.</summary>
     public long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
-    /// <summary>The quota of the state in bytes; 0 for <see cref="DefaultQuotaFor"/>, and negative for no quota.</summary>
+    /// <summary>
+    /// The quota of the state in bytes; 0 for <see cref="DefaultQuotaFor"/>, and negative for no quota.
+    /// </summary>
     public long StateBytesMax { get; init; }
 
     /// <summary>40% of the heap limit. A server holds two states while it restores a snapshot.</summary>
@@ -101,10 +111,14 @@ public sealed record ServerSettings
     /// <summary>The pause between two comparisons of the servers' logs; null for no comparisons.</summary>
     public TimeSpan? LogVerificationInterval { get; init; }
 
-    /// <summary>The configuration of the certificate authority that the first leader stores; null if the mesh is turned off.</summary>
+    /// <summary>
+    /// The configuration of the certificate authority that the first leader stores; null if the mesh is turned off.
+    /// </summary>
     public CAConfiguration? CA { get; init; }
 
-    /// <summary>Whether client agents get their certificates here with a token (<c>auto_encrypt.allow_tls</c>).</summary>
+    /// <summary>
+    /// Whether client agents get their certificates here with a token (<c>auto_encrypt.allow_tls</c>).
+    /// </summary>
     public bool AllowsAutoEncrypt { get; init; }
 
     /// <summary>How client agents with a JWT are answered; null if they are refused.</summary>
@@ -118,6 +132,8 @@ public sealed record ServerSettings
 
     public JournalSettings Journal { get; init; } = JournalSettings.Off;
 
-    /// <summary>Whether a request that names this datacenter must be forwarded. An empty name means the server's own.</summary>
+    /// <summary>
+    /// Whether a request that names this datacenter must be forwarded. An empty name means the server's own.
+    /// </summary>
     internal bool IsOtherDatacenter(string name) => name is { Length: > 0 } && name != Datacenter;
 }

@@ -6,13 +6,13 @@ using Praetor.State.Watches;
 namespace Praetor.State;
 
 /// <summary>
-/// The log entries that are applied and not yet published. They share one transaction of the store, so a node of a tree is copied once for
-/// all of them. Used by the loop that applies the log.
+/// The log entries that are applied and not yet published. They share one transaction of the store, so a node of a tree
+/// is copied once for all of them. Used by the loop that applies the log.
 /// </summary>
 internal sealed class EntryBatch(VersionedStore versions)
 {
-    // A batch with this many writes is published: the replay of a long log would otherwise keep every record that it replaced. The list
-    // of them stays below the size of the garbage collector's large objects.
+    // A batch with this many writes is published: the replay of a long log would otherwise keep every record that it
+    // replaced. The list of them stays below the size of the garbage collector's large objects.
     private const int WritesMax = 2000;
 
     private StoreTransaction? _writes;
@@ -63,7 +63,9 @@ internal sealed class EntryBatch(VersionedStore versions)
         _writes = null;
     }
 
-    /// <summary>Makes the kept entries visible, wakes the queries that watch their writes, and notifies the observers.</summary>
+    /// <summary>
+    /// Makes the kept entries visible, wakes the queries that watch their writes, and notifies the observers.
+    /// </summary>
     public void Publish()
     {
         Invariant.Check(_savepoint is null, "A batch is published only when no log entry is partly applied.");

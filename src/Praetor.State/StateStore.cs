@@ -23,8 +23,8 @@ public sealed class StateStore
     public int WatchCount => _versions.Watches.Count;
 
     /// <summary>
-    /// The log index at which a snapshot last replaced the content; 0 if none has. A client with a lower index may have it from the content before.
-    /// Set by the loop that applies, read from any thread.
+    /// The log index at which a snapshot last replaced the content; 0 if none has. A client with a lower index may have
+    /// it from the content before. Set by the loop that applies, read from any thread.
     /// </summary>
     public ulong ReplacedAt
     {
@@ -45,11 +45,17 @@ public sealed class StateStore
         }
     }
 
-    /// <summary>Reports each change of an instance, by service, node and ID, and each change of a configuration entry. Called before the first entry is applied.</summary>
+    /// <summary>
+    /// Reports each change of an instance, by service, node and ID, and each change of a configuration entry. Called
+    /// before the first entry is applied.
+    /// </summary>
     public void ObserveInstances(IRecordObserver<CheckServiceNode> observer) =>
         _batch.Observers.Add(Schema.Instances, observer, relatedTree: Schema.ConfigEntries.Tree);
 
-    /// <summary>Reports each change of any table. A topic of subscriptions gets a public method like <see cref="ObserveInstances"/>.</summary>
+    /// <summary>
+    /// Reports each change of any table. A topic of subscriptions gets a public method like
+    /// <see cref="ObserveInstances"/>.
+    /// </summary>
     internal void Observe<T>(Table<T> table, IRecordObserver<T> observer)
         where T : class => _batch.Observers.Add(table, observer);
 
@@ -60,10 +66,15 @@ public sealed class StateStore
     /// <param name="index">The entry's index: what it changes is marked with it.</param>
     public StateTransaction Begin(ulong index) => new(_batch, index);
 
-    /// <summary>Begins a transaction that shows what an entry would do now. It is disposed without being staged. From any thread.</summary>
+    /// <summary>
+    /// Begins a transaction that shows what an entry would do now. It is disposed without being staged. From any
+    /// thread.
+    /// </summary>
     public StateTransaction BeginTrial() => new(new EntryBatch(_versions.Copy()), index: 1);
 
-    /// <summary>Makes the transactions visible that ended with <see cref="StateTransaction.Stage"/>. From the loop that applies.</summary>
+    /// <summary>
+    /// Makes the transactions visible that ended with <see cref="StateTransaction.Stage"/>. From the loop that applies.
+    /// </summary>
     public void Publish() => _batch.Publish();
 
     /// <summary>

@@ -41,8 +41,8 @@ public sealed partial class StateTransaction : IDisposable
     public IReadOnlyList<LockDelay> LockDelays => _lockDelays;
 
     /// <summary>
-    /// Of a trial: how much it has added to the records of clients. What it has removed is not subtracted, since many entries that are
-    /// proposed together can each remove the same record.
+    /// Of a trial: how much it has added to the records of clients. What it has removed is not subtracted, since many
+    /// entries that are proposed together can each remove the same record.
     /// </summary>
     public long EnlargedBytes => _store.EnlargedBytes;
 
@@ -52,10 +52,16 @@ public sealed partial class StateTransaction : IDisposable
     /// <summary>The sessions that this transaction ended because of their checks or nodes.</summary>
     public ReadOnlySpan<Invalidation> Invalidations => CollectionsMarshal.AsSpan(_invalidations);
 
-    /// <summary>The state with what this transaction wrote so far, except for the nodes and checks of instances. Only to read while the transaction is open.</summary>
+    /// <summary>
+    /// The state with what this transaction wrote so far, except for the nodes and checks of instances. Only to read
+    /// while the transaction is open.
+    /// </summary>
     public StateView View => new(_store, _batch.Watches);
 
-    /// <summary>Keeps all writes. Later transactions see them at once, and readers at <see cref="StateStore.Publish"/> at the latest.</summary>
+    /// <summary>
+    /// Keeps all writes. Later transactions see them at once, and readers at <see cref="StateStore.Publish"/> at the
+    /// latest.
+    /// </summary>
     public void Stage()
     {
         JoinInstances();

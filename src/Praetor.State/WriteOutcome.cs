@@ -2,7 +2,9 @@ using System.Diagnostics.CodeAnalysis;
 
 namespace Praetor.State;
 
-/// <summary>How a write ended: done, not done because its condition did not hold, or refused with Consul's error text.</summary>
+/// <summary>
+/// How a write ended: done, not done because its condition did not hold, or refused with Consul's error text.
+/// </summary>
 public readonly record struct WriteOutcome
 {
     private WriteOutcome(bool isDone, string? refusal)
@@ -14,13 +16,17 @@ public readonly record struct WriteOutcome
     /// <summary>It was written, or there was nothing to write.</summary>
     public static WriteOutcome Done { get; } = new(true, null);
 
-    /// <summary>A condition of the write, such as an index or a lock, did not hold: Consul answers <c>false</c>.</summary>
+    /// <summary>
+    /// A condition of the write, such as an index or a lock, did not hold: Consul answers <c>false</c>.
+    /// </summary>
     public static WriteOutcome NotDone { get; }
 
     /// <summary>Whether it was written.</summary>
     public bool IsDone { get; }
 
-    /// <summary>Whether the request itself was wrong. The transaction must be aborted: it may have written a part.</summary>
+    /// <summary>
+    /// Whether the request itself was wrong. The transaction must be aborted: it may have written a part.
+    /// </summary>
     [MemberNotNullWhen(true, nameof(Refusal))]
     public bool IsRefused => Refusal is not null;
 

@@ -1,9 +1,9 @@
 namespace Praetor.Templates;
 
 /// <summary>
-/// A template is wrong, or its execution has failed. The message is Go's: <c>template: NAME:LINE: text</c> from parsing, and
-/// <c>template: NAME:LINE:COLUMN: executing "NAME" at &lt;EXPRESSION&gt;: text</c> from executing.
-/// A function throws it with the plain cause, and the execution adds the place.
+/// A template is wrong, or its execution has failed. The message is Go's: <c>template: NAME:LINE: text</c> from
+/// parsing, and <c>template: NAME:LINE:COLUMN: executing "NAME" at &lt;EXPRESSION&gt;: text</c> from executing. A
+/// function throws it with the plain cause, and the execution adds the place.
 /// </summary>
 /// <param name="message">What is wrong.</param>
 /// <param name="place">Where; null if a function throws it.</param>

@@ -16,8 +16,8 @@ public sealed record TemplateOptions
     public MissingKey MissingKey { get; init; }
 
     /// <summary>
-    /// How many pipelines and bodies an execution may run, each repetition counted; more are an error. It bounds the run time for a caller
-    /// that has no clock, with the same outcome on every machine. By default there is no limit.
+    /// How many pipelines and bodies an execution may run, each repetition counted; more are an error. It bounds the
+    /// run time for a caller that has no clock, with the same outcome on every machine. By default there is no limit.
     /// </summary>
     public long StepsMax { get; init; } = long.MaxValue;
 }

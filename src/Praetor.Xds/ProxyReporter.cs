@@ -6,7 +6,10 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Xds;
 
-/// <summary>Sends the states and the traffic of this agent's proxies to the leader: when they have changed, and at intervals. An agent without proxies sends nothing.</summary>
+/// <summary>
+/// Sends the states and the traffic of this agent's proxies to the leader: when they have changed, and at intervals. An
+/// agent without proxies sends nothing.
+/// </summary>
 internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, TimeProvider time, ILogger logger)
 {
     // The first notes are the rejections and the cause of a wait. The agent's own list has all.

@@ -3,7 +3,10 @@ using Praetor.Foundation.Logging;
 
 namespace Praetor.Xds;
 
-/// <summary>Logs why proxies lack something. A cause that thousands of proxies share is one line, with the first of them. From any thread.</summary>
+/// <summary>
+/// Logs why proxies lack something. A cause that thousands of proxies share is one line, with the first of them. From
+/// any thread.
+/// </summary>
 internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
 {
     // At the limit all are forgotten, and the rate bounds the lines that are repeated.

@@ -18,7 +18,9 @@ namespace Praetor.Xds;
 /// <summary>What an <see cref="XdsServer"/> needs from outside.</summary>
 public sealed record XdsSeams
 {
-    /// <summary>How many proxies and gateways the catalog has; null in a client agent, which serves only its own.</summary>
+    /// <summary>
+    /// How many proxies and gateways the catalog has; null in a client agent, which serves only its own.
+    /// </summary>
     public required Func<int>? CountProxies { get; init; }
 
     /// <summary>Whether the kernel has IPv6; Envoy refuses such addresses otherwise.</summary>
@@ -33,8 +35,8 @@ public sealed record XdsSeams
 }
 
 /// <summary>
-/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it runs no query and loads none
-/// of Envoy's messages. From any thread.
+/// Configures proxies over xDS: those of this agent, and in a server those of the catalog. Until the first stream it
+/// runs no query and loads none of Envoy's messages. From any thread.
 /// </summary>
 public sealed class XdsServer
 {
@@ -106,10 +108,15 @@ public sealed class XdsServer
     public void LimitUpdates(double perSecond) =>
         _updates = perSecond > 0 ? new TokenBucket(perSecond, burst: 1, Time) : null;
 
-    /// <summary>Releases the configuration that is kept for disconnected proxies. Connected proxies are not affected.</summary>
+    /// <summary>
+    /// Releases the configuration that is kept for disconnected proxies. Connected proxies are not affected.
+    /// </summary>
     public void DropCaches() => Kept.Clear();
 
-    /// <summary>A row for each stream, and for each proxy of this agent that has none; by node and ID. The caller applies the rights.</summary>
+    /// <summary>
+    /// A row for each stream, and for each proxy of this agent that has none; by node and ID. The caller applies the
+    /// rights.
+    /// </summary>
     public IReadOnlyList<ProxyStatus> Proxies()
     {
         var served = Streams().Select(static stream => stream.Status).OfType<ProxyStatus>().ToList();

@@ -5,7 +5,9 @@ using Praetor.State;
 
 namespace Praetor.Benchmarks.State;
 
-/// <summary>How many of the most frequent operations one thread does in a second, without log, network and encoding.</summary>
+/// <summary>
+/// How many of the most frequent operations one thread does in a second, without log, network and encoding.
+/// </summary>
 internal static class StateSpeed
 {
     private const int Keys = 200_000;

@@ -12,7 +12,9 @@ public sealed class CheckDefinition
     /// <summary>The status until the first result; critical by default.</summary>
     public CheckStatus Status { get; init; }
 
-    /// <summary>The check becomes critical after this time without <see cref="IAgentClient.UpdateCheckAsync"/>.</summary>
+    /// <summary>
+    /// The check becomes critical after this time without <see cref="IAgentClient.UpdateCheckAsync"/>.
+    /// </summary>
     public TimeSpan? Ttl { get; init; }
 
     /// <summary>The agent gets this address: 2xx passes, and 429 is a warning.</summary>
@@ -30,7 +32,9 @@ public sealed class CheckDefinition
     /// <summary>How long a probe may take; null means 10 seconds.</summary>
     public TimeSpan? Timeout { get; init; }
 
-    /// <summary>The agent removes the instance when the check was critical for this time, at least a minute; null means never.</summary>
+    /// <summary>
+    /// The agent removes the instance when the check was critical for this time, at least a minute; null means never.
+    /// </summary>
     public TimeSpan? DeregisterCriticalServiceAfter { get; init; }
 }
 

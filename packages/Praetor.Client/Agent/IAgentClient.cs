@@ -1,6 +1,8 @@
 namespace Praetor.Client;
 
-/// <summary>The services and checks of one agent. No other agent knows them, so these calls always go to the first address.</summary>
+/// <summary>
+/// The services and checks of one agent. No other agent knows them, so these calls always go to the first address.
+/// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface IAgentClient
 {
@@ -10,21 +12,27 @@ public interface IAgentClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Registers an instance, or replaces the one with its ID. <c>PUT /v1/agent/service/register</c>.</summary>
+    /// <summary>
+    /// Registers an instance, or replaces the one with its ID. <c>PUT /v1/agent/service/register</c>.
+    /// </summary>
     Task RegisterServiceAsync(
         ServiceRegistration service,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Removes an instance with its checks and its sidecar. <c>PUT /v1/agent/service/deregister/:id</c>.</summary>
+    /// <summary>
+    /// Removes an instance with its checks and its sidecar. <c>PUT /v1/agent/service/deregister/:id</c>.
+    /// </summary>
     Task DeregisterServiceAsync(
         string serviceId,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Makes an instance critical for maintenance, or ends that. <c>PUT /v1/agent/service/maintenance/:id</c>.</summary>
+    /// <summary>
+    /// Makes an instance critical for maintenance, or ends that. <c>PUT /v1/agent/service/maintenance/:id</c>.
+    /// </summary>
     Task SetMaintenanceAsync(
         string serviceId,
         bool enable,
@@ -33,7 +41,10 @@ public interface IAgentClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Adds or replaces a check of an instance, or without one of the node. It needs a name, which is its ID by default. <c>PUT /v1/agent/check/register</c>.</summary>
+    /// <summary>
+    /// Adds or replaces a check of an instance, or without one of the node. It needs a name, which is its ID by
+    /// default. <c>PUT /v1/agent/check/register</c>.
+    /// </summary>
     Task RegisterCheckAsync(
         CheckDefinition check,
         string? serviceId = null,
@@ -48,7 +59,10 @@ public interface IAgentClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Sets the result of a TTL check and starts its time again; fails if the agent does not know it. <c>PUT /v1/agent/check/update/:id</c>.</summary>
+    /// <summary>
+    /// Sets the result of a TTL check and starts its time again; fails if the agent does not know it.
+    /// <c>PUT /v1/agent/check/update/:id</c>.
+    /// </summary>
     Task UpdateCheckAsync(
         string checkId,
         CheckStatus status,

@@ -26,7 +26,9 @@ public sealed class ServiceRegistration
     /// <summary>Without checks the instance is as healthy as its node.</summary>
     public IReadOnlyList<CheckDefinition>? Checks { get; init; }
 
-    /// <summary>Unless null, a sidecar is registered too, which offers each of these services at a port of 127.0.0.1.</summary>
+    /// <summary>
+    /// Unless null, a sidecar is registered too, which offers each of these services at a port of 127.0.0.1.
+    /// </summary>
     [JsonIgnore]
     public IReadOnlyDictionary<string, int>? SidecarUpstreams { get; set; }
 

@@ -1,6 +1,8 @@
 namespace Praetor.Client;
 
-/// <summary>The nodes and services that the servers know. <see cref="IHealthClient"/> has the instances of a service.</summary>
+/// <summary>
+/// The nodes and services that the servers know. <see cref="IHealthClient"/> has the instances of a service.
+/// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface ICatalogClient
 {
@@ -16,13 +18,17 @@ public interface ICatalogClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Lists the names of services, each with the tags of all its instances. <c>GET /v1/catalog/services</c>.</summary>
+    /// <summary>
+    /// Lists the names of services, each with the tags of all its instances. <c>GET /v1/catalog/services</c>.
+    /// </summary>
     Task<QueryResult<IReadOnlyDictionary<string, string[]>>> ListServicesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Registers a service on a node that has no agent, such as a managed database. <c>PUT /v1/catalog/register</c>.</summary>
+    /// <summary>
+    /// Registers a service on a node that has no agent, such as a managed database. <c>PUT /v1/catalog/register</c>.
+    /// </summary>
     Task RegisterAsync(
         CatalogNode node,
         ServiceInstance service,

@@ -46,7 +46,9 @@ public enum CheckStatus
     Passing,
 }
 
-/// <summary>The catalog stores any word as a status, and one such check must not make a whole list unreadable.</summary>
+/// <summary>
+/// The catalog stores any word as a status, and one such check must not make a whole list unreadable.
+/// </summary>
 internal sealed class CheckStatusConverter : JsonConverter<CheckStatus>
 {
     public override CheckStatus Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>

@@ -4,7 +4,10 @@ namespace Praetor.Client;
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface IHealthClient
 {
-    /// <summary>Lists the instances of a service, whatever their health; with a tag only those that have it. <c>GET /v1/health/service/:service</c>.</summary>
+    /// <summary>
+    /// Lists the instances of a service, whatever their health; with a tag only those that have it.
+    /// <c>GET /v1/health/service/:service</c>.
+    /// </summary>
     Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListInstancesAsync(
         string service,
         string? tag = null,
@@ -12,7 +15,10 @@ public interface IHealthClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Lists all checks of the datacenter, or those that <see cref="QueryOptions.Filter"/> selects. <c>GET /v1/health/state/any</c>.</summary>
+    /// <summary>
+    /// Lists all checks of the datacenter, or those that <see cref="QueryOptions.Filter"/> selects.
+    /// <c>GET /v1/health/state/any</c>.
+    /// </summary>
     Task<QueryResult<IReadOnlyList<CheckResult>>> ListChecksAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default

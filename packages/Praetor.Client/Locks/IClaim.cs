@@ -11,7 +11,9 @@ internal interface IClaim
         CancellationToken cancellationToken
     );
 
-    /// <summary>The transaction that acquires it, and fails if the entries have changed; null while others hold it.</summary>
+    /// <summary>
+    /// The transaction that acquires it, and fails if the entries have changed; null while others hold it.
+    /// </summary>
     KeyValueOperation[]? Acquire(IReadOnlyList<KeyValueEntry> entries, string session);
 
     bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session);

@@ -1,6 +1,8 @@
 namespace Praetor.Client;
 
-/// <summary>A held lock or slot. Disposing releases it; if the agent is away, that does not throw, and the session expires.</summary>
+/// <summary>
+/// A held lock or slot. Disposing releases it; if the agent is away, that does not throw, and the session expires.
+/// </summary>
 public interface ILease : IAsyncDisposable
 {
     /// <summary>Cancelled when the lease is taken away, cannot be renewed within its TTL, or is disposed.</summary>
@@ -8,8 +10,9 @@ public interface ILease : IAsyncDisposable
     CancellationToken Lost { get; }
 
     /// <summary>
-    /// Higher for each later holder. A paused process sees <see cref="Lost"/> too late, so a resource that a lock protects should refuse an
-    /// index below the highest that it has seen. After a snapshot is restored into new servers, the index continues from the snapshot's.
+    /// Higher for each later holder. A paused process sees <see cref="Lost"/> too late, so a resource that a lock
+    /// protects should refuse an index below the highest that it has seen. After a snapshot is restored into new
+    /// servers, the index continues from the snapshot's.
     /// </summary>
     ulong FencingIndex { get; }
 

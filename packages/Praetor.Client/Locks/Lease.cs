@@ -2,7 +2,9 @@ using System.Diagnostics;
 
 namespace Praetor.Client;
 
-/// <summary>One attempt to hold a claim, with a session of its own that is renewed from its creation to the disposal.</summary>
+/// <summary>
+/// One attempt to hold a claim, with a session of its own that is renewed from its creation to the disposal.
+/// </summary>
 internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions options) : ILease
 {
     // A release must not hold up a shutdown. If it fails, the session expires.
@@ -27,7 +29,9 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
 
     public string SessionId { get; private set; } = "";
 
-    /// <summary>Returns null if the session has ended meanwhile or, unless it waits, if others hold the claim.</summary>
+    /// <summary>
+    /// Returns null if the session has ended meanwhile or, unless it waits, if others hold the claim.
+    /// </summary>
     public static async Task<ILease?> TryAcquireAsync(
         IPraetorClient client,
         IClaim claim,
@@ -91,7 +95,9 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         _renewing = RenewAsync();
     }
 
-    /// <summary>Counts from when the request was sent, so that the lease ends here before it can on the servers.</summary>
+    /// <summary>
+    /// Counts from when the request was sent, so that the lease ends here before it can on the servers.
+    /// </summary>
     private void Extend(long sent)
     {
         var left = options.SessionTtl - Stopwatch.GetElapsedTime(sent);
@@ -124,7 +130,9 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         }
     }
 
-    /// <summary>Also reads the claim, so that safety does not rest on the watch, which may wait at an agent that hangs.</summary>
+    /// <summary>
+    /// Also reads the claim, so that safety does not rest on the watch, which may wait at an agent that hangs.
+    /// </summary>
     private async Task<bool> TryConfirmAsync()
     {
         // Leaves time to ask another agent.

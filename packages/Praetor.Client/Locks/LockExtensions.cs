@@ -1,6 +1,9 @@
 namespace Praetor.Client;
 
-/// <summary>Locks, semaphores and leader election, on <c>/v1/session</c> and <c>/v1/txn</c>. The token needs <c>session:write</c> and <c>key:write</c>.</summary>
+/// <summary>
+/// Locks, semaphores and leader election, on <c>/v1/session</c> and <c>/v1/txn</c>. The token needs
+/// <c>session:write</c> and <c>key:write</c>.
+/// </summary>
 public static class LockExtensions
 {
     /// <summary>Waits for the lock, also while there is no agent or no leader.</summary>
@@ -30,7 +33,9 @@ public static class LockExtensions
         );
 
     /// <summary>Waits for one of <paramref name="limit"/> slots, also while there is no agent or no leader.</summary>
-    /// <exception cref="PraetorConflictException">The prefix has a lock, or a semaphore that is held with another limit.</exception>
+    /// <exception cref="PraetorConflictException">
+    /// The prefix has a lock, or a semaphore that is held with another limit.
+    /// </exception>
     /// <exception cref="PraetorException">The agent refuses the token or the options.</exception>
     public static Task<ILease> AcquireSemaphoreAsync(
         this IPraetorClient client,
@@ -52,9 +57,9 @@ public static class LockExtensions
     }
 
     /// <summary>
-    /// Runs the work whenever this process holds the lock. The work gets the fencing index, and a token that is cancelled at a loss; the
-    /// process is then a candidate again. Ends when the work throws or returns while it still leads. It also outlasts a token that the
-    /// servers do not know, as before a restore; the client logs a warning.
+    /// Runs the work whenever this process holds the lock. The work gets the fencing index, and a token that is
+    /// cancelled at a loss; the process is then a candidate again. Ends when the work throws or returns while it still
+    /// leads. It also outlasts a token that the servers do not know, as before a restore; the client logs a warning.
     /// </summary>
     /// <inheritdoc cref="AcquireLockAsync" path="/exception"/>
     public static async Task RunAsLeaderAsync(

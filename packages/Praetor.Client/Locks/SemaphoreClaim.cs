@@ -2,7 +2,10 @@ using System.Text.Json;
 
 namespace Praetor.Client;
 
-/// <summary>The key <c>.lock</c> lists the holders. One counts only while its session has locked a key of its own under the prefix.</summary>
+/// <summary>
+/// The key <c>.lock</c> lists the holders. One counts only while its session has locked a key of its own under the
+/// prefix.
+/// </summary>
 internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<byte> value) : IClaim
 {
     // The flags by which Consul's clients recognize a semaphore.

@@ -10,7 +10,9 @@ public interface IIntentionClient
         CancellationToken cancellationToken = default
     );
 
-    /// <summary>Creates or replaces an intention. <c>PUT /v1/connect/intentions/exact</c>, in Consul since 1.9.</summary>
+    /// <summary>
+    /// Creates or replaces an intention. <c>PUT /v1/connect/intentions/exact</c>, in Consul since 1.9.
+    /// </summary>
     Task PutAsync(
         string source,
         string destination,

@@ -9,7 +9,9 @@ public sealed class Intention
     /// <summary>The called service, or <c>*</c>.</summary>
     public required string DestinationName { get; init; }
 
-    /// <summary><c>allow</c> or <c>deny</c>; empty if its <c>service-intentions</c> entry decides for each HTTP request.</summary>
+    /// <summary>
+    /// <c>allow</c> or <c>deny</c>; empty if its <c>service-intentions</c> entry decides for each HTTP request.
+    /// </summary>
     public string Action
     {
         get => field ?? "";

@@ -1,6 +1,8 @@
 namespace Praetor.Client;
 
-/// <summary>Prepared queries: stored searches for healthy instances, which can fail over to other datacenters.</summary>
+/// <summary>
+/// Prepared queries: stored searches for healthy instances, which can fail over to other datacenters.
+/// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface IPreparedQueryClient
 {

@@ -4,7 +4,10 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Praetor.Client;
 
-/// <summary>A call that can be sent to any agent. Its route is below <c>/v1/</c> and has no value of the user, so it may be logged.</summary>
+/// <summary>
+/// A call that can be sent to any agent. Its route is below <c>/v1/</c> and has no value of the user, so it may be
+/// logged.
+/// </summary>
 internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOptions? Options)
 {
     public ReadOnlyMemory<byte>? Body { get; init; }
@@ -22,7 +25,9 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     private string Query { get; init; } = "";
 
-    /// <summary>Appends a name to the path. <c>Uri</c> resolves dot segments, with which a key could reach any other endpoint.</summary>
+    /// <summary>
+    /// Appends a name to the path. <c>Uri</c> resolves dot segments, with which a key could reach any other endpoint.
+    /// </summary>
     public ApiRequest For(string name, [CallerArgumentExpression(nameof(name))] string? parameter = null)
     {
         ArgumentException.ThrowIfNullOrEmpty(name, parameter);

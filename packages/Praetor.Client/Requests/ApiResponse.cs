@@ -43,7 +43,9 @@ internal static class ApiResponse
             ulong.TryParse(Header(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
 
-    /// <summary>Such an answer does not say that keys were deleted, that a session has ended or that a write was applied.</summary>
+    /// <summary>
+    /// Such an answer does not say that keys were deleted, that a session has ended or that a write was applied.
+    /// </summary>
     private static bool IsForeign(ApiRequest request, HttpResponseMessage response, ReadOnlySpan<byte> body) =>
         (int)response.StatusCode switch
         {

@@ -4,7 +4,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Client;
 
-/// <summary>Sends calls: chooses the agent and the token, bounds the time, and turns every failure into a <see cref="PraetorException"/>.</summary>
+/// <summary>
+/// Sends calls: chooses the agent and the token, bounds the time, and turns every failure into a
+/// <see cref="PraetorException"/>.
+/// </summary>
 internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientOptions options, ILogger logger)
 {
     private static readonly ActivitySource Activities = new(PraetorClient.Name);

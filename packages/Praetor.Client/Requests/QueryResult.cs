@@ -2,7 +2,9 @@ namespace Praetor.Client;
 
 /// <summary>The answer to a read, with what its headers say about it.</summary>
 /// <param name="Value">What was read.</param>
-/// <param name="Index">For <see cref="QueryOptions.WaitIndex"/> (<c>X-Consul-Index</c>); 0 if the endpoint has none.</param>
+/// <param name="Index">
+/// For <see cref="QueryOptions.WaitIndex"/> (<c>X-Consul-Index</c>); 0 if the endpoint has none.
+/// </param>
 public sealed record QueryResult<T>(T Value, ulong Index)
 {
     /// <summary>Whether the answering server knew a leader (<c>X-Consul-KnownLeader</c>).</summary>
@@ -11,7 +13,9 @@ public sealed record QueryResult<T>(T Value, ulong Index)
     /// <summary>How long ago that server heard from the leader (<c>X-Consul-LastContact</c>).</summary>
     public TimeSpan LastContact { get; init; }
 
-    /// <summary>Whether items were left out because the token may not read them (<c>X-Consul-Results-Filtered-By-ACLs</c>).</summary>
+    /// <summary>
+    /// Whether items were left out because the token may not read them (<c>X-Consul-Results-Filtered-By-ACLs</c>).
+    /// </summary>
     public bool IsFilteredByAcls { get; init; }
 
     internal QueryResult<TOther> With<TOther>(TOther value) =>

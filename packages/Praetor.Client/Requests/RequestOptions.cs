@@ -19,13 +19,22 @@ public sealed class QueryOptions : RequestOptions
     /// <summary>Which server may answer.</summary>
     public Consistency Consistency { get; init; }
 
-    /// <summary>An expression that selects among nodes, instances or checks (<c>?filter</c>), such as <c>Service.Meta.zone == "a"</c>.</summary>
+    /// <summary>
+    /// An expression that selects among nodes, instances or checks (<c>?filter</c>), such as
+    /// <c>Service.Meta.zone == "a"</c>.
+    /// </summary>
     public string? Filter { get; init; }
 
-    /// <summary>Unless 0, the agent answers when the result's index is above this one, or after <see cref="WaitTime"/> (<c>?index</c>).</summary>
+    /// <summary>
+    /// Unless 0, the agent answers when the result's index is above this one, or after <see cref="WaitTime"/>
+    /// (<c>?index</c>).
+    /// </summary>
     public ulong WaitIndex { get; init; }
 
-    /// <summary>The longest wait (<c>?wait</c>), up to 10 minutes. One minute by default; an agent that hangs is noticed only after it.</summary>
+    /// <summary>
+    /// The longest wait (<c>?wait</c>), up to 10 minutes. One minute by default; an agent that hangs is noticed only
+    /// after it.
+    /// </summary>
     public TimeSpan WaitTime { get; init; } = TimeSpan.FromMinutes(1);
 
     internal QueryOptions After(ulong index) =>

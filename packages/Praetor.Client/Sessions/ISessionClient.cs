@@ -4,7 +4,9 @@ namespace Praetor.Client;
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface ISessionClient
 {
-    /// <summary>Creates a session on the node of the agent, and returns its ID. <c>PUT /v1/session/create</c>.</summary>
+    /// <summary>
+    /// Creates a session on the node of the agent, and returns its ID. <c>PUT /v1/session/create</c>.
+    /// </summary>
     Task<string> CreateAsync(
         SessionDefinition session,
         RequestOptions? options = null,

@@ -6,16 +6,22 @@ public sealed class SessionDefinition
     /// <summary>Shown in lists of sessions.</summary>
     public string? Name { get; init; }
 
-    /// <summary>From 10 seconds to a day; without a renewal the session ends after up to twice this time. Null means no limit.</summary>
+    /// <summary>
+    /// From 10 seconds to a day; without a renewal the session ends after up to twice this time. Null means no limit.
+    /// </summary>
     public TimeSpan? Ttl { get; init; }
 
-    /// <summary>How long its keys cannot be locked after the session has ended, up to a minute; null means 15 seconds.</summary>
+    /// <summary>
+    /// How long its keys cannot be locked after the session has ended, up to a minute; null means 15 seconds.
+    /// </summary>
     public TimeSpan? LockDelay { get; init; }
 
     /// <summary>What happens to its keys when it ends.</summary>
     public SessionBehavior Behavior { get; init; }
 
-    /// <summary>Checks of the node that end the session when they become critical; null means <c>serfHealth</c>.</summary>
+    /// <summary>
+    /// Checks of the node that end the session when they become critical; null means <c>serfHealth</c>.
+    /// </summary>
     public IReadOnlyList<string>? NodeChecks { get; init; }
 }
 

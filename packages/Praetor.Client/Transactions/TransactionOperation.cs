@@ -39,7 +39,10 @@ public sealed class CheckOperation(CatalogVerb verb, CheckResult check) : Transa
     public CheckResult Check => check;
 }
 
-/// <summary>The operations of a transaction on the catalog. They are for nodes without an agent, since an agent undoes changes to its own.</summary>
+/// <summary>
+/// The operations of a transaction on the catalog. They are for nodes without an agent, since an agent undoes changes
+/// to its own.
+/// </summary>
 public enum CatalogVerb
 {
     /// <summary>Reads the entry, which must exist.</summary>

@@ -1,6 +1,8 @@
 namespace Praetor.Client;
 
-/// <summary>What a transaction has read or written, each kind in the order of its operations. Written keys have no values.</summary>
+/// <summary>
+/// What a transaction has read or written, each kind in the order of its operations. Written keys have no values.
+/// </summary>
 public sealed class TransactionResult
 {
     /// <summary>The results of each <see cref="KeyValueOperation"/>.</summary>

@@ -2,7 +2,10 @@ namespace Praetor.Client;
 
 internal static class Backoff
 {
-    /// <summary>Waits 0.2 s after the first failure and up to 5 s after later ones, less up to half, so that clients do not return together.</summary>
+    /// <summary>
+    /// Waits 0.2 s after the first failure and up to 5 s after later ones, less up to half, so that clients do not
+    /// return together.
+    /// </summary>
     public static Task WaitAsync(int failures, CancellationToken cancellationToken)
     {
         var seconds = Math.Min(0.1 * Math.Pow(2, failures), 5);

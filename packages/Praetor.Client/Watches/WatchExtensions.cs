@@ -3,8 +3,9 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Client;
 
 /// <summary>
-/// Follows a read with blocking queries. A watch yields the current result, and then one for each new index and after each outage. It may
-/// skip a state or repeat one, and ends only by cancellation or with a <see cref="PraetorException"/> that it does not retry.
+/// Follows a read with blocking queries. A watch yields the current result, and then one for each new index and after
+/// each outage. It may skip a state or repeat one, and ends only by cancellation or with a
+/// <see cref="PraetorException"/> that it does not retry.
 /// </summary>
 public static class WatchExtensions
 {
@@ -45,7 +46,9 @@ public static class WatchExtensions
             cancellationToken
         );
 
-    /// <summary>Follows any read, which must pass on the options and the token that it is given. At most ten calls a second.</summary>
+    /// <summary>
+    /// Follows any read, which must pass on the options and the token that it is given. At most ten calls a second.
+    /// </summary>
     public static async IAsyncEnumerable<QueryResult<T>> WatchAsync<T>(
         this IPraetorClient client,
         Func<IPraetorClient, QueryOptions, CancellationToken, Task<QueryResult<T>>> read,

@@ -4,7 +4,9 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Replaces all settings with each answer, so that deleted keys disappear. A failure leaves them as they are.</summary>
+/// <summary>
+/// Replaces all settings with each answer, so that deleted keys disappear. A failure leaves them as they are.
+/// </summary>
 internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfigurationSource source)
     : ConfigurationProvider,
         IDisposable
@@ -161,7 +163,8 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
 
         source.Validate?.Invoke(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
         Data = new Dictionary<string, string?>(settings, settings.Comparer);
-        // A listener throws if a value cannot be bound, and new servers are empty until a restore. Neither is a good copy.
+        // A listener throws if a value cannot be bound, and new servers are empty until a restore. Neither is a good
+        // copy.
         if (Try(OnReload) && settings.Count > 0)
         {
             _copies.Writer.TryWrite(settings);

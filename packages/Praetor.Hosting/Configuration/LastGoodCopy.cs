@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Praetor.Hosting;
 
-/// <summary>The settings as one JSON object in a file, which is replaced atomically and may be shared by several instances.</summary>
+/// <summary>
+/// The settings as one JSON object in a file, which is replaced atomically and may be shared by several instances.
+/// </summary>
 internal static partial class LastGoodCopy
 {
     public static Dictionary<string, string?> Read(string path) =>

@@ -6,10 +6,13 @@ namespace Microsoft.Extensions.Configuration;
 public static class PraetorConfigurationExtensions
 {
     /// <summary>
-    /// Adds the keys below a prefix, and follows them (<c>GET /v1/kv/:prefix?recurse</c>): with the prefix <c>shop</c>, the key <c>shop/Prices/Discount</c>
-    /// is the setting <c>Prices:Discount</c>. In a host's builder, the section <c>Praetor</c> of the earlier sources configures the client.
+    /// Adds the keys below a prefix, and follows them (<c>GET /v1/kv/:prefix?recurse</c>): with the prefix <c>shop</c>,
+    /// the key <c>shop/Prices/Discount</c> is the setting <c>Prices:Discount</c>. In a host's builder, the section
+    /// <c>Praetor</c> of the earlier sources configures the client.
     /// </summary>
-    /// <exception cref="InvalidOperationException">The source is not optional, and there is neither an answer nor a copy.</exception>
+    /// <exception cref="InvalidOperationException">
+    /// The source is not optional, and there is neither an answer nor a copy.
+    /// </exception>
     public static IConfigurationBuilder AddPraetor(
         this IConfigurationBuilder builder,
         string prefix,

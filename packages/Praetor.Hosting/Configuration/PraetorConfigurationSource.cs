@@ -10,26 +10,30 @@ public sealed class PraetorConfigurationSource(string prefix) : IConfigurationSo
     public PraetorClientOptions Client { get; } = new();
 
     /// <summary>
-    /// A file for the last good copy, which is used if the agent does not answer at the start; null means none. It is not encrypted; on Unix
-    /// only its owner can read it. It is written in the background, and never with an empty list.
+    /// A file for the last good copy, which is used if the agent does not answer at the start; null means none. It is
+    /// not encrypted; on Unix only its owner can read it. It is written in the background, and never with an empty
+    /// list.
     /// </summary>
     public string? CacheFile { get; set; }
 
     /// <summary>
-    /// Sees new settings first, without those of other sources: <c>it => it.Get&lt;Shop&gt;()</c>. If it throws, they are neither used nor copied, and
-    /// a start takes the copy.
+    /// Sees new settings first, without those of other sources: <c>it => it.Get&lt;Shop&gt;()</c>. If it throws, they
+    /// are neither used nor copied, and a start takes the copy.
     /// </summary>
     public Action<IConfiguration>? Validate { get; set; }
 
-    /// <summary>Whether the application starts with neither an answer nor a copy, and gets the keys later; true by default. If false, an empty list is no answer.</summary>
+    /// <summary>
+    /// Whether the application starts with neither an answer nor a copy, and gets the keys later; true by default. If
+    /// false, an empty list is no answer.
+    /// </summary>
     public bool Optional { get; set; } = true;
 
     /// <summary>How long the start waits for an agent that neither answers nor refuses; 5 seconds by default.</summary>
     public TimeSpan LoadTimeout { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Gets the failures of the agent, the file and listeners for changes, once while the text stays the same. By default they go to standard
-    /// error, since there is no logger yet.
+    /// Gets the failures of the agent, the file and listeners for changes, once while the text stays the same. By
+    /// default they go to standard error, since there is no logger yet.
     /// </summary>
     public Action<Exception> OnError { get; set; } =
         failure => Console.Error.WriteLine($"Praetor configuration: {failure.Message}");

@@ -6,7 +6,9 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Follows the instances of one service, and answers from memory: while the agent is away, with the last that it knew.</summary>
+/// <summary>
+/// Follows the instances of one service, and answers from memory: while the agent is away, with the last that it knew.
+/// </summary>
 internal sealed partial class CatalogEndpointProvider(
     IPraetorClient client,
     string service,
@@ -15,7 +17,8 @@ internal sealed partial class CatalogEndpointProvider(
     ILogger logger
 ) : IServiceEndpointProvider
 {
-    // How long a call waits for an answer: long enough to pass two agents that hang, unless instances are known from before.
+    // How long a call waits for an answer: long enough to pass two agents that hang, unless instances are known from
+    // before.
     private static readonly TimeSpan FirstResponseMax = TimeSpan.FromSeconds(12);
     private static readonly TimeSpan RefreshMax = TimeSpan.FromSeconds(1);
 

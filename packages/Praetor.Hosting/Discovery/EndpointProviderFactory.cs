@@ -10,7 +10,10 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other, nor about one in the section <c>Services</c>.</summary>
+/// <summary>
+/// Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other, nor about
+/// one in the section <c>Services</c>.
+/// </summary>
 internal sealed partial class EndpointProviderFactory(
     IPraetorClient client,
     IConfiguration configuration,

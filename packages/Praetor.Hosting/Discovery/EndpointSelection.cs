@@ -10,7 +10,10 @@ namespace Praetor.Hosting;
 /// <summary>Which instances answer a query, and at which addresses.</summary>
 internal static class EndpointSelection
 {
-    /// <summary>Takes the first of the query's schemes that a healthy instance has. One that names no scheme has the last: <c>http</c> of <c>https+http</c>.</summary>
+    /// <summary>
+    /// Takes the first of the query's schemes that a healthy instance has. One that names no scheme has the last:
+    /// <c>http</c> of <c>https+http</c>.
+    /// </summary>
     public static Uri[] Select(IReadOnlyList<ServiceEntry> instances, ServiceEndpointQuery query)
     {
         var schemes = query.IncludedSchemes.Count > 0 ? query.IncludedSchemes : ["https", "http"];

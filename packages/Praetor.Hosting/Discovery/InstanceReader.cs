@@ -4,16 +4,21 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Reads instances for all providers, and remembers them: Microsoft's resolver drops a provider after some idle seconds.</summary>
+/// <summary>
+/// Reads instances for all providers, and remembers them: Microsoft's resolver drops a provider after some idle
+/// seconds.
+/// </summary>
 internal sealed class InstanceReader
 {
     // The pause before a retry, and two heartbeats.
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(15);
 
-    // One entry for each service that had instances when it was last read. They do not expire, since an outage has no limit.
+    // One entry for each service that had instances when it was last read. They do not expire, since an outage has no
+    // limit.
     private readonly ConcurrentDictionary<string, Known> _known = new(StringComparer.OrdinalIgnoreCase);
 
-    // An agent takes 200 connections from one address, and heartbeats and locks need some. A stranger may choose the unknown names.
+    // An agent takes 200 connections from one address, and heartbeats and locks need some. A stranger may choose the
+    // unknown names.
     private readonly Budget _forKnown = new(Waits: new(64), Reads: new(8), Pause: TimeSpan.FromSeconds(1));
     private readonly Budget _forUnknown = new(Waits: new(8), Reads: new(8), Pause: TimeSpan.FromSeconds(5));
 
@@ -68,7 +73,8 @@ internal sealed class InstanceReader
 
         try
         {
-            // Stale, as in DNS, so that services are found without a leader. Both times are short, to leave an agent that hangs.
+            // Stale, as in DNS, so that services are found without a leader. Both times are short, to leave an agent
+            // that hangs.
             var query = new QueryOptions
             {
                 Consistency = Consistency.Stale,

@@ -6,12 +6,15 @@ public sealed class PraetorServiceOptions
     /// <summary>The name that all instances share: letters, digits, <c>-</c> and <c>_</c>.</summary>
     public string Name { get; set; } = "";
 
-    /// <summary>Unique on the agent; null means <c>NAME-HOST-PORT</c>, with a random word if there is no port. Processes with one ID share one check.</summary>
+    /// <summary>
+    /// Unique on the agent; null means <c>NAME-HOST-PORT</c>, with a random word if there is no port. Processes with
+    /// one ID share one check.
+    /// </summary>
     public string? Id { get; set; }
 
     /// <summary>
-    /// Null means the first address that the server has bound; if that is all interfaces, the address of the agent's node. Set it when the
-    /// agent is on another machine or outside the container.
+    /// Null means the first address that the server has bound; if that is all interfaces, the address of the agent's
+    /// node. Set it when the agent is on another machine or outside the container.
     /// </summary>
     public string? Address { get; set; }
 
@@ -21,27 +24,40 @@ public sealed class PraetorServiceOptions
     /// <summary>Labels; callers select by one with <c>http://_TAG.SERVICE</c>.</summary>
     public IList<string> Tags { get; } = [];
 
-    /// <summary>Metadata of the instance. <c>scheme</c> is added, as <c>http</c> or <c>https</c>, unless it is set here; so are the port of a second scheme (<c>http-port</c>) and keys that begin with <c>praetor-</c>.</summary>
+    /// <summary>
+    /// Metadata of the instance. <c>scheme</c> is added, as <c>http</c> or <c>https</c>, unless it is set here; so are
+    /// the port of a second scheme (<c>http-port</c>) and keys that begin with <c>praetor-</c>.
+    /// </summary>
     public IDictionary<string, string> Meta { get; } = new Dictionary<string, string>();
 
     /// <summary>
-    /// How often the health checks run, and how long they may take; 5 seconds by default. Without a report for three intervals the instance is
-    /// critical.
+    /// How often the health checks run, and how long they may take; 5 seconds by default. Without a report for three
+    /// intervals the instance is critical.
     /// </summary>
     public TimeSpan HeartbeatInterval { get; set; } = TimeSpan.FromSeconds(5);
 
     /// <summary>Only health checks with this tag are published; null means all.</summary>
     public string? HealthCheckTag { get; set; }
 
-    /// <summary>The agent removes an instance that was critical for this time, as after a crash; 10 minutes by default.</summary>
+    /// <summary>
+    /// The agent removes an instance that was critical for this time, as after a crash; 10 minutes by default.
+    /// </summary>
     public TimeSpan DeregisterCriticalAfter { get; set; } = TimeSpan.FromMinutes(10);
 
-    /// <summary>How long the application serves after its deregistration, so that callers learn of it; 2 seconds by default.</summary>
+    /// <summary>
+    /// How long the application serves after its deregistration, so that callers learn of it; 2 seconds by default.
+    /// </summary>
     public TimeSpan DrainTime { get; set; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>Whether a sidecar is registered even without <see cref="Upstreams"/>. Run it with <c>praetor connect proxy -sidecar-for ID</c>.</summary>
+    /// <summary>
+    /// Whether a sidecar is registered even without <see cref="Upstreams"/>. Run it with
+    /// <c>praetor connect proxy -sidecar-for ID</c>.
+    /// </summary>
     public bool Sidecar { get; set; }
 
-    /// <summary>Services that are called through the sidecar, each with its port on 127.0.0.1. Their names never resolve to anything else.</summary>
+    /// <summary>
+    /// Services that are called through the sidecar, each with its port on 127.0.0.1. Their names never resolve to
+    /// anything else.
+    /// </summary>
     public IDictionary<string, int> Upstreams { get; } = new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase);
 }

@@ -8,7 +8,10 @@ using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Keeps the application registered, from when its server listens until shortly before it stops to. A worker has no server.</summary>
+/// <summary>
+/// Keeps the application registered, from when its server listens until shortly before it stops to. A worker has no
+/// server.
+/// </summary>
 internal sealed partial class RegistrationService(
     IPraetorClient client,
     HealthCheckService health,
@@ -105,7 +108,8 @@ internal sealed partial class RegistrationService(
                 HealthStatus.Degraded => CheckStatus.Warning,
                 _ => CheckStatus.Critical,
             };
-            // Without descriptions: those of exceptions may have secrets, and every reader of the service sees this text.
+            // Without descriptions: those of exceptions may have secrets, and every reader of the service sees this
+            // text.
             return (status, string.Join('\n', report.Entries.Select(it => $"{it.Key}: {it.Value.Status}")));
         }
         catch (Exception failure) when (!_stopping.IsCancellationRequested)
@@ -132,7 +136,9 @@ internal sealed partial class RegistrationService(
         return run;
     }
 
-    /// <summary>Is not cancelled, because a registration that was abandoned could reach the agent after the deregistration.</summary>
+    /// <summary>
+    /// Is not cancelled, because a registration that was abandoned could reach the agent after the deregistration.
+    /// </summary>
     private async Task PublishAsync(OwnInstance instance, CheckStatus status, string output)
     {
         if (_wasRegistered)

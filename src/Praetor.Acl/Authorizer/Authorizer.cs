@@ -16,7 +16,8 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     // Longer names are encoded on the heap.
     private const int NameBytesOnStack = 256;
 
-    // Of a name in a denial. Less than other errors quote, because a caller without any right can get one for each operation of a transaction.
+    // Of a name in a denial. Less than other errors quote, because a caller without any right can get one for each
+    // operation of a transaction.
     private const int ShownMax = 1024;
 
     /// <summary>Allows everything: for every request while access control is off.</summary>
@@ -32,15 +33,17 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     /// <summary>Names the token in errors and logs. Empty while access control is off.</summary>
     public string AccessorId { get; } = accessorId;
 
-    /// <summary>The stored token; null for rights that come from elsewhere, such as the recovery token and the down policy.</summary>
+    /// <summary>
+    /// The stored token; null for rights that come from elsewhere, such as the recovery token and the down policy.
+    /// </summary>
     public AclToken? Token { get; init; }
 
     /// <summary>The policies and identities that the rules came from.</summary>
     public IReadOnlyList<RuleSource> Sources { get; init; } = [];
 
     /// <summary>
-    /// Whether every datacenter is known to allow all that this one allows: the token is global, none of its policies or identities is limited to
-    /// some datacenters, and no right comes from the default policy.
+    /// Whether every datacenter is known to allow all that this one allows: the token is global, none of its policies
+    /// or identities is limited to some datacenters, and no right comes from the default policy.
     /// </summary>
     public bool HoldsInAllDatacenters { get; init; }
 
@@ -82,7 +85,9 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public bool AllowsAny(AclResource resource, AclAccess access) =>
         Rules.Allows(Rules.DecideAny(resource, access), resource, access);
 
-    /// <summary>Null if the access is allowed, otherwise the <see cref="Denial(AclResource, AclAccess, string)"/>.</summary>
+    /// <summary>
+    /// Null if the access is allowed, otherwise the <see cref="Denial(AclResource, AclAccess, string)"/>.
+    /// </summary>
     public RpcError? Require(AclResource resource, AclAccess access, string name = "") =>
         Allows(resource, access, name) ? null : Denial(resource, access, name);
 
@@ -90,7 +95,10 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
     public RpcError? Require(AclResource resource, AclAccess access, ReadOnlySpan<byte> name) =>
         Allows(resource, access, name) ? null : Denial(resource, access, name);
 
-    /// <summary>For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it replicates.</summary>
+    /// <summary>
+    /// For a large request that is not decoded yet: null if the token may write anything, or read the tokens that it
+    /// replicates.
+    /// </summary>
     public RpcError? RequireForLargeRequest() =>
         Allows(AclResource.Acl, AclAccess.Read, "")
         || Enum.GetValues<AclResource>().Any(it => AllowsAny(it, AclAccess.Write))

@@ -6,7 +6,9 @@ using Praetor.Model.Sessions;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Whether a token may read or write a record of the catalog: which resources a record needs is decided only here.</summary>
+/// <summary>
+/// Whether a token may read or write a record of the catalog: which resources a record needs is decided only here.
+/// </summary>
 public static class CatalogPermissions
 {
     extension(Authorizer permissions)
@@ -15,7 +17,10 @@ public static class CatalogPermissions
 
         public bool CanReadService(string service) => permissions.Allows(AclResource.Service, AclAccess.Read, service);
 
-        /// <summary>A node or service of this cluster, or one that was imported from a peer, whose names no rule of this cluster means.</summary>
+        /// <summary>
+        /// A node or service of this cluster, or one that was imported from a peer, whose names no rule of this cluster
+        /// means.
+        /// </summary>
         public bool CanRead(AclResource resource, string name, string peer) =>
             peer.Length == 0
                 ? permissions.Allows(resource, AclAccess.Read, name)
@@ -63,8 +68,8 @@ public static class CatalogPermissions
         public bool CanSeeTokens() => permissions.Allows(AclResource.Acl, AclAccess.Write, ""u8);
 
         /// <summary>
-        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes a destination for unknown kinds
-        /// too, and merges the defaults of that service into them.
+        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes
+        /// a destination for unknown kinds too, and merges the defaults of that service into them.
         /// </summary>
         public RpcError? RequireWrite(NodeService service) =>
             permissions.RequireServiceWrite(service.Service)
@@ -78,8 +83,9 @@ public static class CatalogPermissions
             ?? (service.Kind == ServiceKinds.MeshGateway ? permissions.RequireMeshGatewayWrite() : null);
 
         /// <summary>
-        /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right to one's own name is not
-        /// enough. The tokens of gateways from before <c>mesh:write</c> existed may write the gateways' default name.
+        /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right
+        /// to one's own name is not enough. The tokens of gateways from before <c>mesh:write</c> existed may write the
+        /// gateways' default name.
         /// </summary>
         private RpcError? RequireMeshGatewayWrite() =>
             permissions.Allows(AclResource.Service, AclAccess.Write, ServiceKinds.MeshGateway)
@@ -97,7 +103,10 @@ public static class CatalogPermissions
 
         public RpcError? RequireNodeWrite(string node) => permissions.Require(AclResource.Node, AclAccess.Write, node);
 
-        /// <summary>The items that may be read. If those are all, it is the same list: HTTP and DNS keep encoded answers by its identity.</summary>
+        /// <summary>
+        /// The items that may be read. If those are all, it is the same list: HTTP and DNS keep encoded answers by its
+        /// identity.
+        /// </summary>
         public IReadOnlyList<T> Readable<T>(IReadOnlyList<T> items, Func<Authorizer, T, bool> canRead)
         {
             for (var at = 0; !permissions.AllowsEverything && at < items.Count; at++)

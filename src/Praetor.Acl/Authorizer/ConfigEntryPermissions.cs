@@ -34,7 +34,9 @@ public static class ConfigEntryPermissions
             : IsOfService(entry.Kind) ? permissions.Require(AclResource.Service, AclAccess.Write, entry.Name)
             : permissions.Require(AclResource.Mesh, AclAccess.Write);
 
-        /// <summary>For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.</summary>
+        /// <summary>
+        /// For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.
+        /// </summary>
         public RpcError? RequireForCode(IEnumerable<string> code) =>
             !permissions.Allows(AclResource.Mesh, AclAccess.Write, "") && code.Any()
                 ? permissions.Denial(AclResource.Mesh, AclAccess.Write)

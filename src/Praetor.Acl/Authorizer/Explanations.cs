@@ -5,7 +5,9 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Says which rule decides. It asks the same <see cref="RuleSet"/> as the enforcement, so the two cannot disagree.</summary>
+/// <summary>
+/// Says which rule decides. It asks the same <see cref="RuleSet"/> as the enforcement, so the two cannot disagree.
+/// </summary>
 public static class Explanations
 {
     public static AclExplanation Explain(

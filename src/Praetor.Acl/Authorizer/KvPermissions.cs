@@ -12,7 +12,9 @@ public static class KvPermissions
             ? null
             : permissions.Denial(AclResource.Key, AclAccess.Write, prefix);
 
-    /// <summary>Without <c>enable_key_list_policy</c> everyone may list, and gets the keys that the token may read.</summary>
+    /// <summary>
+    /// Without <c>enable_key_list_policy</c> everyone may list, and gets the keys that the token may read.
+    /// </summary>
     public static RpcError? RequireKeyList(
         this Authorizer permissions,
         ReadOnlySpan<byte> prefix,

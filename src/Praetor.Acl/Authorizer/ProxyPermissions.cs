@@ -2,10 +2,15 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Who may see the state of a proxy, on its agent and on the leader, and the traffic that it has observed.</summary>
+/// <summary>
+/// Who may see the state of a proxy, on its agent and on the leader, and the traffic that it has observed.
+/// </summary>
 public static class ProxyPermissions
 {
-    /// <summary>Its notes are lines of the log of the agent that serves it. A stream whose proxy is not known could be that of any service.</summary>
+    /// <summary>
+    /// Its notes are lines of the log of the agent that serves it. A stream whose proxy is not known could be that of
+    /// any service.
+    /// </summary>
     public static bool CanReadProxy(this Authorizer permissions, ProxyStatus proxy, string agent) =>
         permissions.Allows(AclResource.Agent, AclAccess.Read, agent)
         && permissions.CanReadNode(proxy.Node)

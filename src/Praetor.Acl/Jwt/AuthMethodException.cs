@@ -1,8 +1,8 @@
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A configuration or a credential is refused, or the identity provider cannot be asked. The RPC methods of logins send the message to
-/// callers who have no token, so it never holds a secret or the body of a provider's answer.
+/// A configuration or a credential is refused, or the identity provider cannot be asked. The RPC methods of logins send
+/// the message to callers who have no token, so it never holds a secret or the body of a provider's answer.
 /// </summary>
 public sealed class AuthMethodException(string message) : Exception(message)
 {

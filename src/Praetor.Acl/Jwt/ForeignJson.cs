@@ -7,7 +7,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Acl.Jwt;
 
-/// <summary>A JSON value from a caller or an identity provider, of which any member may be missing or have another type.</summary>
+/// <summary>
+/// A JSON value from a caller or an identity provider, of which any member may be missing or have another type.
+/// </summary>
 /// <param name="Value">An untyped value, as <see cref="GoJson.DecodeDynamic"/> gives it; null if it is missing.</param>
 public readonly record struct ForeignJson(object? Value)
 {
@@ -18,7 +20,9 @@ public readonly record struct ForeignJson(object? Value)
     public IReadOnlyDictionary<string, object?> Members =>
         Value as IReadOnlyDictionary<string, object?> ?? WireMap<object?>.Empty;
 
-    /// <summary>The elements of an array. A single value counts as an array of one, as in the claim <c>aud</c>.</summary>
+    /// <summary>
+    /// The elements of an array. A single value counts as an array of one, as in the claim <c>aud</c>.
+    /// </summary>
     public IReadOnlyList<ForeignJson> Items =>
         Value switch
         {

@@ -4,8 +4,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A document that a provider publishes. It is fetched when first needed, when it is old, and when a caller finds it outdated. Callers share one
-/// fetch, and the last document stays in use while the provider fails.
+/// A document that a provider publishes. It is fetched when first needed, when it is old, and when a caller finds it
+/// outdated. Callers share one fetch, and the last document stays in use while the provider fails.
 /// </summary>
 /// <param name="fetch">Takes no token: a caller who disconnects must not end the fetch that others wait for.</param>
 /// <param name="time">Measures the age.</param>
@@ -13,12 +13,14 @@ namespace Praetor.Acl.Jwt;
 public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time, ILogger logger)
     where T : class
 {
-    // Anyone can send a token with an unknown key. That costs the provider three requests in ten seconds at most, and delays a new key by as long.
+    // Anyone can send a token with an unknown key. That costs the provider three requests in ten seconds at most, and
+    // delays a new key by as long.
     private const int FetchesPerWindowMax = 3;
     private static readonly TimeSpan Window = TimeSpan.FromSeconds(10);
 
-    // While the provider fails, one login in this time waits for a retry, and the others use the old document. With a retry in the background, the
-    // first login after a quiet day would be checked with old keys although the provider has long recovered.
+    // While the provider fails, one login in this time waits for a retry, and the others use the old document. With a
+    // retry in the background, the first login after a quiet day would be checked with old keys although the provider
+    // has long recovered.
     private static readonly TimeSpan RetryPause = TimeSpan.FromMinutes(1);
 
     // Its holder alone writes the fields below.

@@ -4,8 +4,8 @@ using System.Text;
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A JWT in the compact form of RFC 7515, not yet verified. The header only chooses among trusted keys: <c>jwk</c>, <c>jku</c>, <c>x5c</c> and
-/// <c>x5u</c> are never read.
+/// A JWT in the compact form of RFC 7515, not yet verified. The header only chooses among trusted keys: <c>jwk</c>,
+/// <c>jku</c>, <c>x5c</c> and <c>x5u</c> are never read.
 /// </summary>
 public sealed class SignedToken
 {
@@ -13,7 +13,9 @@ public sealed class SignedToken
         "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_"
     );
 
-    /// <summary>The algorithms that are verified. All use public keys, so neither <c>none</c> nor HMAC is among them.</summary>
+    /// <summary>
+    /// The algorithms that are verified. All use public keys, so neither <c>none</c> nor HMAC is among them.
+    /// </summary>
     public static IReadOnlyList<string> Algorithms { get; } =
     ["RS256", "RS384", "RS512", "ES256", "ES384", "ES512", "PS256", "PS384", "PS512"];
 
@@ -28,7 +30,9 @@ public sealed class SignedToken
 
     public required byte[] Signature { get; init; }
 
-    /// <exception cref="AuthMethodException">The text is malformed; the message is Consul's, after the context.</exception>
+    /// <exception cref="AuthMethodException">
+    /// The text is malformed; the message is Consul's, after the context.
+    /// </exception>
     public static SignedToken Parse(string text, string context = "error parsing token")
     {
         try
@@ -57,7 +61,10 @@ public sealed class SignedToken
         }
     }
 
-    /// <summary>Decodes base64url without padding. Unlike .NET's decoder for it, this ignores the unused bits at the end, as Go does.</summary>
+    /// <summary>
+    /// Decodes base64url without padding. Unlike .NET's decoder for it, this ignores the unused bits at the end, as Go
+    /// does.
+    /// </summary>
     /// <exception cref="AuthMethodException">The text is malformed.</exception>
     public static byte[] BytesOf(string text)
     {

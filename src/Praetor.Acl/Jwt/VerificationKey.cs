@@ -5,15 +5,16 @@ using Microsoft.IdentityModel.Tokens;
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
-/// A public RSA or ECDSA key that verifies tokens (RFC 7518, section 3) with Microsoft.IdentityModel. The library gets the key, the signed
-/// bytes and the signature, and never parses a token: no header can give it a key or an address.
+/// A public RSA or ECDSA key that verifies tokens (RFC 7518, section 3) with Microsoft.IdentityModel. The library gets
+/// the key, the signed bytes and the signature, and never parses a token: no header can give it a key or an address.
 /// </summary>
 /// <param name="key">Logins in progress share it, so the finalizer releases its native handle.</param>
 /// <param name="id">Empty if the key has no name.</param>
 /// <param name="algorithm">The only algorithm that the key is for; empty if its source does not say.</param>
 public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", string algorithm = "")
 {
-    // A token without a key ID is tried with each key. Providers publish fewer than ten; a larger set than this is refused.
+    // A token without a key ID is tried with each key. Providers publish fewer than ten; a larger set than this is
+    // refused.
     private const int KeysMax = 256;
 
     /// <summary>The usable keys of a key set (RFC 7517, section 5).</summary>
@@ -47,10 +48,14 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
         }
     }
 
-    /// <summary>A key of a key set (RFC 7517); null for a malformed one, and for one of another type or use, which a set may have too.</summary>
+    /// <summary>
+    /// A key of a key set (RFC 7517); null for a malformed one, and for one of another type or use, which a set may
+    /// have too.
+    /// </summary>
     public static VerificationKey? OfJwk(ForeignJson jwk)
     {
-        // Only the public numbers are passed on: the library would also take a secret from `k`, and prefer a certificate in `x5c`.
+        // Only the public numbers are passed on: the library would also take a secret from `k`, and prefer a
+        // certificate in `x5c`.
         var numbers = new JsonWebKey
         {
             Kty = jwk["kty"].Text,
@@ -110,7 +115,9 @@ public sealed class VerificationKey(AsymmetricSecurityKey key, string id = "", s
     private static bool Differ(string ofKey, string ofToken) =>
         ofKey.Length > 0 && ofToken.Length > 0 && ofKey != ofToken;
 
-    /// <summary>The library would also accept the names of XML signatures, and any curve for any ECDSA algorithm.</summary>
+    /// <summary>
+    /// The library would also accept the names of XML signatures, and any curve for any ECDSA algorithm.
+    /// </summary>
     private bool Fits(string ofToken) =>
         key is RsaSecurityKey
             ? ofToken is "RS256" or "RS384" or "RS512" or "PS256" or "PS384" or "PS512"

@@ -2,7 +2,10 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Rules;
 
-/// <summary>The two policies that every estate has. Their texts equal Consul's byte for byte, since a leader rewrites a policy that differs.</summary>
+/// <summary>
+/// The two policies that every estate has. Their texts equal Consul's byte for byte, since a leader rewrites a policy
+/// that differs.
+/// </summary>
 public static class BuiltinPolicies
 {
     public const string ManagementId = ReservedAclIds.ManagementPolicy;

@@ -7,8 +7,9 @@ namespace Praetor.Acl.Rules;
 
 /// <summary>Reads the rules of a policy from HCL or JSON.</summary>
 /// <remarks>
-/// Unknown keys are ignored, and with them <c>identity</c>, <c>sentinel</c>, <c>namespace</c> and <c>partition</c>: Consul stores such
-/// policies, so they arrive by snapshots and replication, and their other rules must apply as they do there.
+/// Unknown keys are ignored, and with them <c>identity</c>, <c>sentinel</c>, <c>namespace</c> and <c>partition</c>:
+/// Consul stores such policies, so they arrive by snapshots and replication, and their other rules must apply as they
+/// do there.
 /// </remarks>
 public static class PolicyParser
 {
@@ -29,9 +30,9 @@ public static class PolicyParser
     }
 
     /// <summary>
-    /// Why a policy may not be written with these rules; null if it may. A key that is set to two different values is rejected, because the
-    /// second value could silently replace a deny. <see cref="TryParse"/> accepts such a key, because stored policies must keep working.
-    /// A key may be repeated with the same value, which consul-k8s does.
+    /// Why a policy may not be written with these rules; null if it may. A key that is set to two different values is
+    /// rejected, because the second value could silently replace a deny. <see cref="TryParse"/> accepts such a key,
+    /// because stored policies must keep working. A key may be repeated with the same value, which consul-k8s does.
     /// </summary>
     public static string? FaultOfNew(string text) =>
         TryParse(text, out _, out var error)
@@ -108,7 +109,9 @@ public static class PolicyParser
         return null;
     }
 
-    /// <summary>Reads an object, or each object of a list: HCL makes lists of blocks, and converters to JSON keep them.</summary>
+    /// <summary>
+    /// Reads an object, or each object of a list: HCL makes lists of blocks, and converters to JSON keep them.
+    /// </summary>
     private static string? ReadBlocks(ObjectEntry entry, Func<ObjectNode, string?> read) =>
         entry.Value switch
         {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Acl.Rules;
 
-/// <summary>The rules of a templated policy. Service and node identities have the rules of the templates of their names.</summary>
+/// <summary>
+/// The rules of a templated policy. Service and node identities have the rules of the templates of their names.
+/// </summary>
 public sealed record PolicyTemplate
 {
     private const string Variable = "{{.Name}}";
@@ -89,7 +91,9 @@ public sealed record PolicyTemplate
 
     public static PolicyTemplate? Find(string name) => All.FirstOrDefault(template => template.Name == name);
 
-    /// <summary>The rules for a name. The name is escaped, so one that was stored without validation cannot add rules.</summary>
+    /// <summary>
+    /// The rules for a name. The name is escaped, so one that was stored without validation cannot add rules.
+    /// </summary>
     public string Render(string name) =>
         Template.Replace(Variable, GoQuote.QuoteWhole(name)[1..^1], StringComparison.Ordinal);
 

@@ -5,14 +5,16 @@ namespace Praetor.Acl.Rules;
 
 /// <summary>One rule of a policy, such as <c>key_prefix "app/" { policy = "read" }</c>.</summary>
 /// <param name="Resource">The kind of thing that it is about.</param>
-/// <param name="Name">The name, or the prefix of names. A resource without names, such as <c>operator</c>, has the empty prefix.</param>
+/// <param name="Name">
+/// The name, or the prefix of names. A resource without names, such as <c>operator</c>, has the empty prefix.
+/// </param>
 /// <param name="IsPrefix">Whether it applies to all names that begin with <paramref name="Name"/>.</param>
 /// <param name="Level">What it allows.</param>
 public sealed record Rule(AclResource Resource, ByteString Name, bool IsPrefix, RuleLevel Level)
 {
     /// <summary>
-    /// Whether this is the rule for intentions that a service rule without <c>intentions</c> implies. It yields to an explicit
-    /// rule for the same name in any policy of the token.
+    /// Whether this is the rule for intentions that a service rule without <c>intentions</c> implies. It yields to an
+    /// explicit rule for the same name in any policy of the token.
     /// </summary>
     public bool IsImplied { get; init; }
 

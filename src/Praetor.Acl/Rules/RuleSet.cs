@@ -53,7 +53,9 @@ public sealed class RuleSet
     internal Rule? DecideAny(AclResource resource, AclAccess access) =>
         _tables[(int)resource].FindBelow([], access, allows: true) ?? _tables[(int)resource].FindPrefix([]);
 
-    /// <summary>The answer of the deciding rule, or of the default policy, which never allows access to access control itself.</summary>
+    /// <summary>
+    /// The answer of the deciding rule, or of the default policy, which never allows access to access control itself.
+    /// </summary>
     internal bool Allows(Rule? deciding, AclResource resource, AclAccess access) =>
         deciding?.Allows(access) ?? (_allowsByDefault && resource != AclResource.Acl);
 

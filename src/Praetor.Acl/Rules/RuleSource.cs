@@ -16,7 +16,10 @@ public sealed record RuleSource(string Kind, string Name)
     /// <summary>The role through which the token has it; null if the token has it directly.</summary>
     public AclRole? Role { get; init; }
 
-    /// <summary>The sources of a token and of its roles. Links to deleted policies and what is limited to other datacenters are skipped.</summary>
+    /// <summary>
+    /// The sources of a token and of its roles. Links to deleted policies and what is limited to other datacenters are
+    /// skipped.
+    /// </summary>
     /// <returns>The sources, and whether any that applies or was skipped is limited to some datacenters.</returns>
     public static (RuleSource[] Sources, bool IsLimited) Of(
         AclToken token,

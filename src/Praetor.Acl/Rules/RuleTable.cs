@@ -2,7 +2,10 @@ using Praetor.Acl.Authorizer;
 
 namespace Praetor.Acl.Rules;
 
-/// <summary>The rules of a token for one resource, merged from all its policies. A look-up is a binary search and allocates nothing.</summary>
+/// <summary>
+/// The rules of a token for one resource, merged from all its policies. A look-up is a binary search and allocates
+/// nothing.
+/// </summary>
 internal sealed class RuleTable
 {
     // Both are sorted by name and have one rule for a name.
@@ -25,7 +28,9 @@ internal sealed class RuleTable
 
     public static RuleTable Empty { get; } = new([]);
 
-    /// <summary>The rule that decides about a name: the exact one, otherwise the longest prefix. Null if none matches.</summary>
+    /// <summary>
+    /// The rule that decides about a name: the exact one, otherwise the longest prefix. Null if none matches.
+    /// </summary>
     public Rule? Find(ReadOnlySpan<byte> name)
     {
         var at = LastNotAfter(_exact, name);
@@ -36,7 +41,9 @@ internal sealed class RuleTable
     public Rule? FindPrefix(ReadOnlySpan<byte> name) =>
         LongestPrefixFrom(LastNotAfter(_prefixes, name), name) is >= 0 and var at ? _prefixes[at] : null;
 
-    /// <summary>The first rule whose own name begins with the prefix and whose answer for the access is the wanted one.</summary>
+    /// <summary>
+    /// The first rule whose own name begins with the prefix and whose answer for the access is the wanted one.
+    /// </summary>
     public Rule? FindBelow(ReadOnlySpan<byte> prefix, AclAccess access, bool allows) =>
         FindBelow(_exact, prefix, access, allows) ?? FindBelow(_prefixes, prefix, access, allows);
 
@@ -59,8 +66,8 @@ internal sealed class RuleTable
         return null;
     }
 
-    // All names between a prefix and a name that begins with it begin with it too. So every prefix of the name is the last rule
-    // that does not sort after the name, or one of that rule's ancestors.
+    // All names between a prefix and a name that begins with it begin with it too. So every prefix of the name is the
+    // last rule that does not sort after the name, or one of that rule's ancestors.
     private int LongestPrefixFrom(int at, ReadOnlySpan<byte> name)
     {
         while (at >= 0 && !_prefixes[at].Matches(name))

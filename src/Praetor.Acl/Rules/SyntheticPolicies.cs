@@ -5,7 +5,9 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Rules;
 
-/// <summary>Shows identities and templated policies as policies, for previews and expanded tokens. They are never stored.</summary>
+/// <summary>
+/// Shows identities and templated policies as policies, for previews and expanded tokens. They are never stored.
+/// </summary>
 public static class SyntheticPolicies
 {
     private static readonly UInt128 FnvOffset = new(0x6c62272e07bb0142, 0x62b821756295c58d);

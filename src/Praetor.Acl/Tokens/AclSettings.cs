@@ -8,16 +8,24 @@ public sealed record AclSettings
     /// <summary>What applies where no rule does: <c>allow</c> or <c>deny</c>.</summary>
     public string DefaultPolicy { get; init; } = "allow";
 
-    /// <summary>What applies where no intention does (<c>default_intention_policy</c>): <c>allow</c>, <c>deny</c>, or empty to follow access control.</summary>
+    /// <summary>
+    /// What applies where no intention does (<c>default_intention_policy</c>): <c>allow</c>, <c>deny</c>, or empty to
+    /// follow access control.
+    /// </summary>
     public string DefaultIntentionPolicy { get; init; } = "";
 
-    /// <summary>What applies while no server can resolve a token: <c>allow</c>, <c>deny</c>, <c>extend-cache</c> or <c>async-cache</c>.</summary>
+    /// <summary>
+    /// What applies while no server can resolve a token: <c>allow</c>, <c>deny</c>, <c>extend-cache</c> or
+    /// <c>async-cache</c>.
+    /// </summary>
     public string DownPolicy { get; init; } = "extend-cache";
 
     /// <summary>Whether reading all keys with a prefix needs <c>list</c> on the prefix.</summary>
     public bool EnableKeyListPolicy { get; init; }
 
-    /// <summary>Whether the servers of a secondary datacenter keep the tokens of the primary one, and local tokens.</summary>
+    /// <summary>
+    /// Whether the servers of a secondary datacenter keep the tokens of the primary one, and local tokens.
+    /// </summary>
     public bool EnableTokenReplication { get; init; }
 
     /// <summary>The secret of the management token that the first leader creates; empty for none.</summary>
@@ -34,7 +42,9 @@ public sealed record AclSettings
 
     public bool AllowsByDefault => DefaultPolicy == "allow";
 
-    /// <summary>Whether the API, for example <c>/v1/agent/connect/authorize</c>, allows a connection that no intention matches.</summary>
+    /// <summary>
+    /// Whether the API, for example <c>/v1/agent/connect/authorize</c>, allows a connection that no intention matches.
+    /// </summary>
     public bool AllowsWithoutIntention =>
         DefaultIntentionPolicy.Length > 0 ? DefaultIntentionPolicy == "allow" : !Enabled || AllowsByDefault;
 

@@ -1,6 +1,8 @@
 namespace Praetor.Acl.Tokens;
 
-/// <summary>The secrets that the agent uses for its own requests, as they are now. One for the process; used from any thread.</summary>
+/// <summary>
+/// The secrets that the agent uses for its own requests, as they are now. One for the process; used from any thread.
+/// </summary>
 public sealed class AgentTokens
 {
     private readonly string?[] _secrets = new string?[(int)AgentTokenKind.Dns + 1];

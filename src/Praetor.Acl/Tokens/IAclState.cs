@@ -2,16 +2,25 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>The tokens, roles and policies in a server's state, which this project may not reference. From any thread.</summary>
+/// <summary>
+/// The tokens, roles and policies in a server's state, which this project may not reference. From any thread.
+/// </summary>
 public interface IAclState
 {
-    /// <summary>Differs after each change of a token, role or policy. Read for every request; allocates nothing.</summary>
+    /// <summary>
+    /// Differs after each change of a token, role or policy. Read for every request; allocates nothing.
+    /// </summary>
     (long Epoch, ulong Index) Version { get; }
 
-    /// <summary>Whether the state has the token, and neither it nor any role or policy was written after a <see cref="Version"/>.</summary>
+    /// <summary>
+    /// Whether the state has the token, and neither it nor any role or policy was written after a
+    /// <see cref="Version"/>.
+    /// </summary>
     bool IsUnchangedSince(string secret, (long Epoch, ulong Index) version);
 
-    /// <summary>The state as it is now, even if a new leader has not applied its log. Not for decisions on permissions.</summary>
+    /// <summary>
+    /// The state as it is now, even if a new leader has not applied its log. Not for decisions on permissions.
+    /// </summary>
     IAclView UnconfirmedView { get; }
 
     /// <summary>The state as it is now. Waits while a new leader applies its log and writes the first tokens.</summary>
@@ -24,7 +33,9 @@ public interface IAclState
 /// <summary>One version of an <see cref="IAclState"/>.</summary>
 public interface IAclView
 {
-    /// <summary>Whether a token that is not here does not exist. False in a secondary datacenter that has not replicated tokens.</summary>
+    /// <summary>
+    /// Whether a token that is not here does not exist. False in a secondary datacenter that has not replicated tokens.
+    /// </summary>
     bool HasAllTokens { get; }
 
     /// <summary>False in a secondary datacenter that has not replicated a role yet.</summary>
@@ -36,10 +47,15 @@ public interface IAclView
     /// <summary>Whether the first management token is still to be created here.</summary>
     bool AwaitsBootstrap { get; }
 
-    /// <summary>The secret with which the servers of this datacenter call each other; empty before the first leader has written it.</summary>
+    /// <summary>
+    /// The secret with which the servers of this datacenter call each other; empty before the first leader has written
+    /// it.
+    /// </summary>
     string ServerSecret { get; }
 
-    /// <summary>Whether this server has restarted, and has not applied a change of the token's rights again yet.</summary>
+    /// <summary>
+    /// Whether this server has restarted, and has not applied a change of the token's rights again yet.
+    /// </summary>
     bool IsOutdated(AclToken token);
 
     AclToken? Token(string secret);

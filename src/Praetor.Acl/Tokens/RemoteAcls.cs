@@ -7,8 +7,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Acl.Tokens;
 
 /// <summary>
-/// Asks servers for a token, its roles and its policies, and caches the replies. A client agent asks the servers of its datacenter; a
-/// server of a secondary datacenter asks those of the primary one. From any thread.
+/// Asks servers for a token, its roles and its policies, and caches the replies. A client agent asks the servers of its
+/// datacenter; a server of a secondary datacenter asks those of the primary one. From any thread.
 /// </summary>
 internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams, ChildTasks tasks, ILogger logger)
 {
@@ -102,7 +102,10 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     // With the secret, since a server's answer depends on the token that asks.
     private static string KeyOf(string secret, string[] ids) => string.Join(' ', [secret, .. ids]);
 
-    /// <summary>Asks any server, and the leader if that one refuses: a follower may not have a token that was created a moment ago.</summary>
+    /// <summary>
+    /// Asks any server, and the leader if that one refuses: a follower may not have a token that was created a moment
+    /// ago.
+    /// </summary>
     private async ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,

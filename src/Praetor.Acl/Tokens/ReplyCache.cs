@@ -7,21 +7,24 @@ namespace Praetor.Acl.Tokens;
 internal sealed record CachedReply<T>(T Reply, long StaleAt);
 
 /// <summary>
-/// Keeps one kind of the replies that a token is resolved from, for a time to live, and for longer as the down policy says. Requests that
-/// need the same reply share one call. Errors are not kept. From any thread.
+/// Keeps one kind of the replies that a token is resolved from, for a time to live, and for longer as the down policy
+/// says. Requests that need the same reply share one call. Errors are not kept. From any thread.
 /// </summary>
 internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTasks tasks, TimeProvider time)
 {
     // Consul's servers keep as many tokens, its clients a tenth.
     private const int GenerationSize = 10_240;
 
-    // Each is for another token. Further requests are refused, so that random secrets cannot fill the memory while servers are down.
+    // Each is for another token. Further requests are refused, so that random secrets cannot fill the memory while
+    // servers are down.
     private const int CallsMax = 4096;
 
-    // A server that hangs, or whose packets are dropped, fails a call only after many seconds. A healthy one answers well within this time.
+    // A server that hangs, or whose packets are dropped, fails a call only after many seconds. A healthy one answers
+    // well within this time.
     private static readonly TimeSpan OverdueAfter = TimeSpan.FromSeconds(2);
 
-    // A failed call takes seconds. Without a pause every request would wait for one where the time to live is zero, as that of roles is.
+    // A failed call takes seconds. Without a pause every request would wait for one where the time to live is zero, as
+    // that of roles is.
     private readonly TimeSpan _extension = ttl > TimeSpan.Zero ? ttl : TimeSpan.FromSeconds(30);
     private readonly BoundedCache<string, CachedReply<T>> _replies = new(GenerationSize);
 
@@ -57,7 +60,9 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
     public void Remove(string key) => _replies.Remove(key);
 
-    /// <summary>Begins the call for a key unless it is under way. A token that was valid before is never refused.</summary>
+    /// <summary>
+    /// Begins the call for a key unless it is under way. A token that was valid before is never refused.
+    /// </summary>
     private bool TryJoinCall(
         string key,
         Func<CancellationToken, ValueTask<RpcResult<T>>> request,
@@ -147,7 +152,9 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         return error;
     }
 
-    /// <summary>The requests that wait for one call. Once it has an answer, further requests get that at once.</summary>
+    /// <summary>
+    /// The requests that wait for one call. Once it has an answer, further requests get that at once.
+    /// </summary>
     private sealed class Call
     {
         private readonly List<TaskCompletionSource<RpcResult<CachedReply<T>>>> _waiters = [];

@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Acl.Tokens;
 
 /// <summary>
-/// Parses and merges the rules of tokens, and keeps the results. The keys are the texts of the rules, not IDs or indexes, so an entry is
-/// never out of date, also after a snapshot is restored. From any thread.
+/// Parses and merges the rules of tokens, and keeps the results. The keys are the texts of the rules, not IDs or
+/// indexes, so an entry is never out of date, also after a snapshot is restored. From any thread.
 /// </summary>
 public sealed class RuleSets(bool allowsByDefault)
 {
@@ -44,7 +44,8 @@ public sealed class RuleSets(bool allowsByDefault)
         return _merged.Set(sources, new RuleSet(all, allowsByDefault));
     }
 
-    // Not EqualityComparer.Create: the native compiler would add its types for every comparer of the program, 300 KiB of memory.
+    // Not EqualityComparer.Create: the native compiler would add its types for every comparer of the program, 300 KiB
+    // of memory.
     private sealed class ByTexts : IEqualityComparer<RuleSource[]>
     {
         public bool Equals(RuleSource[]? x, RuleSource[]? y) => HaveSameTexts(x, y);

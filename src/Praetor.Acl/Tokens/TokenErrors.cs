@@ -13,7 +13,10 @@ internal static class TokenErrors
         $"ACL system must be bootstrapped before making any requests that require authorization: {WellKnownErrors.AclNotFound}"
     );
 
-    /// <summary>For the secrets <c>allow</c>, <c>deny</c> and <c>manage</c>, which named fixed rights in early versions of Consul.</summary>
+    /// <summary>
+    /// For the secrets <c>allow</c>, <c>deny</c> and <c>manage</c>, which named fixed rights in early versions of
+    /// Consul.
+    /// </summary>
     public static readonly RpcError Root = RpcError.Invalid("Cannot resolve root ACL");
 
     public static RpcError LocalIn(string datacenter) =>
@@ -29,8 +32,8 @@ internal static class TokenErrors
         public bool IsAclDisabled => error.Text.EndsWith(WellKnownErrors.AclDisabled, StringComparison.Ordinal);
 
         /// <summary>
-        /// Whether no server could answer, so that the down policy applies. A rate limit is no outage: a client can cause it, and would
-        /// gain rights or keep a deleted token alive by sending many requests.
+        /// Whether no server could answer, so that the down policy applies. A rate limit is no outage: a client can
+        /// cause it, and would gain rights or keep a deleted token alive by sending many requests.
         /// </summary>
         public bool IsOutage =>
             error.Kind is not (RpcErrorKind.PermissionDenied or RpcErrorKind.RateLimited or RpcErrorKind.Internal)

@@ -12,7 +12,10 @@ namespace Praetor.Acl.Tokens;
 /// <param name="StaleAt">The timestamp at which the first of the parts from a server must be asked for again.</param>
 internal sealed record FoundToken(AclToken Token, RuleSource[] Sources, bool IsLimited, long StaleAt);
 
-/// <summary>One search for a token, then its roles, then its policies: each in the state if the state has them all, otherwise at a server.</summary>
+/// <summary>
+/// One search for a token, then its roles, then its policies: each in the state if the state has them all, otherwise at
+/// a server.
+/// </summary>
 internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls remote, string datacenter)
 {
     // As in Consul. Each retry needs another change of the token between two calls.

@@ -10,25 +10,36 @@ using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>Resolves a token's secret to its rights, for every request before it has any effect. One for the process; from any thread.</summary>
+/// <summary>
+/// Resolves a token's secret to its rights, for every request before it has any effect. One for the process; from any
+/// thread.
+/// </summary>
 /// <remarks>
 /// <list type="number">
 /// <item>While access control is off every token may do everything, also an unknown one.</item>
 /// <item>The agent's recovery token needs no server.</item>
-/// <item>Cached rights apply until the token or any role or policy changes in the state, a server's reply is stale, or the token expires.</item>
-/// <item>Otherwise the token is looked up (<see cref="TokenLookup"/>), and its rules are merged unless they are the same as before.</item>
+/// <item>
+/// Cached rights apply until the token or any role or policy changes in the state, a server's reply is stale, or the
+/// token expires.
+/// </item>
+/// <item>
+/// Otherwise the token is looked up (<see cref="TokenLookup"/>), and its rules are merged unless they are the same as
+/// before.
+/// </item>
 /// <item>If no server answers and no reply is cached, the down policy decides.</item>
 /// </list>
 /// </remarks>
 public sealed class TokenResolver : IDisposable
 {
-    // As many as the cached replies. Not Consul's 1,024: the tokens of waiting requests are checked four times a second and must all fit.
+    // As many as the cached replies. Not Consul's 1,024: the tokens of waiting requests are checked four times a second
+    // and must all fit.
     private const int ClientGenerationSize = 10_240;
 
     // Secrets are UUIDs. A huge one is not sent to a server, where a failed call would count as an outage.
     private const int SecretLengthMax = 1024;
 
-    // The tokens in use in a large estate; one that is not among them costs a look-up. Logins can fill both generations with 4 KiB each.
+    // The tokens in use in a large estate; one that is not among them costs a look-up. Logins can fill both generations
+    // with 4 KiB each.
     private static readonly int GenerationSize = (int)
         Math.Clamp(HeapLimit.Bytes / (96 * 1024), ClientGenerationSize, 32_768);
 
@@ -65,7 +76,9 @@ public sealed class TokenResolver : IDisposable
     /// <summary>Runs the calls to servers and the checks of watched tokens until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _tasks.RunAsync(stopping);
 
-    /// <summary>The token's rights, or the error for an unknown token. For a token in use it neither waits nor allocates.</summary>
+    /// <summary>
+    /// The token's rights, or the error for an unknown token. For a token in use it neither waits nor allocates.
+    /// </summary>
     /// <param name="secret">Empty for the anonymous token.</param>
     /// <param name="cancellationToken">Ends the wait for a server.</param>
     public ValueTask<RpcResult<Permissions>> ResolveAsync(string secret, CancellationToken cancellationToken)
@@ -84,7 +97,9 @@ public sealed class TokenResolver : IDisposable
         return LookUpAsync(OrAnonymous(secret), cancellationToken);
     }
 
-    /// <summary>Identifies the sender of a request for the fair queue, from what this agent knows without waiting.</summary>
+    /// <summary>
+    /// Identifies the sender of a request for the fair queue, from what this agent knows without waiting.
+    /// </summary>
     public ClientId ClientOf(string secret, IPAddress? address)
     {
         var withoutToken = ClientId.OfAddress(
@@ -107,7 +122,8 @@ public sealed class TokenResolver : IDisposable
             return ClientId.OfToken(token.AccessorID);
         }
 
-        // A client agent forwards most requests without resolving their tokens, so it cannot tell that a token is invalid.
+        // A client agent forwards most requests without resolving their tokens, so it cannot tell that a token is
+        // invalid.
         var isInvalid =
             view is { HasAllTokens: true }
             && !SecretText.Matches(secret, view.ServerSecret)
@@ -241,7 +257,8 @@ public sealed class TokenResolver : IDisposable
 
     private sealed record Resolved(FoundToken Found, Permissions Permissions, (long Epoch, ulong Index)? Version)
     {
-        // An index of the state at which the rights were right. A thread that writes an older one only causes another comparison.
+        // An index of the state at which the rights were right. A thread that writes an older one only causes another
+        // comparison.
         private ulong _confirmedAt = Version?.Index ?? 0;
 
         /// <summary>Each login writes a token, which must not cost a look-up of all other tokens in use.</summary>

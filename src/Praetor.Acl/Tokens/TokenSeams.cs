@@ -19,7 +19,9 @@ public sealed record TokenSeams
     /// <summary>Asked for what <see cref="State"/> does not have.</summary>
     public required IServerLink Servers { get; init; }
 
-    /// <summary>The datacenter of <see cref="Servers"/>: the agent's own in a client, the primary one in a server.</summary>
+    /// <summary>
+    /// The datacenter of <see cref="Servers"/>: the agent's own in a client, the primary one in a server.
+    /// </summary>
     public required string ServersDatacenter { get; init; }
 
     public required AgentTokens AgentTokens { get; init; }

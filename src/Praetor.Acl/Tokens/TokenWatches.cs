@@ -3,7 +3,9 @@ using Permissions = Praetor.Acl.Authorizer.Authorizer;
 
 namespace Praetor.Acl.Tokens;
 
-/// <summary>Tells a request that waits or streams when its token has changed. Disposed once, when the request ends.</summary>
+/// <summary>
+/// Tells a request that waits or streams when its token has changed. Disposed once, when the request ends.
+/// </summary>
 public readonly record struct TokenWatch : IDisposable
 {
     private readonly WatchedToken? _watched;
@@ -11,8 +13,8 @@ public readonly record struct TokenWatch : IDisposable
     internal TokenWatch(WatchedToken watched) => _watched = watched;
 
     /// <summary>
-    /// Cancelled soon after the token got other rules, expired or was deleted. An answer that must not be late by that time needs
-    /// <see cref="TokenResolver.StillHasAsync"/>.
+    /// Cancelled soon after the token got other rules, expired or was deleted. An answer that must not be late by that
+    /// time needs <see cref="TokenResolver.StillHasAsync"/>.
     /// </summary>
     public CancellationToken Changed => _watched?.Changed.Token ?? CancellationToken.None;
 
@@ -42,9 +44,10 @@ internal sealed class WatchedToken(string secret, Permissions permissions)
 }
 
 /// <summary>
-/// Compares the tokens of waiting requests with their present rights at an interval, while there are such requests. One comparison by
-/// level covers changes of tokens, roles and policies, expiry, restored snapshots and stale replies of servers; and all requests of a token
-/// share one entry, where watches in the state would cost each request one for each policy.
+/// Compares the tokens of waiting requests with their present rights at an interval, while there are such requests. One
+/// comparison by level covers changes of tokens, roles and policies, expiry, restored snapshots and stale replies of
+/// servers; and all requests of a token share one entry, where watches in the state would cost each request one for
+/// each policy.
 /// </summary>
 internal sealed class TokenWatches(TokenResolver tokens, ChildTasks tasks, TimeProvider time)
 {

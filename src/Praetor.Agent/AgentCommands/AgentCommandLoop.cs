@@ -9,7 +9,10 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.AgentCommands;
 
-/// <summary>Takes this agent's orders from the leader, which has checked the rights of their callers, and carries them out one after another.</summary>
+/// <summary>
+/// Takes this agent's orders from the leader, which has checked the rights of their callers, and carries them out one
+/// after another.
+/// </summary>
 internal sealed partial class AgentCommandLoop(
     LocalAgent agent,
     Func<SyncTokens> tokens,
@@ -117,7 +120,9 @@ internal sealed partial class AgentCommandLoop(
             );
     }
 
-    /// <summary>Anti-entropy only logs a denied write, so the caller would be told of a change that never reaches the catalog.</summary>
+    /// <summary>
+    /// Anti-entropy only logs a denied write, so the caller would be told of a change that never reaches the catalog.
+    /// </summary>
     private async ValueTask<RegistrationFault?> FaultOfTokenAsync(
         string token,
         Func<RegistrationPermissions, RegistrationFault?> faultOf,

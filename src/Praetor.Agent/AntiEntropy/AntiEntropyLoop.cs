@@ -92,8 +92,8 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// Has everything compared soon: there is a new leader, which may accept what the last one could not, or a server joined, which may
-    /// have lost its data. From any thread; does not wait.
+    /// Has everything compared soon: there is a new leader, which may accept what the last one could not, or a server
+    /// joined, which may have lost its data. From any thread; does not wait.
     /// </summary>
     public void CompareSoon()
     {
@@ -156,8 +156,9 @@ internal sealed partial class AntiEntropyLoop(
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
         _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
-        // Services have tokens of their own, which may be valid although the agent's is not. And another process on this machine can use up
-        // the servers' memory for replies, which must not keep the health of the services from the catalog.
+        // Services have tokens of their own, which may be valid although the agent's is not. And another process on
+        // this machine can use up the servers' memory for replies, which must not keep the health of the services from
+        // the catalog.
         var outcome =
             error is null or { Kind: RpcErrorKind.PermissionDenied }
             || (_hasNode && error.Kind == RpcErrorKind.RateLimited)
@@ -199,8 +200,8 @@ internal sealed partial class AntiEntropyLoop(
             Datacenter = current.Datacenter,
             Node = current.Name,
             Token = tokens().OwnToken,
-            // A server that has just started or joined answers stale reads before it has the whole state. The agent would register
-            // services that are there, and overwrite tags that others have changed.
+            // A server that has just started or joined answers stale reads before it has the whole state. The agent
+            // would register services that are there, and overwrite tags that others have changed.
             AllowStale = !_readsFromLeader && _failures == 0,
             MaxStaleDuration = StaleMax,
         };
@@ -237,7 +238,10 @@ internal sealed partial class AntiEntropyLoop(
         return null;
     }
 
-    /// <summary>Others can put more on the node than fits a reply. The agent then sees none of its own records, and writes them all.</summary>
+    /// <summary>
+    /// Others can put more on the node than fits a reply. The agent then sees none of its own records, and writes them
+    /// all.
+    /// </summary>
     private async ValueTask<RpcResult<TReply>> ReadAsync<TReply>(
         RpcMethod<NodeSpecificRequest, TReply> method,
         NodeSpecificRequest request,
@@ -257,9 +261,9 @@ internal sealed partial class AntiEntropyLoop(
     }
 
     /// <summary>
-    /// A node with this agent's name and another ID may be that of a second machine. Removals name only the node, so they would delete that
-    /// machine's services and checks. So nothing is compared or written before the catalog has given this agent the name, which it refuses while the
-    /// other node is healthy.
+    /// A node with this agent's name and another ID may be that of a second machine. Removals name only the node, so
+    /// they would delete that machine's services and checks. So nothing is compared or written before the catalog has
+    /// given this agent the name, which it refuses while the other node is healthy.
     /// </summary>
     private async ValueTask<RpcError?> ClaimNodeAsync(
         Node? known,
@@ -275,7 +279,8 @@ internal sealed partial class AntiEntropyLoop(
         var request = SyncPlan.NodeRegistration(local.View with { IsNodeInSync = false }, current, tokens());
         var error = (await link.CallAsync(CatalogMethods.Register, request, cancellationToken)).Error;
 
-        // Returned as another error: after a denial the loop would go on, and write services to the other machine's node.
+        // Returned as another error: after a denial the loop would go on, and write services to the other machine's
+        // node.
         return error is { Kind: RpcErrorKind.PermissionDenied } ? RpcError.Invalid(error.Text) : error;
     }
 

@@ -29,7 +29,9 @@ internal static class CatalogComparison
     /// <param name="localNode">Its node.</param>
     /// <param name="remote">The node and its services in the catalog.</param>
     /// <param name="remoteChecks">The node's checks in the catalog.</param>
-    /// <param name="isFiltered">Whether the catalog may have more than the agent's token can read, so that no removal may be skipped.</param>
+    /// <param name="isFiltered">
+    /// Whether the catalog may have more than the agent's token can read, so that no removal may be skipped.
+    /// </param>
     public static LocalView Compare(
         LocalView view,
         LocalNode localNode,
@@ -102,8 +104,8 @@ internal static class CatalogComparison
     }
 
     /// <summary>
-    /// Whether the catalog's node is that of a living agent at another address. A copy of a whole machine has its name and its ID, so the
-    /// catalog would take the copy's requests for the original's.
+    /// Whether the catalog's node is that of a living agent at another address. A copy of a whole machine has its name
+    /// and its ID, so the catalog would take the copy's requests for the original's.
     /// </summary>
     public static bool IsOfAnotherAgent(Node node, IReadOnlyList<HealthCheck>? checks, LocalNode localNode) =>
         localNode.IsNameTaken

@@ -33,7 +33,8 @@ internal sealed partial class CatalogWriter(
     /// </summary>
     public async ValueTask<WriteOutcome> WriteChangesAsync(CancellationToken cancellationToken)
     {
-        // 1. With access control the node first: a registration that changes it needs a right that the tokens of services lack.
+        // 1. With access control the node first: a registration that changes it needs a right that the tokens of
+        //    services lack.
         var outcome = new WriteOutcome();
         var isNodeFirst = tokens().AreEnforced;
         if (isNodeFirst)
@@ -108,8 +109,8 @@ internal sealed partial class CatalogWriter(
                     outcome.HasFailures = true;
                 }
 
-                // The node stays out of sync: registrations must go on to contain it, or the catalog would store this agent's
-                // services under whatever node has its name.
+                // The node stays out of sync: registrations must go on to contain it, or the catalog would store this
+                // agent's services under whatever node has its name.
                 if (step is not SyncStep.Register { Service: null, Checks: [] })
                 {
                     MarkSynced(step, isRefused: true);
@@ -281,7 +282,9 @@ internal sealed class WriteOutcome
         set => _unreachable = value;
     }
 
-    /// <summary>Whether the catalog refused an entry for the first time, and for another reason than missing rights.</summary>
+    /// <summary>
+    /// Whether the catalog refused an entry for the first time, and for another reason than missing rights.
+    /// </summary>
     public bool HasFailures
     {
         get => _hasFailures;

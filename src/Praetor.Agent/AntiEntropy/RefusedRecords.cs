@@ -4,8 +4,8 @@ using Praetor.Agent.Local;
 namespace Praetor.Agent.AntiEntropy;
 
 /// <summary>
-/// Knows the services and checks that the catalog has refused, so that sending them again does not delay others. A record that changes is
-/// another object, and counts as new. From any thread.
+/// Knows the services and checks that the catalog has refused, so that sending them again does not delay others. A
+/// record that changes is another object, and counts as new. From any thread.
 /// </summary>
 internal sealed class RefusedRecords
 {

@@ -179,8 +179,9 @@ internal static class SyncPlan
         };
 
     /// <summary>
-    /// The token of a service is often deleted together with the service; the agent's own token then removes it. Not so for a client's entry
-    /// whose ID differs only in case from that of a live one: the catalog has one record for both, which may be the other's.
+    /// The token of a service is often deleted together with the service; the agent's own token then removes it. Not so
+    /// for a client's entry whose ID differs only in case from that of a live one: the catalog has one record for both,
+    /// which may be the other's.
     /// </summary>
     private static (string First, string Second) TokensToRemove(
         string id,

@@ -15,7 +15,9 @@ internal abstract record SyncStep
     public sealed record Register(RegisterRequest Request, ServiceEntry? Service, IReadOnlyList<CheckEntry> Checks)
         : SyncStep;
 
-    /// <summary>Removes a service. A denied request is repeated with <paramref name="FallbackToken"/>, if that is another one.</summary>
+    /// <summary>
+    /// Removes a service. A denied request is repeated with <paramref name="FallbackToken"/>, if that is another one.
+    /// </summary>
     public sealed record RemoveService(DeregisterRequest Request, ServiceEntry Service, string FallbackToken)
         : SyncStep;
 

@@ -22,7 +22,8 @@ internal static class SyncTiming
         interval + interval * ScaleOf(members) * random.NextDouble();
 
     /// <summary>
-    /// The time between the election of a leader, or the join of a server, and a full comparison: at most a second in small datacenters.
+    /// The time between the election of a leader, or the join of a server, and a full comparison: at most a second in
+    /// small datacenters.
     /// </summary>
     public static TimeSpan Soon(int members, Random random) => SoonMax * ScaleOf(members) * random.NextDouble();
 

@@ -18,7 +18,9 @@ public sealed record SyncTokens(string Default, string Agent, string FileRegistr
     /// <summary>The token an entry is registered with.</summary>
     public string Of(ServiceEntry entry) => Of(entry.Token, entry.Source);
 
-    /// <summary>The token an entry is registered with. Maintenance that the leader ordered for the node has none.</summary>
+    /// <summary>
+    /// The token an entry is registered with. Maintenance that the leader ordered for the node has none.
+    /// </summary>
     public string Of(CheckEntry entry) =>
         entry is { Token: "", Check: { CheckID: Maintenance.NodeCheckId, ServiceID: "" } }
             ? OwnToken

@@ -15,7 +15,9 @@ public sealed record AuditEvent
     /// <summary>The same in both events of a request.</summary>
     public required string Id { get; init; }
 
-    /// <summary>The resolution of the request's token. The writer of the log waits for it, the request does not.</summary>
+    /// <summary>
+    /// The resolution of the request's token. The writer of the log waits for it, the request does not.
+    /// </summary>
     public required Task<RpcResult<Authorizer>> Caller { get; init; }
 
     /// <summary>The HTTP method; <c>read</c> or <c>write</c> for RPC.</summary>

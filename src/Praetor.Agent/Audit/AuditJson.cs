@@ -4,7 +4,9 @@ using Praetor.Acl.Authorizer;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>The lines of the audit log, in the form that Consul Enterprise documents; see docs/howto/keep-an-audit-log.md.</summary>
+/// <summary>
+/// The lines of the audit log, in the form that Consul Enterprise documents; see docs/howto/keep-an-audit-log.md.
+/// </summary>
 internal static class AuditJson
 {
     /// <param name="lines">Receives the line.</param>

@@ -8,8 +8,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Agent.Audit;
 
 /// <summary>
-/// The queue and the loop of one sink. Events that find the queue full, or whose write fails, are dropped; their number is logged, and written
-/// to the sink with the next events.
+/// The queue and the loop of one sink. Events that find the queue full, or whose write fails, are dropped; their number
+/// is logged, and written to the sink with the next events.
 /// </summary>
 /// <param name="name">The sink's name, for logs.</param>
 /// <param name="write">Appends whole lines. May block, and throws <see cref="IOException"/>.</param>
@@ -76,7 +76,9 @@ public sealed partial class AuditWriter(
         }
     }
 
-    /// <summary>Null also if no server has answered when the event is old, the queue fills or the agent stops.</summary>
+    /// <summary>
+    /// Null also if no server has answered when the event is old, the queue fills or the agent stops.
+    /// </summary>
     private async ValueTask<Authorizer?> CallerOfAsync(
         DateTimeOffset at,
         AuditEvent audited,

@@ -6,7 +6,9 @@ using Praetor.Model.Snapshots;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>Passes the calls of one connection to a server, and writes them to the log of denials and to the audit log.</summary>
+/// <summary>
+/// Passes the calls of one connection to a server, and writes them to the log of denials and to the audit log.
+/// </summary>
 public sealed record AuditedCalls(
     IServerLink Server,
     ISnapshotLink Snapshots,

@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Audit;
 
-/// <summary>Logs denied requests: once a minute for each token, source and missing permission. From any thread.</summary>
+/// <summary>
+/// Logs denied requests: once a minute for each token, source and missing permission. From any thread.
+/// </summary>
 public sealed partial class DenialLog(TimeProvider time, ILogger<DenialLog> logger)
 {
     // More different denials in a minute are not logged; the audit log has them all.
@@ -17,7 +19,9 @@ public sealed partial class DenialLog(TimeProvider time, ILogger<DenialLog> logg
     private readonly HashSet<string> _logged = [];
     private readonly Queue<(string Key, long At)> _oldestFirst = new();
 
-    /// <param name="denial">Has only a text when another agent decided, so the accessor and the permission are read from that.</param>
+    /// <param name="denial">
+    /// Has only a text when another agent decided, so the accessor and the permission are read from that.
+    /// </param>
     /// <param name="source">The client's address.</param>
     /// <param name="endpoint">The route's pattern or the RPC method; not the path, which may hold a secret.</param>
     public void Add(RpcError denial, string source, string endpoint)

@@ -13,8 +13,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
-/// Follows the roots, and replaces a client agent's certificate when a <see cref="Leaf"/> of a service would be, over its usual connection. If
-/// the servers may no longer accept that certificate, it asks without one, as at the first start; also if they refuse the token of <c>auto_config</c>.
+/// Follows the roots, and replaces a client agent's certificate when a <see cref="Leaf"/> of a service would be, over
+/// its usual connection. If the servers may no longer accept that certificate, it asks without one, as at the first
+/// start; also if they refuse the token of <c>auto_config</c>.
 /// </summary>
 internal sealed partial class CertificateRenewal(
     Enrollment enrollment,
@@ -26,7 +27,8 @@ internal sealed partial class CertificateRenewal(
 {
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
 
-    // Longer than a join or an election. The servers may have been restored to another root, or have dropped the agent's while it was off.
+    // Longer than a join or an election. The servers may have been restored to another root, or have dropped the
+    // agent's while it was off.
     private static readonly TimeSpan UnreachableMax = TimeSpan.FromSeconds(30);
 
     private readonly LeafSource _source = new(link, seams.Certificates, datacenter, seams.Time, seams.Jitter);
@@ -125,7 +127,9 @@ internal sealed partial class CertificateRenewal(
         return null;
     }
 
-    /// <summary>It came with no roots that this loop has seen, so any of them that has another signing key replaces it.</summary>
+    /// <summary>
+    /// It came with no roots that this loop has seen, so any of them that has another signing key replaces it.
+    /// </summary>
     private Leaf LeafInUse()
     {
         var pem = enrollment.Response.Certificate.CertPEM;

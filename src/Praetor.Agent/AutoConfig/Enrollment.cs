@@ -12,12 +12,13 @@ using Praetor.Model.Protos;
 namespace Praetor.Agent.AutoConfig;
 
 /// <summary>
-/// Owns what a client agent has got from the servers by <c>auto_encrypt</c> or <c>auto_config</c>: its certificate, and with the latter a part
-/// of its configuration, which is also kept on disk. See docs/internals/auto-config.md.
+/// Owns what a client agent has got from the servers by <c>auto_encrypt</c> or <c>auto_config</c>: its certificate, and
+/// with the latter a part of its configuration, which is also kept on disk. See docs/internals/auto-config.md.
 /// </summary>
 public sealed partial class Enrollment
 {
-    // Consul's pauses grow to ten minutes, which keeps an estate down long after its servers are back. A refused attempt costs little.
+    // Consul's pauses grow to ten minutes, which keeps an estate down long after its servers are back. A refused
+    // attempt costs little.
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(30));
 
     private readonly AgentConfig _config;
@@ -44,7 +45,10 @@ public sealed partial class Enrollment
 
     internal FirstCertificate First { get; }
 
-    /// <summary>Takes what an earlier start has kept, or else asks the servers until one answers. Before the agent joins or listens.</summary>
+    /// <summary>
+    /// Takes what an earlier start has kept, or else asks the servers until one answers. Before the agent joins or
+    /// listens.
+    /// </summary>
     /// <param name="delayed">Called after each attempt that has failed.</param>
     /// <param name="cancellationToken">Ends the attempts.</param>
     /// <exception cref="StorageException">The disk fails.</exception>
@@ -74,7 +78,9 @@ public sealed partial class Enrollment
             ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
             : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, _seams).RunAsync(stopping);
 
-    /// <summary>Asks each server once, without a certificate, and uses the first answer. Logs why there is none.</summary>
+    /// <summary>
+    /// Asks each server once, without a certificate, and uses the first answer. Logs why there is none.
+    /// </summary>
     internal async ValueTask<bool> TryRequestAsync(string token, CancellationToken cancellationToken)
     {
         try
@@ -126,7 +132,9 @@ public sealed partial class Enrollment
         _response = response;
     }
 
-    /// <summary>A certificate that has expired is taken too: the renewal replaces it, and meanwhile the agent runs its checks.</summary>
+    /// <summary>
+    /// A certificate that has expired is taken too: the renewal replaces it, and meanwhile the agent runs its checks.
+    /// </summary>
     private bool TryUseFile()
     {
         try

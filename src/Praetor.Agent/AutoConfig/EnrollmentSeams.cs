@@ -16,10 +16,15 @@ public delegate void UseCertificate(string certificatePem, string keyPem, bool v
 /// <summary>What a client agent needs of the world to get its certificate from the servers.</summary>
 public sealed record EnrollmentSeams
 {
-    /// <summary>A link to each server that can be called without a certificate now. Throws <see cref="IOException"/> if there is none.</summary>
+    /// <summary>
+    /// A link to each server that can be called without a certificate now. Throws <see cref="IOException"/> if there is
+    /// none.
+    /// </summary>
     public required Func<CancellationToken, Task<IReadOnlyList<IServerLink>>> Servers { get; init; }
 
-    /// <summary>The JWT of <c>auto_config</c> as it is now. Throws <see cref="IOException"/> if it cannot be read.</summary>
+    /// <summary>
+    /// The JWT of <c>auto_config</c> as it is now. Throws <see cref="IOException"/> if it cannot be read.
+    /// </summary>
     public required Func<string> IntroToken { get; init; }
 
     public required UseCertificate Use { get; init; }

@@ -10,7 +10,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.AutoConfig;
 
-/// <summary>Asks the servers for an agent's certificate without showing one, by <c>auto_encrypt</c> or by <c>auto_config</c>.</summary>
+/// <summary>
+/// Asks the servers for an agent's certificate without showing one, by <c>auto_encrypt</c> or by <c>auto_config</c>.
+/// </summary>
 internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams)
 {
     /// <summary>A key of the type that the agent's own <c>connect.ca_config</c> names, as in Consul.</summary>
@@ -40,7 +42,10 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
         };
     }
 
-    /// <summary>Tries each server once. The answer of <c>auto_encrypt</c> is given in the form of the other, and both with the private key.</summary>
+    /// <summary>
+    /// Tries each server once. The answer of <c>auto_encrypt</c> is given in the form of the other, and both with the
+    /// private key.
+    /// </summary>
     /// <exception cref="IOException">No server is found, or the JWT cannot be read.</exception>
     public async ValueTask<RpcResult<AutoConfigResponse>> RequestAsync(
         string token,

@@ -18,8 +18,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Caching;
 
 /// <summary>
-/// Keeps replies of the servers for clients that ask with <c>?cached</c>. Blocking queries keep most of them up to date, one for each reply;
-/// the others are fetched again when a client wants them newer.
+/// Keeps replies of the servers for clients that ask with <c>?cached</c>. Blocking queries keep most of them up to
+/// date, one for each reply; the others are fetched again when a client wants them newer.
 /// </summary>
 /// <param name="link">The way to the servers.</param>
 /// <param name="tokens">Tells when the rights change with which a reply was fetched; the reply is then dropped.</param>
@@ -38,13 +38,21 @@ public sealed class AgentCache(
     ILogger<AgentCache> logger
 )
 {
-    /// <summary>As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.</summary>
+    /// <summary>
+    /// As many as <see cref="ServiceViews"/> has. At the limit the reply that was not used for longest is dropped.
+    /// </summary>
     private const int EntriesMax = 8000;
 
-    /// <summary>Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to a server.</summary>
+    /// <summary>
+    /// Each entry keeps its request. One of more bytes, twice the longest filter that people were seen to use, goes to
+    /// a server.
+    /// </summary>
     private const int RequestLengthMax = 8 * 1024;
 
-    /// <summary>The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped as for the number.</summary>
+    /// <summary>
+    /// The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped
+    /// as for the number.
+    /// </summary>
     private static readonly long BytesMax = Math.Clamp(HeapLimit.Bytes / 16, 32 * 1024 * 1024, 128 * 1024 * 1024);
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
@@ -85,7 +93,8 @@ public sealed class AgentCache(
 
     /// <summary>Answers from the cache. The first request for a reply waits until a server has answered.</summary>
     /// <remarks>
-    /// Only results of prepared queries obey <see cref="QueryOptions.MaxAge"/> and <see cref="QueryOptions.MustRevalidate"/>, as in Consul:
+    /// Only results of prepared queries obey <see cref="QueryOptions.MaxAge"/> and
+    /// <see cref="QueryOptions.MustRevalidate"/>, as in Consul:
     /// the other replies are kept up to date.
     /// </remarks>
     public ValueTask<CachedReply<TReply>> ReadAsync<TRequest, TReply>(

@@ -9,19 +9,26 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Caching;
 
-/// <summary>What is asked, apart from how fresh the answer must be. The token is part of it: each sees what it may read.</summary>
+/// <summary>
+/// What is asked, apart from how fresh the answer must be. The token is part of it: each sees what it may read.
+/// </summary>
 internal readonly record struct CacheKey(string Method, ByteString Request);
 
 /// <summary>A reply in the cache.</summary>
 internal abstract class CacheEntry
 {
-    /// <summary>A reply is dropped after this time without use. As in Consul; so an agent can answer while the servers are down for long.</summary>
+    /// <summary>
+    /// A reply is dropped after this time without use. As in Consul; so an agent can answer while the servers are down
+    /// for long.
+    /// </summary>
     public static readonly TimeSpan UnusedMax = TimeSpan.FromHours(72);
 
     /// <summary>When a client last asked for it, as a timestamp. The cache guards it.</summary>
     public long LastUse { get; set; }
 
-    /// <summary>The memory of the request and the decoded reply; 0 until there is a reply. The cache guards it.</summary>
+    /// <summary>
+    /// The memory of the request and the decoded reply; 0 until there is a reply. The cache guards it.
+    /// </summary>
     public long Bytes { get; set; }
 
     /// <summary>The reply is not wanted any more.</summary>
@@ -43,7 +50,8 @@ internal sealed class KeptReply<TReply>(TReply reply, long fetched, TokenWatch w
 }
 
 /// <summary>
-/// A reply that a blocking query keeps up to date. While the servers cannot be reached it stays as it is, and grows old.
+/// A reply that a blocking query keeps up to date. While the servers cannot be reached it stays as it is, and grows
+/// old.
 /// </summary>
 /// <param name="fetch">Asks the servers: for an index above the given one, or at once for 0.</param>
 /// <param name="settings">The configured rate.</param>
@@ -57,7 +65,8 @@ internal sealed class FollowedReply<TReply>(
 ) : CacheEntry, IDisposable
     where TReply : QueryMeta
 {
-    // Callers without rights get empty replies and the roots of the mesh, and each costs a server a blocking query for as long as it is followed.
+    // Callers without rights get empty replies and the roots of the mesh, and each costs a server a blocking query for
+    // as long as it is followed.
     private static readonly TimeSpan UnusedEmptyMax = TimeSpan.FromSeconds(15);
 
     // As in Consul.
@@ -75,7 +84,10 @@ internal sealed class FollowedReply<TReply>(
     private long? _lostContact;
     private TimeSpan _unusedMax = UnusedMax;
 
-    /// <summary>Fetches the reply again and again, until stopping, until it is not used any more or the token's rights change, or if the first fetch fails.</summary>
+    /// <summary>
+    /// Fetches the reply again and again, until stopping, until it is not used any more or the token's rights change,
+    /// or if the first fetch fails.
+    /// </summary>
     public async Task RunAsync(TokenResolver tokens, string token, CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, _unused.Token);

@@ -7,8 +7,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Caching;
 
 /// <summary>
-/// The link for DNS. With <c>dns_config.use_cache</c> the health of services and the results of prepared queries are read from the agent's
-/// cache.
+/// The link for DNS. With <c>dns_config.use_cache</c> the health of services and the results of prepared queries are
+/// read from the agent's cache.
 /// </summary>
 /// <param name="inner">The link for everything else.</param>
 /// <param name="cache">The agent's cache.</param>

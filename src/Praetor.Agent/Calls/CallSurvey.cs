@@ -9,8 +9,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Calls;
 
 /// <summary>
-/// Explains one call through the mesh: asks the servers what the proxies would ask, and lets <see cref="CallSteps"/> judge the answers.
-/// Every query has the client's token, so the explanation holds nothing that the client could not read itself.
+/// Explains one call through the mesh: asks the servers what the proxies would ask, and lets <see cref="CallSteps"/>
+/// judge the answers. Every query has the client's token, so the explanation holds nothing that the client could not
+/// read itself.
 /// </summary>
 /// <param name="agent">Its default for intentions is taken for that of the destination's agents.</param>
 /// <param name="source">The calling service, with the datacenter and the token.</param>
@@ -54,7 +55,9 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         return new CallExplanation { Steps = [.. _steps.Distinct()] };
     }
 
-    /// <summary>What finds the report of its proxy. Whole instances would keep the replies for all targets in memory.</summary>
+    /// <summary>
+    /// What finds the report of its proxy. Whole instances would keep the replies for all targets in memory.
+    /// </summary>
     private static CheckServiceNode NamesOf(CheckServiceNode instance) =>
         new()
         {
@@ -77,7 +80,9 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             : sidecars;
     }
 
-    /// <summary>Stale, as proxies ask. A follower would otherwise get a copy of the instances from the leader for each target.</summary>
+    /// <summary>
+    /// Stale, as proxies ask. A follower would otherwise get a copy of the instances from the leader for each target.
+    /// </summary>
     private async ValueTask<RpcResult<List<CheckServiceNode>>> InstancesAsync(
         ServiceSpecificRequest request,
         Func<CheckServiceNode, bool> counts
@@ -119,7 +124,10 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
             : error;
     }
 
-    /// <summary>The first healthy target takes the call, and the intentions of its service decide. Those before it are only warnings then.</summary>
+    /// <summary>
+    /// The first healthy target takes the call, and the intentions of its service decide. Those before it are only
+    /// warnings then.
+    /// </summary>
     private async ValueTask ExamineResolverAsync(IEnumerable<ChainTarget> targets)
     {
         List<(ChainTarget Target, CallStep Step)> failed = [];

@@ -9,8 +9,8 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Checks;
 
 /// <summary>
-/// Sets the result of each alias check to the health of the service or node that it names. One loop computes all of them again when
-/// the health of this node's services, or another node that they name, has changed.
+/// Sets the result of each alias check to the health of the service or node that it names. One loop computes all of
+/// them again when the health of this node's services, or another node that they name, has changed.
 /// </summary>
 /// <param name="local">The agent's services and checks.</param>
 /// <param name="runner">Publishes the results.</param>
@@ -31,7 +31,8 @@ internal sealed class AliasChecks(
     WakeSignal wake
 )
 {
-    // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in every round.
+    // Four times the usual output of a check; more is cut. Two nodes whose checks alias each other add to the output in
+    // every round.
     private const int RemoteOutputMax = 16 * 1024;
 
     private const string HiddenOutput =
@@ -94,7 +95,10 @@ internal sealed class AliasChecks(
         }
     }
 
-    /// <summary>A client's alias shows the names and outputs of other checks only if its token may read them. The status is always shown.</summary>
+    /// <summary>
+    /// A client's alias shows the names and outputs of other checks only if its token may read them. The status is
+    /// always shown.
+    /// </summary>
     private async ValueTask<ProbeResult> AsSeenAsync(AliasResult found, CheckEntry entry, ResettableTimeout late)
     {
         if (entry.Source == EntrySource.File || !found.Quoted.Any())
@@ -140,7 +144,9 @@ internal sealed class AliasChecks(
         return result with { Output = CheckOutput.Shorten(result.Output, RemoteOutputMax) };
     }
 
-    /// <summary>How an alias of another node counts for an alias of this node; null if it names this node too.</summary>
+    /// <summary>
+    /// How an alias of another node counts for an alias of this node; null if it names this node too.
+    /// </summary>
     private ProbeResult? InnerResultOf(CheckEntry entry) =>
         IsRemote(entry) ? RemoteResultOf(entry) ?? new ProbeResult(entry.Check.Status, entry.Check.Output) : null;
 

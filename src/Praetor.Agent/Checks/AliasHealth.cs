@@ -17,15 +17,18 @@ internal static class AliasHealth
     private const int PrefixLengthMax = 1024;
 
     /// <summary>
-    /// The worst result among the checks of this node that belong to no service; null if all pass. It counts for every alias of this node,
-    /// and is computed once for all of them: each alias check without a service is itself one of these checks.
+    /// The worst result among the checks of this node that belong to no service; null if all pass. It counts for every
+    /// alias of this node, and is computed once for all of them: each alias check without a service is itself one of
+    /// these checks.
     /// </summary>
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="remote">Gives the result of an alias of another node, and null for one of this node.</param>
     public static AliasResult? FailureOfNode(LocalView view, Func<CheckEntry, ProbeResult?> remote) =>
         FailureOf(view, new CheckType(), owners: [], remote);
 
-    /// <summary>The result of an alias check of this node: the worst status of the service's checks and the node's.</summary>
+    /// <summary>
+    /// The result of an alias check of this node: the worst status of the service's checks and the node's.
+    /// </summary>
     /// <param name="view">The agent's services and checks.</param>
     /// <param name="aliasId">The alias check.</param>
     /// <param name="type">What it aliases.</param>
@@ -47,7 +50,9 @@ internal static class AliasHealth
         return failure ?? new(Passing(view.ChecksFor(type.AliasService).Any(it => it.Check.CheckID != aliasId)), []);
     }
 
-    /// <summary>The result of an alias check of another node, whose alias checks count with their latest results.</summary>
+    /// <summary>
+    /// The result of an alias check of another node, whose alias checks count with their latest results.
+    /// </summary>
     public static ProbeResult ResultOf(NodeHealth node, CheckType type)
     {
         if (type.AliasService.Length > 0 && !node.ServiceIds.Contains(type.AliasService))
@@ -69,11 +74,14 @@ internal static class AliasHealth
     }
 
     /// <summary>
-    /// The worst result among the checks of the aliased service, or of the node if there is none; null if all pass. An alias check among
-    /// them counts with the checks that it aliases, and not with its own latest result: two that alias each other would never recover, and
-    /// would add to each other's output in every round. Each check counts once, so that the search ends.
+    /// The worst result among the checks of the aliased service, or of the node if there is none; null if all pass. An
+    /// alias check among them counts with the checks that it aliases, and not with its own latest result: two that
+    /// alias each other would never recover, and would add to each other's output in every round. Each check counts
+    /// once, so that the search ends.
     /// </summary>
-    /// <remarks><paramref name="owners"/> has the services whose checks are counted already, and the empty ID for the node.</remarks>
+    /// <remarks>
+    /// <paramref name="owners"/> has the services whose checks are counted already, and the empty ID for the node.
+    /// </remarks>
     private static AliasResult? FailureOf(
         LocalView view,
         CheckType type,

@@ -5,13 +5,17 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.Checks;
 
-/// <summary>Logs that a check fails and why, and that it passes again. The sentences are Consul's, which alerts match.</summary>
+/// <summary>
+/// Logs that a check fails and why, and that it passes again. The sentences are Consul's, which alerts match.
+/// </summary>
 internal static partial class CheckLog
 {
     // Enough for an error of the network or a status line with the beginning of a body; the API has the whole output.
     private const int ReasonBytesMax = 256;
 
-    /// <summary>Logs a result if it changed the status of a check, or if it is a first one that does not pass.</summary>
+    /// <summary>
+    /// Logs a result if it changed the status of a check, or if it is a first one that does not pass.
+    /// </summary>
     /// <param name="before">The check before the result; null if there is none.</param>
     /// <param name="after">The check with the result, or without it if it was for an earlier registration.</param>
     /// <param name="output">The output of the result.</param>

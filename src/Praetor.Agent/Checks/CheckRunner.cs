@@ -185,8 +185,8 @@ internal sealed partial class CheckRunner
     {
         LogExpired(_logger, due.Id);
         var expire = ChangeOf(due.Id, due.Registration, HealthStatus.Critical, due.Expiry, Now);
-        // A report renews first and publishes then: either it is seen here, or its result follows this one. That takes _gate within the
-        // lock of the local state; no code takes them in the other order.
+        // A report renews first and publishes then: either it is seen here, or its result follows this one. That takes
+        // _gate within the lock of the local state; no code takes them in the other order.
         _local.Change(view => IsRenewed(due.Id) ? view : expire(view));
     }
 
@@ -256,7 +256,10 @@ internal sealed partial class CheckRunner
     private TimeSpan NextDeadline =>
         Min(_schedule.NextExpiry, HasRoom ? _schedule.NextProbe : null) ?? TimeSpan.MaxValue;
 
-    /// <summary>Whether another probe may begin. Each takes up to two descriptors, and half of all stay for the API, gossip and Raft.</summary>
+    /// <summary>
+    /// Whether another probe may begin. Each takes up to two descriptors, and half of all stay for the API, gossip and
+    /// Raft.
+    /// </summary>
     private bool HasRoom => _underWay < Math.Min(UnderWayMax, _settings.OpenFilesMax / 4 ?? UnderWayMax);
 
     private static TimeSpan? Min(TimeSpan? one, TimeSpan? other) => one is null || other < one ? other : one;

@@ -107,8 +107,9 @@ internal sealed class CheckSchedule(Random random)
     }
 
     /// <summary>
-    /// The next run after one has ended: a whole number of intervals after the last deadline, and at least half an interval from now.
-    /// Counted from the end, the checks that had to wait while the machine was busy would run at the same moment from then on.
+    /// The next run after one has ended: a whole number of intervals after the last deadline, and at least half an
+    /// interval from now. Counted from the end, the checks that had to wait while the machine was busy would run at the
+    /// same moment from then on.
     /// </summary>
     private static TimeSpan NextRun(Scheduled check, TimeSpan now)
     {
@@ -116,7 +117,9 @@ internal sealed class CheckSchedule(Random random)
         return check.Due + check.Interval * Math.Max(intervals, 1);
     }
 
-    /// <summary>The output of an expired check. It replaces the last one, which would otherwise be in memory twice.</summary>
+    /// <summary>
+    /// The output of an expired check. It replaces the last one, which would otherwise be in memory twice.
+    /// </summary>
     private static string Expire(Scheduled check)
     {
         const string Prefix = "TTL expired (last output before timeout follows): ";

@@ -75,7 +75,9 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
 /// <param name="Token">The token.</param>
 internal readonly record struct RemoteNode(string Name, string Token)
 {
-    /// <summary>Without regard to the case of the name, or each spelling would keep its own copy of the node's checks.</summary>
+    /// <summary>
+    /// Without regard to the case of the name, or each spelling would keep its own copy of the node's checks.
+    /// </summary>
     public bool Equals(RemoteNode other) => NameCase.Same(Name, other.Name) && Token == other.Token;
 
     public override int GetHashCode() => HashCode.Combine(NameCase.Lower(Name), Token);

@@ -22,7 +22,8 @@ internal sealed partial class ServiceReaper(
             await Task.Delay(settings.ReapInterval, time, stopping);
             foreach (var id in CriticalServices.Overdue(local.View, settings, runner.Now))
             {
-                // Each removal waits for the catalog, without a leader for seconds. The next service may recover meanwhile.
+                // Each removal waits for the catalog, without a leader for seconds. The next service may recover
+                // meanwhile.
                 var isOverdue = false;
                 var fault = await registrar.DeregisterServiceIfAsync(id, () => isOverdue = IsOverdue(id), stopping);
                 if (fault is not null)

@@ -1,6 +1,8 @@
 namespace Praetor.Agent.Coordinates;
 
-/// <summary>When an agent sends its coordinate: the more members, the less often, so that the servers get no more. Pure.</summary>
+/// <summary>
+/// When an agent sends its coordinate: the more members, the less often, so that the servers get no more. Pure.
+/// </summary>
 internal static class CoordinateTiming
 {
     /// <summary>How long to wait for the next time: the interval, and up to as much again by chance.</summary>

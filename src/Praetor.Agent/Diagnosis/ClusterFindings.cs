@@ -4,10 +4,14 @@ using static System.FormattableString;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Says what is wrong in a <see cref="ClusterStatus"/>, and what to do. Pure. docs/howto/check-a-cluster.md lists the kinds.</summary>
+/// <summary>
+/// Says what is wrong in a <see cref="ClusterStatus"/>, and what to do. Pure. docs/howto/check-a-cluster.md lists the
+/// kinds.
+/// </summary>
 internal static class ClusterFindings
 {
-    // NTP keeps clocks within milliseconds, so a larger offset means that it does not run. At a minute, new leaves of the mesh are refused.
+    // NTP keeps clocks within milliseconds, so a larger offset means that it does not run. At a minute, new leaves of
+    // the mesh are refused.
     private static readonly TimeSpan ClockOffsetMax = TimeSpan.FromSeconds(2);
 
     // Four segments of the Raft log. A tenth of a large disk is still plenty, so the warning has a bound in bytes too.
@@ -49,7 +53,9 @@ internal static class ClusterFindings
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
     }
 
-    /// <summary>These come first, because the remedies of the findings that accompany them would destroy one of the histories.</summary>
+    /// <summary>
+    /// These come first, because the remedies of the findings that accompany them would destroy one of the histories.
+    /// </summary>
     private static IEnumerable<Finding> OfSplitBrain(List<Reported> reports)
     {
         const string Remedy =

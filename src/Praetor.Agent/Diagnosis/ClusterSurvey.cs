@@ -11,7 +11,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Diagnosis;
 
-/// <summary>Collects a <see cref="ClusterStatus"/>. It calls each server directly, so it needs no leader. From any thread.</summary>
+/// <summary>
+/// Collects a <see cref="ClusterStatus"/>. It calls each server directly, so it needs no leader. From any thread.
+/// </summary>
 public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServers remote, TimeProvider time)
 {
     // A server needs three seconds to find that a port drops packets.
@@ -56,7 +58,9 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         return status with { Findings = ClusterFindings.Of(status, isTokenUnknown) };
     }
 
-    /// <summary>Only the leader is asked: a follower may not have a new token yet, and the agent's cache may keep a deleted one.</summary>
+    /// <summary>
+    /// Only the leader is asked: a follower may not have a new token yet, and the agent's cache may keep a deleted one.
+    /// </summary>
     private async ValueTask<bool> IsOwnTokenUnknownAsync(
         ServerResponse[] responses,
         CancellationToken cancellationToken
@@ -82,7 +86,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         );
     }
 
-    /// <summary>The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most members.</summary>
+    /// <summary>
+    /// The servers with their parts in the Raft group, as the leader knows it, or else the server that knows most
+    /// members.
+    /// </summary>
     private async ValueTask<List<AgentStatus>> ServersOfAsync(
         ServerResponse[] responses,
         string token,
@@ -117,7 +124,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         return [.. known.Concat(unknown).OrderBy(static it => it.Node, StringComparer.Ordinal)];
     }
 
-    /// <summary>The voters' addresses, and from a leader also their health: a server whose disk hangs still answers. Without the right, all members count as voters.</summary>
+    /// <summary>
+    /// The voters' addresses, and from a leader also their health: a server whose disk hangs still answers. Without the
+    /// right, all members count as voters.
+    /// </summary>
     private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
         ServerResponse requested,
         string token,
@@ -211,7 +221,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             cancellationToken
         );
 
-    /// <summary>With equal clocks the report lies within the call. Only what lies outside counts, so a slow network is never taken for an offset.</summary>
+    /// <summary>
+    /// With equal clocks the report lies within the call. Only what lies outside counts, so a slow network is never
+    /// taken for an offset.
+    /// </summary>
     internal static GoDuration OffsetOf(AgentReport report, DateTimeOffset sent, TimeSpan roundTrip)
     {
         var behind = (report.Began.ToDateTimeOffset() - sent).TotalSeconds;

@@ -12,7 +12,9 @@ namespace Praetor.Agent.Diagnosis;
 /// <param name="readMachine">Gives a report with the disk, the certificates and the settings.</param>
 public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, TimeProvider time)
 {
-    /// <summary>Shown as the subject of a certificate of <c>auto_encrypt</c> or <c>auto_config</c>, which is in no file.</summary>
+    /// <summary>
+    /// Shown as the subject of a certificate of <c>auto_encrypt</c> or <c>auto_config</c>, which is in no file.
+    /// </summary>
     public const string IssuedSubject = "issued by the servers";
 
     // Groups have up to seven servers and some replicas. Further members that claim to be servers are left out.
@@ -71,7 +73,9 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
             select (member, server)
         ).Take(ServersMax);
 
-    /// <summary>After a split brain, the two sides may have removed each other from the LAN pool, and meet only in the WAN pool.</summary>
+    /// <summary>
+    /// After a split brain, the two sides may have removed each other from the LAN pool, and meet only in the WAN pool.
+    /// </summary>
     private async Task<CopiedServer?> FindCopyAsync(ServerMember server, CancellationToken cancellationToken)
     {
         var addresses = await BothAddressesAsync(pool, server.Name, cancellationToken);
@@ -85,8 +89,8 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
 
     /// <summary>The two addresses at which agents with this name are running; null if there is at most one.</summary>
     /// <remarks>
-    /// Gossip also sees two addresses for a server that has moved, so both must accept a connection. A ping would make the copy believe that
-    /// the pool has accepted it.
+    /// Gossip also sees two addresses for a server that has moved, so both must accept a connection. A ping would make
+    /// the copy believe that the pool has accepted it.
     /// </remarks>
     private static async Task<string?> BothAddressesAsync(
         GossipPool gossip,

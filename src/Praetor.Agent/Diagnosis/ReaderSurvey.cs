@@ -10,8 +10,8 @@ using Praetor.Model.Operations;
 namespace Praetor.Agent.Diagnosis;
 
 /// <summary>
-/// Collects the readers of a key or a service from this agent and from each server. Client agents have no port on which they could be asked,
-/// but the servers know what each of them reads. From any thread.
+/// Collects the readers of a key or a service from this agent and from each server. Client agents have no port on which
+/// they could be asked, but the servers know what each of them reads. From any thread.
 /// </summary>
 public sealed class ReaderSurvey(
     GossipPool pool,
@@ -55,7 +55,9 @@ public sealed class ReaderSurvey(
         };
     }
 
-    /// <summary>The list is empty and incomplete if the server is Consul's, denies the call or does not answer.</summary>
+    /// <summary>
+    /// The list is empty and incomplete if the server is Consul's, denies the call or does not answer.
+    /// </summary>
     private async Task<(string, ReaderList)> RequestAsync(
         ServerMember server,
         ReaderRequest request,
@@ -73,7 +75,9 @@ public sealed class ReaderSurvey(
         return (server.Name, response.TryGet(out var list, out _) ? list : ReaderList.Empty);
     }
 
-    /// <summary>Null if only servers have the address: they forward the reads of others, which they have recorded themselves.</summary>
+    /// <summary>
+    /// Null if only servers have the address: they forward the reads of others, which they have recorded themselves.
+    /// </summary>
     private static string? ClientAmong(List<SerfMember> members) =>
         members.FindAll(static it => it.Tags.GetValueOrDefault("role") != MemberRoles.Server) switch
         {

@@ -17,7 +17,10 @@ internal static class EventFilters
     /// </summary>
     private const int LengthMax = 1024;
 
-    /// <summary>For all names and tags of this agent's services together, which clients choose: a tenth of a second, or a megabyte of them.</summary>
+    /// <summary>
+    /// For all names and tags of this agent's services together, which clients choose: a tenth of a second, or a
+    /// megabyte of them.
+    /// </summary>
     private const int StepsMax = 5_000_000;
 
     /// <summary>Consul's error text for filters that are not valid; null if they are.</summary>
@@ -34,7 +37,9 @@ internal static class EventFilters
             : null;
     }
 
-    /// <summary>Whether the filters match an agent. Filters that are not valid, or need too much work, match none.</summary>
+    /// <summary>
+    /// Whether the filters match an agent. Filters that are not valid, or need too much work, match none.
+    /// </summary>
     public static bool Fit(UserEvent it, string nodeName, LocalView local) =>
         it.NodeFilter.Length + it.ServiceFilter.Length + it.TagFilter.Length <= LengthMax
         && Fits(it.NodeFilter, nodeName)

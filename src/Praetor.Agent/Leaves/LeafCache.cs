@@ -14,13 +14,14 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// The leaves of services with their keys, in memory only. Callers for the same service and names share a leaf, and each needs <c>service:write</c> on
-/// every request. A leaf is renewed by the request that finds it due, so one that no caller asks or waits for costs nothing. From the first
-/// request on, one blocking query follows the roots.
+/// The leaves of services with their keys, in memory only. Callers for the same service and names share a leaf, and
+/// each needs <c>service:write</c> on every request. A leaf is renewed by the request that finds it due, so one that no
+/// caller asks or waits for costs nothing. From the first request on, one blocking query follows the roots.
 /// </summary>
 public sealed partial class LeafCache
 {
-    // As many as the agent's cache has replies, of some 4 KiB each. At the limit the leaf that was not used for longest is dropped.
+    // As many as the agent's cache has replies, of some 4 KiB each. At the limit the leaf that was not used for longest
+    // is dropped.
     private const int EntriesMax = 8000;
 
     // A leaf with the longest name takes some 16 KiB, so a small agent gives leaves at most an eighth of its memory.
@@ -65,7 +66,9 @@ public sealed partial class LeafCache
     /// <summary>Follows the roots, once a leaf was asked for, until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _followers.RunAsync(stopping);
 
-    /// <summary>The leaf of a service. If the caller has it already: the next one, or the same when the wait is over.</summary>
+    /// <summary>
+    /// The leaf of a service. If the caller has it already: the next one, or the same when the wait is over.
+    /// </summary>
     public async ValueTask<CachedReply<IssuedCert>> ReadAsync(LeafQuery query, CancellationToken cancellationToken)
     {
         if (!(await _tokens.ResolveAsync(query.Token, cancellationToken)).TryGet(out var permissions, out var refusal))
@@ -167,7 +170,9 @@ public sealed partial class LeafCache
         }
     }
 
-    /// <summary>The entry's leaf, after replacing it if it is due. One that is still valid stays in use if that fails.</summary>
+    /// <summary>
+    /// The entry's leaf, after replacing it if it is due. One that is still valid stays in use if that fails.
+    /// </summary>
     private async ValueTask<RpcResult<Leaf>> CurrentAsync(
         LeafEntry entry,
         LeafQuery query,
@@ -220,7 +225,9 @@ public sealed partial class LeafCache
         }
     }
 
-    /// <summary>Waits until the leaf is due or has changed, or the roots have. False if the caller's time is over.</summary>
+    /// <summary>
+    /// Waits until the leaf is due or has changed, or the roots have. False if the caller's time is over.
+    /// </summary>
     private async ValueTask<bool> WaitAsync(
         LeafEntry entry,
         Leaf leaf,

@@ -10,10 +10,15 @@ public sealed record LeafQuery
     /// <summary>The name of the service, which need not be registered.</summary>
     public required string Service { get; init; }
 
-    /// <summary>Whose leaf it is. For another kind than a service, <see cref="Service"/> only names it in the log.</summary>
+    /// <summary>
+    /// Whose leaf it is. For another kind than a service, <see cref="Service"/> only names it in the log.
+    /// </summary>
     public LeafKind Kind { get; init; }
 
-    /// <summary>DNS names beside the SPIFFE ID, as an ingress gateway needs them. A port is cut off. Each set of names has its own leaf.</summary>
+    /// <summary>
+    /// DNS names beside the SPIFFE ID, as an ingress gateway needs them. A port is cut off. Each set of names has its
+    /// own leaf.
+    /// </summary>
     public IReadOnlyList<string> DnsNames { get; init; } = [];
 
     /// <summary>IP addresses beside the SPIFFE ID.</summary>

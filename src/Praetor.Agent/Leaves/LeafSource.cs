@@ -9,7 +9,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Agent.Leaves;
 
-/// <summary>Asks the servers of the agent's datacenter for roots and leaves, and chooses the random times of each leaf.</summary>
+/// <summary>
+/// Asks the servers of the agent's datacenter for roots and leaves, and chooses the random times of each leaf.
+/// </summary>
 internal sealed class LeafSource(
     IServerLink link,
     ICertificateIssuer issuer,
@@ -28,7 +30,10 @@ internal sealed class LeafSource(
     // For a leaf that peers no longer accept. With these pauses the agents keep a leader at its signing limit busy.
     private static readonly Backoff UrgentRetries = new(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(4));
 
-    /// <summary>The roots with an active one, once their index has passed the given one or after a time. They are public, so no token is sent.</summary>
+    /// <summary>
+    /// The roots with an active one, once their index has passed the given one or after a time. They are public, so no
+    /// token is sent.
+    /// </summary>
     public async ValueTask<RpcResult<IndexedCARoots>> RootsAsync(
         ulong index,
         TimeSpan wait,
@@ -48,7 +53,9 @@ internal sealed class LeafSource(
             : result;
     }
 
-    /// <summary>Makes a key for a service, which is P-256 whatever the authority has, and has it signed with the caller's token.</summary>
+    /// <summary>
+    /// Makes a key for a service, which is P-256 whatever the authority has, and has it signed with the caller's token.
+    /// </summary>
     public ValueTask<RpcResult<Leaf>> SignAsync(
         LeafQuery query,
         KnownRoots roots,
@@ -121,8 +128,8 @@ internal sealed class LeafSource(
     }
 
     /// <summary>
-    /// Chooses between a leaf that was not valid yet and its replacement. While the leader's clock stays ahead, each replacement becomes valid
-    /// even later, so the agent would never have a valid leaf if it took them.
+    /// Chooses between a leaf that was not valid yet and its replacement. While the leader's clock stays ahead, each
+    /// replacement becomes valid even later, so the agent would never have a valid leaf if it took them.
     /// </summary>
     public Leaf SoonerValid(Leaf? held, Leaf fresh)
     {
@@ -145,7 +152,8 @@ internal sealed class LeafSource(
         var renewal = start + jitter.TakeFrom((certificate.ValidBefore.ToDateTimeOffset() - start) * 0.9);
         if (start > now + Spread)
         {
-            // The leader's clock is ahead, and peers reject this leaf. That clock may be right again at the next attempt.
+            // The leader's clock is ahead, and peers reject this leaf. That clock may be right again at the next
+            // attempt.
             renewal = now;
         }
 

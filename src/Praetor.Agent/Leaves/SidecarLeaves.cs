@@ -9,8 +9,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Leaves;
 
 /// <summary>
-/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul does. It also keeps
-/// the roots in the agent's cache. So a proxy that starts while the servers are away still gets its certificates.
+/// Has a leaf signed when a sidecar is registered, with the token of that registration, and keeps it renewed, as Consul
+/// does. It also keeps the roots in the agent's cache. So a proxy that starts while the servers are away still gets its
+/// certificates.
 /// </summary>
 internal sealed partial class SidecarLeaves(
     LocalState local,

@@ -29,8 +29,8 @@ public sealed record CheckEntry
     public long Registration { get; init; }
 
     /// <summary>
-    /// When a result made it critical, as time since the agent's start; null while the latest result is another one, and after a
-    /// registration until the first result. <c>deregister_critical_service_after</c> counts from it.
+    /// When a result made it critical, as time since the agent's start; null while the latest result is another one,
+    /// and after a registration until the first result. <c>deregister_critical_service_after</c> counts from it.
     /// </summary>
     public TimeSpan? CriticalSince { get; init; }
 

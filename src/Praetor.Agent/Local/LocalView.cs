@@ -36,7 +36,8 @@ public sealed record LocalView
     /// <summary>The IDs of the checks that have to be written to the catalog or removed from it.</summary>
     public ImmutableSortedSet<string> UnsyncedChecks { get; private init; } = NoIds;
 
-    // The checks that have an OutputDue, the next one first: an agent may have thousands of them, and asks after every change.
+    // The checks that have an OutputDue, the next one first: an agent may have thousands of them, and asks after every
+    // change.
     private ImmutableSortedSet<(TimeSpan Due, string Id)> DeferredOutputs { get; init; } =
         ImmutableSortedSet.Create<(TimeSpan, string)>(
             Comparer<(TimeSpan Due, string Id)>.Create(
@@ -68,12 +69,14 @@ public sealed record LocalView
     public bool IsNodeInSync { get; init; }
 
     /// <summary>
-    /// Counts the changes that alias checks may depend on: services that come or go, and statuses and outputs of checks that do not
-    /// pass. Most changes are outputs of checks that pass.
+    /// Counts the changes that alias checks may depend on: services that come or go, and statuses and outputs of checks
+    /// that do not pass. Most changes are outputs of checks that pass.
     /// </summary>
     public long HealthVersion { get; private init; }
 
-    /// <summary>The view after a token of the agent has changed: alias checks and proxies ask the servers again.</summary>
+    /// <summary>
+    /// The view after a token of the agent has changed: alias checks and proxies ask the servers again.
+    /// </summary>
     internal LocalView WithOtherTokens() =>
         this with
         {
@@ -253,7 +256,8 @@ public sealed record LocalView
             CriticalSince = criticalSince,
             HasResult = true,
         };
-        // The first result does not wait: a check that fails from its start keeps the status it was registered with, and its output says why.
+        // The first result does not wait: a check that fails from its start keeps the status it was registered with,
+        // and its output says why.
         return With(
             entry.HasResult && entry.Check.Status == status && outputDelay > TimeSpan.Zero
                 ? changed with

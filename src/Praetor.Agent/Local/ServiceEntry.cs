@@ -16,8 +16,8 @@ public sealed record ServiceEntry
     public ConnectProxyConfig? RegisteredProxy { get; init; }
 
     /// <summary>
-    /// Whether it is not known yet what configuration entries say about the proxy. It is not written to the catalog then: without them a
-    /// proxy would lose its configuration each time that its agent starts.
+    /// Whether it is not known yet what configuration entries say about the proxy. It is not written to the catalog
+    /// then: without them a proxy would lose its configuration each time that its agent starts.
     /// </summary>
     public bool AwaitsCentralConfig { get; init; }
 

@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Loops;
 
 /// <summary>
-/// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one waiting query for each
-/// thing. For one loop alone.
+/// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one
+/// waiting query for each thing. For one loop alone.
 /// </summary>
 /// <param name="request">Asks about one thing.</param>
 /// <param name="changed">Called when there is an answer or an error. Must not wait.</param>

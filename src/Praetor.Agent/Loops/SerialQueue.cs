@@ -12,7 +12,8 @@ internal sealed class SerialQueue
     // out anyway; further callers wait until there is room.
     private const int WaitingMax = 4096;
 
-    // As many as anti-entropy sends at once. The first caller waits for the whole batch; further items are for the next one.
+    // As many as anti-entropy sends at once. The first caller waits for the whole batch; further items are for the next
+    // one.
     private const int BatchMax = 64;
 
     private readonly Channel<Job> _jobs = Channel.CreateBounded<Job>(
@@ -24,15 +25,19 @@ internal sealed class SerialQueue
     /// </summary>
     /// <param name="job">What to run.</param>
     /// <param name="cancellationToken">Ends the wait for room in the queue. A job in the queue is always run.</param>
-    /// <exception cref="OperationCanceledException">The caller cancelled, or the queue has stopped; the job was not run.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// The caller cancelled, or the queue has stopped; the job was not run.
+    /// </exception>
     public ValueTask<T> EnqueueAsync<T>(Func<ValueTask<T>> job, CancellationToken cancellationToken) =>
         EnqueueAsync<Func<ValueTask<T>>, T>(job, async _ => [await job()], cancellationToken);
 
-    /// <summary>Likewise, but items that wait directly behind each other with an equal delegate are given to it together.</summary>
+    /// <summary>
+    /// Likewise, but items that wait directly behind each other with an equal delegate are given to it together.
+    /// </summary>
     /// <param name="item">What the caller contributes to the batch.</param>
     /// <param name="run">
-    /// Returns the results of the first items, of at least one, and is called again with the others. If it throws, it is called for each item
-    /// alone, so that one item does not fail the others.
+    /// Returns the results of the first items, of at least one, and is called again with the others. If it throws, it
+    /// is called for each item alone, so that one item does not fail the others.
     /// </param>
     /// <param name="cancellationToken">Ends the wait for room in the queue.</param>
     public async ValueTask<T> EnqueueAsync<TItem, T>(
@@ -54,7 +59,9 @@ internal sealed class SerialQueue
         return await done.Task;
     }
 
-    /// <summary>Runs the jobs until stopping, and then those that still wait: their callers are loops that the agent waits for.</summary>
+    /// <summary>
+    /// Runs the jobs until stopping, and then those that still wait: their callers are loops that the agent waits for.
+    /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         try

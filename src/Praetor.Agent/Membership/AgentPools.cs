@@ -82,7 +82,9 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
             member.Status == MemberStatus.Alive && member.Tags.GetValueOrDefault("role") == MemberRoles.Server
         );
 
-    /// <summary>Whether one of them is Consul's, which logs an error for each call of a method that only Praetor has.</summary>
+    /// <summary>
+    /// Whether one of them is Consul's, which logs an error for each call of a method that only Praetor has.
+    /// </summary>
     public bool HasConsulServer =>
         Lan.View.Members.Any(static member =>
             member.Status == MemberStatus.Alive

@@ -9,8 +9,9 @@ using Praetor.Gossip.Serf;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Joins the WAN pool through mesh gateways. It tries each datacenter that has no living server in the pool: the primary one, and those whose
-/// gateways are known. So servers find each other again after a restart, when their gateways only work some time after them.
+/// Joins the WAN pool through mesh gateways. It tries each datacenter that has no living server in the pool: the
+/// primary one, and those whose gateways are known. So servers find each other again after a restart, when their
+/// gateways only work some time after them.
 /// </summary>
 /// <param name="wan">The pool, which has tunnels.</param>
 /// <param name="config">Names the primary datacenter and its gateways.</param>
@@ -156,7 +157,9 @@ public sealed partial class GatewayJoinLoop(
 /// <summary>What <see cref="GatewayJoinLoop"/> needs of the server in its process, and of the world.</summary>
 /// <param name="Datacenters">The other datacenters whose gateways are known.</param>
 /// <param name="UsePrimaryGateways">Takes the addresses that <c>primary_gateways</c> stands for.</param>
-/// <param name="Discover">Finds the addresses for an entry that names a provider. Throws <see cref="IOException"/> if it cannot.</param>
+/// <param name="Discover">
+/// Finds the addresses for an entry that names a provider. Throws <see cref="IOException"/> if it cannot.
+/// </param>
 public sealed record GatewayJoinSeams(
     Func<IReadOnlyList<string>> Datacenters,
     Action<IReadOnlyList<DnsEndPoint>> UsePrimaryGateways,

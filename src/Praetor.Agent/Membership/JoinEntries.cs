@@ -8,7 +8,10 @@ internal static partial class JoinEntries
     /// <summary>What stands in entries that name a provider and no address.</summary>
     private const string Discovery = "provider=";
 
-    /// <summary>All addresses to try now: machines come and go, so providers are asked before each attempt. One that fails is logged.</summary>
+    /// <summary>
+    /// All addresses to try now: machines come and go, so providers are asked before each attempt. One that fails is
+    /// logged.
+    /// </summary>
     public static async Task<string[]> ResolveAsync(
         IReadOnlyList<string> entries,
         string label,

@@ -9,7 +9,8 @@ namespace Praetor.Agent.Membership;
 /// <param name="label">The pool's name in logs: LAN or WAN.</param>
 /// <param name="settings">The addresses, and how often to retry.</param>
 /// <param name="discover">
-/// Finds the addresses for an entry that names a provider (<c>provider=aws ...</c>). Throws <see cref="IOException"/> if it cannot.
+/// Finds the addresses for an entry that names a provider (<c>provider=aws ...</c>). Throws <see cref="IOException"/>
+/// if it cannot.
 /// </param>
 /// <param name="time">For the pauses.</param>
 /// <param name="giveUp">Called when the last attempt failed; stops the agent.</param>
@@ -25,7 +26,9 @@ public sealed partial class JoinLoop(
 )
 {
     /// <summary>Retries until an address answers, the attempts are used up, or the agent stops.</summary>
-    /// <returns>False if the attempts are used up; true if the pool is joined, or there is no address to join.</returns>
+    /// <returns>
+    /// False if the attempts are used up; true if the pool is joined, or there is no address to join.
+    /// </returns>
     public async Task<bool> RunAsync(CancellationToken stopping)
     {
         for (var attempt = 1; settings.Addresses.Count > 0; attempt++)
@@ -71,7 +74,9 @@ public sealed partial class JoinLoop(
 }
 
 /// <summary>The addresses to join, and how often to retry.</summary>
-/// <param name="Addresses">As configured: names or IP addresses, with or without port, and entries that name a provider.</param>
+/// <param name="Addresses">
+/// As configured: names or IP addresses, with or without port, and entries that name a provider.
+/// </param>
 /// <param name="Pause">The time between attempts.</param>
 /// <param name="AttemptsMax">The number of attempts; 0 for no limit.</param>
 public sealed record JoinSettings(IReadOnlyList<string> Addresses, GoDuration Pause, int AttemptsMax);

@@ -53,7 +53,9 @@ internal static partial class KeyringFile
         }
     }
 
-    /// <summary>Warns the operator who has asked for encrypted gossip if neither the configuration nor the file has a key.</summary>
+    /// <summary>
+    /// Warns the operator who has asked for encrypted gossip if neither the configuration nor the file has a key.
+    /// </summary>
     public static void WarnOfNoKey(Keyring? ring, EncryptionConfig config, ILogger logger)
     {
         foreach (var key in ring is null ? config.VerificationKeysSet : [])

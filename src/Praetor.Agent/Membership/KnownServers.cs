@@ -10,8 +10,9 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Membership;
 
 /// <summary>
-/// Keeps the gossip addresses of the servers in the data directory, for a start at which all those in <c>retry_join</c> are gone. Gossip's own
-/// snapshot does not say which members are servers, and a client of <c>auto_encrypt</c> needs one before it gossips.
+/// Keeps the gossip addresses of the servers in the data directory, for a start at which all those in <c>retry_join</c>
+/// are gone. Gossip's own snapshot does not say which members are servers, and a client of <c>auto_encrypt</c> needs
+/// one before it gossips.
 /// </summary>
 public sealed partial class KnownServers(IDisk disk, TimeProvider time, ILogger<KnownServers> logger)
 {

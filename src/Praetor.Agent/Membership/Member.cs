@@ -26,7 +26,9 @@ public sealed record Member : IFilterRecord<Member>
     /// <summary>The oldest, newest and used version of Serf's protocol.</summary>
     public required (int Min, int Max, int Current) Delegate { get; init; }
 
-    /// <summary>The fields by which filters select members: those of the JSON, whose integers have Go's sizes.</summary>
+    /// <summary>
+    /// The fields by which filters select members: those of the JSON, whose integers have Go's sizes.
+    /// </summary>
     public static FilterType<Member> FilterType { get; } =
         FilterTypes.Record<Member>(
             new FilterField<Member, string>("Name", FilterTypes.Text, static it => it.Name),

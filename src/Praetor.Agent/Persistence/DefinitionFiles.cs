@@ -51,8 +51,8 @@ internal sealed partial class DefinitionFiles(IDisk disk, ILogger<DefinitionFile
 
     /// <summary>Persists those of the entries that clients registered; durable when this completes.</summary>
     /// <remarks>
-    /// The services last: after a crash in between there are checks without a service, which are deleted at the next start, and not a service
-    /// that passes because it has no checks.
+    /// The services last: after a crash in between there are checks without a service, which are deleted at the next
+    /// start, and not a service that passes because it has no checks.
     /// </remarks>
     /// <exception cref="StorageException">The disk fails, and none is persisted.</exception>
     public ValueTask SaveAsync(IEnumerable<ServiceEntry> services, IEnumerable<CheckEntry> checks) =>

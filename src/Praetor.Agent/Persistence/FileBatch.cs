@@ -4,8 +4,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Agent.Persistence;
 
 /// <summary>
-/// <see cref="ReplacedFile"/> for several files, with fewer waits for the disk. A crash leaves each file whole, old or new; after a
-/// failure all are as before. For one caller and one commit.
+/// <see cref="ReplacedFile"/> for several files, with fewer waits for the disk. A crash leaves each file whole, old or
+/// new; after a failure all are as before. For one caller and one commit.
 /// </summary>
 /// <param name="lengthMax">A longer file is no valid one, and is not restored after a failure.</param>
 internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logger)
@@ -13,7 +13,9 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
     private readonly OrderedDictionary<string, string> _folderByPath = new(StringComparer.Ordinal);
     private readonly Stack<(string Path, byte[]? Before)> _renamed = [];
 
-    /// <param name="files">Folders become durable in the order in which they appear. Of two files with one path the last counts.</param>
+    /// <param name="files">
+    /// Folders become durable in the order in which they appear. Of two files with one path the last counts.
+    /// </param>
     /// <exception cref="StorageException">The disk fails.</exception>
     public async ValueTask CommitAsync(IEnumerable<(string Path, byte[] Content)> files)
     {
@@ -28,8 +30,9 @@ internal sealed partial class FileBatch(IDisk disk, int lengthMax, ILogger logge
                 file.StartWriteBack();
             }
 
-            // 2. Wait for them. Kept open, they could use up the spare descriptors that the Raft log needs. Linux 4.17 and later report a
-            //    failed write-back to the first sync, also of a descriptor that was opened afterwards.
+            // 2. Wait for them. Kept open, they could use up the spare descriptors that the Raft log needs. Linux 4.17
+            //    and later report a failed write-back to the first sync, also of a descriptor that was opened
+            //    afterwards.
             foreach (var path in _folderByPath.Keys)
             {
                 using var file = disk.OpenAppend(ReplacedFile.TemporaryOf(path));

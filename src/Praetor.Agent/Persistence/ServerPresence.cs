@@ -8,8 +8,9 @@ using Praetor.Foundation.Text;
 namespace Praetor.Agent.Persistence;
 
 /// <summary>
-/// When this server last ran, in Consul's file <c>server_metadata.json</c>. A server that was switched off, replaced and forgotten must not
-/// return by itself years later: with its old log it could disturb the group, and its old members would be known again.
+/// When this server last ran, in Consul's file <c>server_metadata.json</c>. A server that was switched off, replaced
+/// and forgotten must not return by itself years later: with its old log it could disturb the group, and its old
+/// members would be known again.
 /// </summary>
 public sealed partial class ServerPresence(IDisk disk, TimeProvider time, ILogger<ServerPresence> logger)
 {

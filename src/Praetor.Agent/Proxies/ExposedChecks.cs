@@ -8,7 +8,9 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.Proxies;
 
-/// <summary>An HTTP or gRPC check that the agent sends through the sidecar of its service, which listens for it without TLS.</summary>
+/// <summary>
+/// An HTTP or gRPC check that the agent sends through the sidecar of its service, which listens for it without TLS.
+/// </summary>
 /// <param name="ProxyId">The sidecar.</param>
 /// <param name="Host">The sidecar's address; empty if the check keeps its own host.</param>
 /// <param name="Path">What the sidecar exposes.</param>
@@ -35,10 +37,15 @@ public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
     }
 }
 
-/// <summary>Decides which checks are exposed (<c>Expose.Checks</c>), and at which ports of the range for that. Pure.</summary>
+/// <summary>
+/// Decides which checks are exposed (<c>Expose.Checks</c>), and at which ports of the range for that. Pure.
+/// </summary>
 internal static class ExposedChecks
 {
-    /// <summary>The view in which exactly the checks of such sidecars' services are exposed. A check keeps its port; one that finds none is not exposed.</summary>
+    /// <summary>
+    /// The view in which exactly the checks of such sidecars' services are exposed. A check keeps its port; one that
+    /// finds none is not exposed.
+    /// </summary>
     /// <returns>The same view if nothing changes.</returns>
     public static LocalView Update(LocalView view, (int Min, int Max) ports)
     {
@@ -79,7 +86,9 @@ internal static class ExposedChecks
         return ids.Aggregate(view, WithPort);
     }
 
-    /// <summary>Where a check without TLS connects to; null for any other. Envoy cannot look into TLS that the application ends.</summary>
+    /// <summary>
+    /// Where a check without TLS connects to; null for any other. Envoy cannot look into TLS that the application ends.
+    /// </summary>
     public static Uri? TargetOf(CheckType type) =>
         CheckKinds.Of(type) switch
         {
@@ -94,7 +103,10 @@ internal static class ExposedChecks
             _ => null,
         };
 
-    /// <summary>Only if the instance is of the destination: the sidecar's token may write no other service, and must not decide its health.</summary>
+    /// <summary>
+    /// Only if the instance is of the destination: the sidecar's token may write no other service, and must not decide
+    /// its health.
+    /// </summary>
     private static IEnumerable<(string Id, ExposedCheck Check)> ChecksOf(LocalView view, NodeService sidecar) =>
         from entry in view.ChecksOf(sidecar.Proxy.DestinationServiceID)
         where view.Service(entry.Check.ServiceID)?.Service.Service == sidecar.Proxy.DestinationServiceName

@@ -12,8 +12,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Proxies;
 
 /// <summary>
-/// Merges what configuration entries say into the agent's proxies and gateways, and follows changes of these entries. Anti-entropy writes
-/// the result to the catalog, where servers and proxies read it.
+/// Merges what configuration entries say into the agent's proxies and gateways, and follows changes of these entries.
+/// Anti-entropy writes the result to the catalog, where servers and proxies read it.
 /// </summary>
 /// <param name="local">The agent's services.</param>
 /// <param name="link">The way to a server.</param>
@@ -37,7 +37,8 @@ internal sealed partial class ProxyConfigLoop(
 
     private readonly WakeSignal _wake = new(time);
 
-    // What each merged proxy was made of. A merge may make thousands of upstreams, and each change of one proxy visits all.
+    // What each merged proxy was made of. A merge may make thousands of upstreams, and each change of one proxy visits
+    // all.
     private readonly ConditionalWeakTable<ConnectProxyConfig, MergeSources> _merged = [];
 
     /// <summary>Updates the proxies until stopping.</summary>
@@ -88,8 +89,8 @@ internal sealed partial class ProxyConfigLoop(
     }
 
     /// <summary>
-    /// Completes when it is known for every proxy what configuration entries say about it; without a leader after a time, and the proxies
-    /// are registered later.
+    /// Completes when it is known for every proxy what configuration entries say about it; without a leader after a
+    /// time, and the proxies are registered later.
     /// </summary>
     /// <param name="max">How long to wait.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
@@ -104,8 +105,8 @@ internal sealed partial class ProxyConfigLoop(
     }
 
     /// <summary>
-    /// A proxy is registered without central configuration if the servers refuse to answer, for lack of rights for example. While they cannot
-    /// answer, it waits: the catalog cannot be written either.
+    /// A proxy is registered without central configuration if the servers refuse to answer, for lack of rights for
+    /// example. While they cannot answer, it waits: the catalog cannot be written either.
     /// </summary>
     private static ServiceConfigResponse? WithoutResponse(RpcError? error) =>
         error?.Kind is null or RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited
@@ -123,7 +124,9 @@ internal sealed partial class ProxyConfigLoop(
             }
         );
 
-    /// <summary>The view with an answer merged into a proxy, unless it was registered in another way meanwhile.</summary>
+    /// <summary>
+    /// The view with an answer merged into a proxy, unless it was registered in another way meanwhile.
+    /// </summary>
     private LocalView Merge(LocalView view, string id, ProxyQuery query, ServiceConfigResponse central)
     {
         if (view.Service(id) is not { RegisteredProxy: { } registered } entry || !QueryOf(entry).Equals(query))
@@ -187,7 +190,10 @@ internal sealed partial class ProxyConfigLoop(
     private sealed record MergeSources(ConnectProxyConfig Registered, ServiceConfigResponse Central);
 }
 
-/// <summary>What the servers are asked about a proxy. Equal if it says the same: proxies with equal registrations share one query.</summary>
+/// <summary>
+/// What the servers are asked about a proxy. Equal if it says the same: proxies with equal registrations share one
+/// query.
+/// </summary>
 public sealed class ProxyQuery(ServiceConfigRequest request) : IEquatable<ProxyQuery>
 {
     public ServiceConfigRequest Request { get; } = request;

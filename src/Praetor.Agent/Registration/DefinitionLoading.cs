@@ -14,8 +14,8 @@ internal sealed class DefinitionLoading(
 )
 {
     /// <summary>
-    /// At the agent's start: registers what is persisted and what files define; a file replaces what is persisted under its ID. Persisted
-    /// services come first, so that a sidecar of a file does not take the port of one.
+    /// At the agent's start: registers what is persisted and what files define; a file replaces what is persisted under
+    /// its ID. Persisted services come first, so that a sidecar of a file does not take the port of one.
     /// </summary>
     /// <returns>Why one of them was refused; null if all are registered.</returns>
     public async ValueTask<RegistrationFault?> LoadAsync(FileDefinitions defined)

@@ -4,7 +4,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.Registration;
 
-/// <summary>Warns of names that the built-in proxy cannot call. Consul and Envoy take them, so the registration is not refused.</summary>
+/// <summary>
+/// Warns of names that the built-in proxy cannot call. Consul and Envoy take them, so the registration is not refused.
+/// </summary>
 internal static partial class MeshNames
 {
     // The name is a label of the SNI, and .NET's TLS has the limit of DNS (RFC 1035, section 2.3.4).

@@ -9,8 +9,8 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Registration;
 
 /// <summary>
-/// The rights that a change of the agent's services and checks needs: for what the request names, and for what it replaces by having the
-/// same ID. Each method returns the refusal, or null. Pure.
+/// The rights that a change of the agent's services and checks needs: for what the request names, and for what it
+/// replaces by having the same ID. Each method returns the refusal, or null. Pure.
 /// </summary>
 public readonly struct RegistrationPermissions(Authorizer permissions, LocalView view, string node)
 {
@@ -62,8 +62,9 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     }
 
     /// <summary>
-    /// IDs that differ in case are one ID in the catalog, and the leader maintains entries there that the agent does not hold. Registering and
-    /// deregistering such an ID would have the agent remove the other entry with its own token.
+    /// IDs that differ in case are one ID in the catalog, and the leader maintains entries there that the agent does
+    /// not hold. Registering and deregistering such an ID would have the agent remove the other entry with its own
+    /// token.
     /// </summary>
     private RpcError? DenialOfReplacingService(string id)
     {

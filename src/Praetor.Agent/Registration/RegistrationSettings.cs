@@ -11,7 +11,9 @@ internal sealed record RegistrationSettings
     /// <summary>Whether files may define commands to run.</summary>
     public required bool AllowLocalScripts { get; init; }
 
-    /// <summary>Whether configuration entries are merged into proxies and gateways (<c>enable_central_service_config</c>).</summary>
+    /// <summary>
+    /// Whether configuration entries are merged into proxies and gateways (<c>enable_central_service_config</c>).
+    /// </summary>
     public bool MergesCentralConfig { get; init; }
 
     /// <summary>The first port of the range for sidecars.</summary>

@@ -33,7 +33,9 @@ internal static class ServiceDefinitions
             },
         };
 
-    /// <summary>The definition's <c>Check</c> and then its <c>Checks</c>: the order in which Consul numbers them.</summary>
+    /// <summary>
+    /// The definition's <c>Check</c> and then its <c>Checks</c>: the order in which Consul numbers them.
+    /// </summary>
     public static IReadOnlyList<CheckType> ChecksOf(ServiceDefinition definition) =>
         [
             .. definition.Check is { } only && !IsEmpty(only) ? [only] : Array.Empty<CheckType>(),

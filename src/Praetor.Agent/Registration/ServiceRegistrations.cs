@@ -21,7 +21,8 @@ internal sealed class ServiceRegistrations(
 )
 {
     /// <summary>
-    /// Adds services with their sidecars and checks, up to the first request that changes the same service or check as an earlier one.
+    /// Adds services with their sidecars and checks, up to the first request that changes the same service or check as
+    /// an earlier one.
     /// </summary>
     /// <param name="requests">In the order of their arrival.</param>
     /// <param name="before">The view whose checks' results are kept.</param>
@@ -39,7 +40,8 @@ internal sealed class ServiceRegistrations(
         // 1. Persist them before anybody sees them.
         await (files?.SaveAsync(addedServices, addedChecks) ?? ValueTask.CompletedTask);
 
-        // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its checks.
+        // 2. Change the local state in one step, so that one round of anti-entropy sends all services, each with its
+        //    checks.
         local.Change(view =>
             addedChecks.Aggregate(With(view, addedServices), static (rest, check) => rest.With(check))
         );
@@ -247,12 +249,15 @@ internal sealed class ServiceRegistrations(
     private LocalView With(LocalView view, List<ServiceEntry> services) =>
         services.Aggregate(view, (rest, entry) => rest.With(WithProxy(entry)));
 
-    /// <summary>The entry of a proxy or gateway waits until it is known what configuration entries say about it.</summary>
+    /// <summary>
+    /// The entry of a proxy or gateway waits until it is known what configuration entries say about it.
+    /// </summary>
     private ServiceEntry WithProxy(ServiceEntry entry) =>
         settings.MergesCentralConfig && CentralConfig.AppliesTo(entry.Service.Kind)
             ? entry with
             {
-                // A copy, because LocalView recognizes a new registration by another object, even if its content is equal.
+                // A copy, because LocalView recognizes a new registration by another object, even if its content is
+                // equal.
                 RegisteredProxy = entry.Service.Proxy with
                 { },
                 AwaitsCentralConfig = true,

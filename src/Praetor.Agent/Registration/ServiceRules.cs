@@ -85,7 +85,10 @@ internal static class ServiceRules
         : weights.Passing > WeightMax || weights.Warning > WeightMax ? "DNS Weight must be between 0 and 65535"
         : null;
 
-    /// <summary>Rejects what the leader would reject for its size. Each check repeats the names, tags and token of its service, and a sidecar takes those of its owner.</summary>
+    /// <summary>
+    /// Rejects what the leader would reject for its size. Each check repeats the names, tags and token of its service,
+    /// and a sidecar takes those of its owner.
+    /// </summary>
     private static RegistrationFault? FaultOfSize(ServiceDefinition definition)
     {
         ServiceDefinition[] services = definition.Connect?.SidecarService is { } sidecar

@@ -8,8 +8,8 @@ using Praetor.Model.RemoteExecution;
 namespace Praetor.Agent.RemoteExecution;
 
 /// <summary>
-/// Runs what operators send with <c>consul exec</c>, unless <c>disable_remote_exec</c> is set. <see cref="Requested"/> may be called from any
-/// thread and does not wait.
+/// Runs what operators send with <c>consul exec</c>, unless <c>disable_remote_exec</c> is set. <see cref="Requested"/>
+/// may be called from any thread and does not wait.
 /// </summary>
 /// <param name="isEnabled">Whether remote execution is allowed.</param>
 /// <param name="reports">Reads jobs and writes reports.</param>
@@ -64,7 +64,8 @@ internal sealed partial class RemoteExecutor(
                 running.RemoveAll(static job => job.IsCompletedSuccessfully);
                 if (running.Count == JobsMax)
                 {
-                    // Awaited twice: a job that was cancelled by stopping must end the loop, not this wait again and again.
+                    // Awaited twice: a job that was cancelled by stopping must end the loop, not this wait again and
+                    // again.
                     await await Task.WhenAny(running);
                 }
                 else if (_requests.Reader.TryRead(out var request))

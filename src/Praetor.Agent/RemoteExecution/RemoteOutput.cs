@@ -5,8 +5,9 @@ using Praetor.Model.RemoteExecution;
 namespace Praetor.Agent.RemoteExecution;
 
 /// <summary>
-/// The output of one command, on its way to the key/value store: gathered for half a second or up to 4 KiB, and written in numbered entries.
-/// A command without output writes an empty entry now and then, by which <c>consul exec</c> sees that it still runs.
+/// The output of one command, on its way to the key/value store: gathered for half a second or up to 4 KiB, and written
+/// in numbered entries. A command without output writes an empty entry now and then, by which <c>consul exec</c> sees
+/// that it still runs.
 /// </summary>
 internal sealed class RemoteOutput : IAsyncDisposable
 {

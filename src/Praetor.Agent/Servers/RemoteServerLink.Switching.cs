@@ -13,13 +13,15 @@ public sealed partial class RemoteServerLink
     private static readonly TimeSpan RebalanceMin = TimeSpan.FromMinutes(2);
     private const double RebalancesPerSecond = 64;
 
-    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits this much longer for each server that hangs.
+    // A server of the same datacenter names its leader within milliseconds. A request that has been held already waits
+    // this much longer for each server that hangs.
     private static readonly TimeSpan LeaderSearchMax = TimeSpan.FromSeconds(1);
 
     // Long enough for every subscription to notice and move, which takes a second.
     private static readonly TimeSpan AvoidedFor = TimeSpan.FromSeconds(30);
 
-    // The longest election timeout, with raft_multiplier = 10. For that long, a healthy follower still names a leader that has frozen.
+    // The longest election timeout, with raft_multiplier = 10. For that long, a healthy follower still names a leader
+    // that has frozen.
     private static readonly TimeSpan BehindMax = TimeSpan.FromSeconds(20);
 
     private static readonly RpcError Behind = new(
@@ -35,7 +37,10 @@ public sealed partial class RemoteServerLink
     // Guarded by _gate.
     private (ServerAddress Server, long Since)? _avoided;
 
-    /// <summary><see cref="Servers"/> without one that was just found to be behind, or to have no leader while another has: its state no longer changes.</summary>
+    /// <summary>
+    /// <see cref="Servers"/> without one that was just found to be behind, or to have no leader while another has: its
+    /// state no longer changes.
+    /// </summary>
     public IReadOnlyList<ServerAddress> ServersForSubscriptions
     {
         get
@@ -49,7 +54,10 @@ public sealed partial class RemoteServerLink
         }
     }
 
-    /// <summary>Chooses another server from time to time, and when calls are slow because the current one has no leader. Until stopping.</summary>
+    /// <summary>
+    /// Chooses another server from time to time, and when calls are slow because the current one has no leader. Until
+    /// stopping.
+    /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -70,8 +78,8 @@ public sealed partial class RemoteServerLink
     }
 
     /// <summary>
-    /// A server without a leader holds requests for longer than many callers wait, and one that hangs never answers. So their calls end with
-    /// no error that would show the fault.
+    /// A server without a leader holds requests for longer than many callers wait, and one that hangs never answers. So
+    /// their calls end with no error that would show the fault.
     /// </summary>
     private async ValueTask CheckSlowServerAsync(CancellationToken stopping)
     {
@@ -105,8 +113,8 @@ public sealed partial class RemoteServerLink
     }
 
     /// <summary>
-    /// A follower with a full disk responds at once and knows its leader. Only the age of its stale responses shows the fault. The age of a
-    /// response from another datacenter says nothing about the server that forwarded it.
+    /// A follower with a full disk responds at once and knows its leader. Only the age of its stale responses shows the
+    /// fault. The age of a response from another datacenter says nothing about the server that forwarded it.
     /// </summary>
     private void LeaveIfBehind<TRequest, TReply>(ServerAddress server, TRequest request, TReply reply)
     {

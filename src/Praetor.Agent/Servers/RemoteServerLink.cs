@@ -12,9 +12,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Sends the requests of a client agent to the servers of its datacenter, which gossip knows. When a server does not answer or has
-/// no leader, the next one is called; while none can, requests are held for up to <c>performance.rpc_hold_timeout</c>. Where gossip knows
-/// no live server they fail at once.
+/// Sends the requests of a client agent to the servers of its datacenter, which gossip knows. When a server does not
+/// answer or has no leader, the next one is called; while none can, requests are held for up to
+/// <c>performance.rpc_hold_timeout</c>. Where gossip knows no live server they fail at once.
 /// </summary>
 /// <param name="lan">The pool of the datacenter.</param>
 /// <param name="remote">Calls servers.</param>
@@ -33,7 +33,8 @@ public sealed partial class RemoteServerLink(
     ILogger<RemoteServerLink> logger
 ) : IServerLink, IDisposable
 {
-    // A request that is held is tried many times a second, and all requests fail alike. The debug log has every failure.
+    // A request that is held is tried many times a second, and all requests fail alike. The debug log has every
+    // failure.
     private static readonly TimeSpan FailureLogInterval = TimeSpan.FromSeconds(10);
 
     private readonly CancellationTokenSource _stopping = new();
@@ -96,7 +97,9 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    /// <summary>Sets how many requests may be sent in a second, and at once. Those above are refused. From any thread.</summary>
+    /// <summary>
+    /// Sets how many requests may be sent in a second, and at once. Those above are refused. From any thread.
+    /// </summary>
     public void LimitCalls(double perSecond, int burst) => _rate = new TokenBucket(perSecond, burst, time);
 
     /// <summary>Ends every blocking query with an error: the agent is about to stop.</summary>
@@ -155,7 +158,8 @@ public sealed partial class RemoteServerLink(
             }
         }
 
-        // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in an outage.
+        // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in
+        // an outage.
         if (
             fault == ServerFault.NoLeader
             && Servers is [.., var last]
@@ -274,7 +278,9 @@ public sealed partial class RemoteServerLink(
     )]
     private static partial void LogServerFailed(ILogger logger, string server, string error, long suppressed);
 
-    /// <summary>Why another server may do better. Only with <see cref="Broken"/> may the request have had an effect.</summary>
+    /// <summary>
+    /// Why another server may do better. Only with <see cref="Broken"/> may the request have had an effect.
+    /// </summary>
     private enum ServerFault
     {
         Unreached,

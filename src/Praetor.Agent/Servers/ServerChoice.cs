@@ -3,8 +3,8 @@ using Praetor.Model.Membership;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Decides which server a client agent calls: one at a time, so that an agent needs one connection, in an order that is random
-/// for each agent, so that agents spread over the servers. Pure.
+/// Decides which server a client agent calls: one at a time, so that an agent needs one connection, in an order that is
+/// random for each agent, so that agents spread over the servers. Pure.
 /// </summary>
 public sealed class ServerChoice(Random random)
 {
@@ -19,7 +19,9 @@ public sealed class ServerChoice(Random random)
     /// <summary>How many servers are known.</summary>
     public int Count => _order.Count;
 
-    /// <summary>Updates the list of live servers. The current one stays if it is among them; new ones join in random places.</summary>
+    /// <summary>
+    /// Updates the list of live servers. The current one stays if it is among them; new ones join in random places.
+    /// </summary>
     public void Update(IReadOnlyCollection<ServerAddress> alive)
     {
         _order.RemoveAll(server => !alive.Contains(server));

@@ -10,18 +10,23 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// Lets equal reads of one token share a call to the servers. A read takes only the result of a call that began after the read arrived, so
-/// that result is one which a call of its own could have had. From any thread.
+/// Lets equal reads of one token share a call to the servers. A read takes only the result of a call that began after
+/// the read arrived, so that result is one which a call of its own could have had. From any thread.
 /// </summary>
 /// <remarks>
 /// <list type="number">
 /// <item>A read that finds no equal call under way makes the call itself.</item>
 /// <item>Otherwise it waits for the end of that call, and takes the result if the call began after it arrived.</item>
-/// <item>If the call began earlier or was cancelled, all that waited continue with 1: the first makes the next call, and the others share it.</item>
+/// <item>
+/// If the call began earlier or was cancelled, all that waited continue with 1: the first makes the next call, and the
+/// others share it.
+/// </item>
 /// </list>
 /// </remarks>
 /// <param name="inner">Makes the calls.</param>
-/// <param name="currentServer">The server that would be called. No read waits for a call to a server that the agent has left.</param>
+/// <param name="currentServer">
+/// The server that would be called. No read waits for a call to a server that the agent has left.
+/// </param>
 /// <param name="waits">How long blocking queries wait.</param>
 /// <param name="jitter">Spreads the ends of their waits.</param>
 /// <param name="metrics">Counts the reads that made no call.</param>
@@ -35,7 +40,8 @@ public sealed class SharedCalls(
     TimeProvider time
 ) : IServerLink
 {
-    // A usual request has 400 bytes. A larger one than this is not shared, because its bytes would be kept during the call.
+    // A usual request has 400 bytes. A larger one than this is not shared, because its bytes would be kept during the
+    // call.
     private const int RequestBytesMax = 2048;
 
     // The longest that an earlier call delays a read which does not block: many round trips within a datacenter.
@@ -56,7 +62,10 @@ public sealed class SharedCalls(
         : options.MinQueryIndex > 0 ? BlockAsync(method, options, key, cancellationToken)
         : ReadAsync(method, request, key, cancellationToken);
 
-    /// <summary>Other reads are rare, have an effect (the renewal of a session), or differ for each caller (the order of a prepared query).</summary>
+    /// <summary>
+    /// Other reads are rare, have an effect (the renewal of a session), or differ for each caller (the order of a
+    /// prepared query).
+    /// </summary>
     private static bool IsShared(RpcMethod method) =>
         method.Name.StartsWith("KVS.", StringComparison.Ordinal)
         || method.Name.StartsWith("Health.", StringComparison.Ordinal)
@@ -125,7 +134,8 @@ public sealed class SharedCalls(
                     return result;
                 }
 
-                // The server ended the wait without a higher index, as after a restore. Another blocking call would miss that.
+                // The server ended the wait without a higher index, as after a restore. Another blocking call would
+                // miss that.
                 if (result.Error is null && result.Value is QueryMeta reply && reply.Index <= request.MinQueryIndex)
                 {
                     break;
@@ -140,7 +150,9 @@ public sealed class SharedCalls(
         return await CallAsync(method, As<TRequest>(last), cancellationToken);
     }
 
-    /// <summary>The call under way with a signal for its end, or a new call without one, which the caller must run.</summary>
+    /// <summary>
+    /// The call under way with a signal for its end, or a new call without one, which the caller must run.
+    /// </summary>
     private (Call Call, TaskCompletionSource? Signal) Join(CallKey key, long skipsUpTo, TimeSpan wait)
     {
         lock (_gate)

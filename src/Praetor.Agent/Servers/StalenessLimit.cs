@@ -4,8 +4,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Servers;
 
 /// <summary>
-/// The link to the servers with the rule of <c>max_stale</c>: an answer of a server that has not heard from the leader for longer than the
-/// caller accepts is not used, and the leader is asked. As in Consul, the agent sees to it, so that it holds with servers of either.
+/// The link to the servers with the rule of <c>max_stale</c>: an answer of a server that has not heard from the leader
+/// for longer than the caller accepts is not used, and the leader is asked. As in Consul, the agent sees to it, so that
+/// it holds with servers of either.
 /// </summary>
 public sealed class StalenessLimit(IServerLink inner) : IServerLink
 {

@@ -4,8 +4,9 @@ using Praetor.Model.Catalog;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Lets views keep one object for equal instances. Each token has its own view of a service, so a large service with a hundred callers could
-/// otherwise exhaust the agent's memory. A view gets only what equals the instance that it has received. From any thread.
+/// Lets views keep one object for equal instances. Each token has its own view of a service, so a large service with a
+/// hundred callers could otherwise exhaust the agent's memory. A view gets only what equals the instance that it has
+/// received. From any thread.
 /// </summary>
 internal sealed class InstancePool
 {

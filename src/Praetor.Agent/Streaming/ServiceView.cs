@@ -10,10 +10,14 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Agent.Streaming;
 
-/// <summary>Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.</summary>
+/// <summary>
+/// Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.
+/// </summary>
 internal readonly record struct ViewKey(string Datacenter, string Peer, string Service, bool IsConnect, string Token)
 {
-    /// <summary>The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.</summary>
+    /// <summary>
+    /// The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.
+    /// </summary>
     public const int LengthMax = 1024;
 
     public int Length => Datacenter.Length + Peer.Length + Service.Length + Token.Length;
@@ -28,12 +32,14 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
         );
 }
 
-/// <summary>The reply of a server that had the same instances as a view, and the timestamp at which its call began.</summary>
+/// <summary>
+/// The reply of a server that had the same instances as a view, and the timestamp at which its call began.
+/// </summary>
 internal sealed record Confirmation(long RequestedAt, QueryMeta Reply);
 
 /// <summary>
-/// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes again when the
-/// subscription ends, at the next server if the connection broke or the server is lost.
+/// The instances of a service as a subscription delivers them, for all queries that wait for them. Its loop subscribes
+/// again when the subscription ends, at the next server if the connection broke or the server is lost.
 /// </summary>
 /// <param name="key">What it is a view of.</param>
 /// <param name="servers">The servers that can be asked, in the order in which they are tried.</param>
@@ -91,7 +97,9 @@ internal sealed partial class ServiceView(
         }
     }
 
-    /// <summary>Follows the service until stopping, until no client has asked for a while, or until a server does not serve it.</summary>
+    /// <summary>
+    /// Follows the service until stopping, until no client has asked for a while, or until a server does not serve it.
+    /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping, _unused.Token);
@@ -125,7 +133,9 @@ internal sealed partial class ServiceView(
         }
     }
 
-    /// <summary>Begins to use the view; false if it has ended. A caller that entered must <see cref="Leave"/>.</summary>
+    /// <summary>
+    /// Begins to use the view; false if it has ended. A caller that entered must <see cref="Leave"/>.
+    /// </summary>
     public bool TryEnter()
     {
         lock (_gate)
@@ -157,8 +167,8 @@ internal sealed partial class ServiceView(
     }
 
     /// <summary>
-    /// The instances, once their index is above the caller's or the wait is over. Null if there is nothing to answer with: then a server must
-    /// be asked.
+    /// The instances, once their index is above the caller's or the wait is over. Null if there is nothing to answer
+    /// with: then a server must be asked.
     /// </summary>
     public async ValueTask<IndexedCheckServiceNodes?> ReadAsync(ulong minIndex, CancellationToken waitOver)
     {
@@ -198,7 +208,10 @@ internal sealed partial class ServiceView(
         }
     }
 
-    /// <summary>Compares the view with a server's version. A confirmation lasts until the next one, a new snapshot, or the end of the subscription.</summary>
+    /// <summary>
+    /// Compares the view with a server's version. A confirmation lasts until the next one, a new snapshot, or the end
+    /// of the subscription.
+    /// </summary>
     public void Confirm(ServiceVersion version, Confirmation confirmation)
     {
         lock (_gate)
@@ -220,8 +233,9 @@ internal sealed partial class ServiceView(
     public void Dispose() => _unused.Dispose();
 
     /// <summary>
-    /// Whether it makes sense to subscribe again. Before the first snapshot any failure ends the view: its callers then ask by RPC, which has
-    /// retries of its own and the right errors. A token that is no longer valid ends it at any time.
+    /// Whether it makes sense to subscribe again. Before the first snapshot any failure ends the view: its callers then
+    /// ask by RPC, which has retries of its own and the right errors. A token that is no longer valid ends it at any
+    /// time.
     /// </summary>
     private bool IsServed(CallStatus status)
     {

@@ -10,11 +10,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Answers the waiting health queries of a client agent, so that a thousand clients which wait for a service cost the servers one
-/// subscription.
+/// Answers the waiting health queries of a client agent, so that a thousand clients which wait for a service cost the
+/// servers one subscription.
 /// </summary>
 /// <param name="link">Answers what no subscription can.</param>
-/// <param name="servers">The servers that can be asked, in the order in which they are called. A subscription at any other is ended.</param>
+/// <param name="servers">
+/// The servers that can be asked, in the order in which they are called. A subscription at any other is ended.
+/// </param>
 /// <param name="remote">Subscribes.</param>
 /// <param name="settings">How long queries wait.</param>
 /// <param name="random">Spreads the ends of waits, and retries.</param>
@@ -30,10 +32,14 @@ public sealed class ServiceViews(
     ILogger<ServiceViews> logger
 ) : IDisposable
 {
-    /// <summary>As many streams as a server allows on a connection; queries for further services wait at a server.</summary>
+    /// <summary>
+    /// As many streams as a server allows on a connection; queries for further services wait at a server.
+    /// </summary>
     private const int ViewsMax = 8000;
 
-    /// <summary>Some 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last client has its answer.</summary>
+    /// <summary>
+    /// Some 30,000 instances of 2 KiB. A view that does not fit is dropped soon after its last client has its answer.
+    /// </summary>
     private const long UnusedBytesMax = 64 * 1024 * 1024;
 
     private readonly ChildTasks _followers = new(logger);

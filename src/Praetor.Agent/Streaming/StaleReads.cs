@@ -10,13 +10,14 @@ using Praetor.Model.Transactions;
 namespace Praetor.Agent.Streaming;
 
 /// <summary>
-/// Answers frequent stale reads of a service's health, such as those of DNS, from its <see cref="ServiceView"/>. From any thread.
+/// Answers frequent stale reads of a service's health, such as those of DNS, from its <see cref="ServiceView"/>. From
+/// any thread.
 /// </summary>
 /// <remarks>
-/// A silent subscription may be idle or dead. So a view responds only after a server has confirmed it: once a second, one call for
-/// each token gets the versions of all its services. That call also checks the token, and tells how far the server is behind its leader.
-/// While confirmations fail, the view keeps responding and reports its growing age. Sending its reads to a server that is already
-/// too slow to confirm would keep that server overloaded.
+/// A silent subscription may be idle or dead. So a view responds only after a server has confirmed it: once a second,
+/// one call for each token gets the versions of all its services. That call also checks the token, and tells how far
+/// the server is behind its leader. While confirmations fail, the view keeps responding and reports its growing age.
+/// Sending its reads to a server that is already too slow to confirm would keep that server overloaded.
 /// </remarks>
 /// <param name="inner">Answers everything else, and confirms.</param>
 /// <param name="views">Has the subscriptions.</param>
@@ -31,13 +32,15 @@ public sealed class StaleReads(
     TimeProvider time
 ) : IServerLink
 {
-    // A service is followed while it has this many reads in as many rounds. Fewer reads cost the servers less than the rounds would.
+    // A service is followed while it has this many reads in as many rounds. Fewer reads cost the servers less than the
+    // rounds would.
     private const int ReadsMin = 10;
 
     // Services whose reads are counted. A further one gets its place when one that is seldom read is dropped.
     private const int CountedMax = 4 * ServiceVersionsRequest.ServicesMax;
 
-    // Some 30,000 instances of 2 KiB. A view that no longer fits is left in the next round, and its reads go to the servers.
+    // Some 30,000 instances of 2 KiB. A view that no longer fits is left in the next round, and its reads go to the
+    // servers.
     private const long BytesMax = 64 * 1024 * 1024;
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -55,10 +58,14 @@ public sealed class StaleReads(
     private readonly Dictionary<ViewKey, Service> _services = [];
     private long _writtenAt = long.MinValue;
 
-    /// <summary>How long a view may respond after a server has last checked its token. After that, its reads go to the servers.</summary>
+    /// <summary>
+    /// How long a view may respond after a server has last checked its token. After that, its reads go to the servers.
+    /// </summary>
     public TimeSpan TokenCheckAgeMax { get; init; } = TimeSpan.MaxValue;
 
-    /// <summary>The limit for <see cref="TokenCheckAgeMax"/> that <c>acl.token_ttl</c> and <c>acl.down_policy</c> set.</summary>
+    /// <summary>
+    /// The limit for <see cref="TokenCheckAgeMax"/> that <c>acl.token_ttl</c> and <c>acl.down_policy</c> set.
+    /// </summary>
     public static TimeSpan TokenCheckAgeMaxOf(AclSettings acl)
     {
         if (!acl.Enabled || acl.ExtendsCache)
@@ -133,7 +140,9 @@ public sealed class StaleReads(
             || method.Name.StartsWith("ACL.", StringComparison.Ordinal)
         );
 
-    /// <summary>A client that registers and then looks up must not overtake the event, so earlier confirmations no longer count.</summary>
+    /// <summary>
+    /// A client that registers and then looks up must not overtake the event, so earlier confirmations no longer count.
+    /// </summary>
     private async ValueTask<RpcResult<TReply>> WriteAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -219,7 +228,9 @@ public sealed class StaleReads(
         return result;
     }
 
-    /// <summary>Drops the services that are seldom read, and returns as many of the frequent ones as the limits allow.</summary>
+    /// <summary>
+    /// Drops the services that are seldom read, and returns as many of the frequent ones as the limits allow.
+    /// </summary>
     private List<Service> BeginRound()
     {
         List<(Service Service, bool? IsFrequent)> counted;

@@ -11,8 +11,8 @@ public delegate ValueTask<RpcResult<IndexedCheckServiceNodes>> WaitForHealth(
 );
 
 /// <summary>
-/// The link to the servers for the interfaces of an agent. Queries that wait for the health of a service are answered as Consul's agents
-/// answer them, from a subscription; everything else goes to a server.
+/// The link to the servers for the interfaces of an agent. Queries that wait for the health of a service are answered
+/// as Consul's agents answer them, from a subscription; everything else goes to a server.
 /// </summary>
 /// <param name="inner">The link for everything else.</param>
 /// <param name="wait">Answers the queries that wait.</param>
@@ -22,8 +22,8 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
     public const int Streaming = 1;
 
     /// <summary>
-    /// The link of an agent that is a server. It has the state itself and needs no subscription: such queries wait for the state, and their
-    /// answers have the headers of a subscription's.
+    /// The link of an agent that is a server. It has the state itself and needs no subscription: such queries wait for
+    /// the state, and their answers have the headers of a subscription's.
     /// </summary>
     public static StreamedHealth OfServer(IServerLink server) =>
         new(
@@ -55,7 +55,10 @@ public sealed class StreamedHealth(IServerLink inner, WaitForHealth wait) : ISer
     private static bool IsStreamed(ServiceSpecificRequest request) =>
         (request.MinQueryIndex > 0 || request.UseCache) && FitsView(request);
 
-    /// <summary>Queries that a subscription cannot answer go to the servers: distances, gateways' services and merged configuration.</summary>
+    /// <summary>
+    /// Queries that a subscription cannot answer go to the servers: distances, gateways' services and merged
+    /// configuration.
+    /// </summary>
     internal static bool FitsView(ServiceSpecificRequest request) =>
         request is { Ingress: false, MergeCentralConfig: false }
         && request.ServiceName.Length > 0

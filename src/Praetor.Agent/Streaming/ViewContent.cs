@@ -5,7 +5,9 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Agent.Streaming;
 
-/// <summary>The materialized view of a service: its instances, built from subscription events. Not thread-safe.</summary>
+/// <summary>
+/// The materialized view of a service: its instances, built from subscription events. Not thread-safe.
+/// </summary>
 internal sealed class ViewContent(InstancePool pool)
 {
     private static readonly Comparer<InstanceKey> ServerOrder = Comparer<InstanceKey>.Create(
@@ -26,7 +28,10 @@ internal sealed class ViewContent(InstancePool pool)
     /// <summary>The index of the last event; 0 before the first snapshot is complete.</summary>
     public ulong Index { get; private set; }
 
-    /// <summary>How often the content changed without a higher index: an older state was restored, or the token's rights changed.</summary>
+    /// <summary>
+    /// How often the content changed without a higher index: an older state was restored, or the token's rights
+    /// changed.
+    /// </summary>
     public int Restores { get; private set; }
 
     /// <summary>The instances by node and ID, in the order in which a server answers.</summary>
@@ -40,7 +45,9 @@ internal sealed class ViewContent(InstancePool pool)
     public long Bytes { get; private set; }
 
     /// <summary>Begins with another subscription, and returns the index that it is to continue at.</summary>
-    /// <param name="isReset">Whether the server has demanded a new subscription. What is there stays until the new snapshot is complete.</param>
+    /// <param name="isReset">
+    /// Whether the server has demanded a new subscription. What is there stays until the new snapshot is complete.
+    /// </param>
     public ulong Begin(bool isReset)
     {
         _next = isReset || Index == 0 ? new(ServerOrder) : null;

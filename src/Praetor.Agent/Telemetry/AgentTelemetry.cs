@@ -10,13 +10,16 @@ namespace Praetor.Agent.Telemetry;
 /// <remarks>See docs/internals/telemetry.md.</remarks>
 public sealed class AgentTelemetry : IMeterFactory
 {
-    /// <summary>The meter of metrics that all programs have: only Prometheus gets them, and their names get no prefix.</summary>
+    /// <summary>
+    /// The meter of metrics that all programs have: only Prometheus gets them, and their names get no prefix.
+    /// </summary>
     public const string ProcessMeter = "process";
 
     /// <summary>Consul's: reports are about ten seconds each.</summary>
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
-    // Labels of services that were removed should not fill the agent's memory, and a graph should not end because a service was idle.
+    // Labels of services that were removed should not fill the agent's memory, and a graph should not end because a
+    // service was idle.
     private static readonly TimeSpan IdleMin = TimeSpan.FromMinutes(10);
 
     private readonly TelemetryConfig _config;
@@ -57,7 +60,9 @@ public sealed class AgentTelemetry : IMeterFactory
     /// <inheritdoc/>
     public Meter Create(MeterOptions options) => _registry.Create(options);
 
-    /// <summary>Lists the names that no part of the agent measures. Called when all parts have made their meters.</summary>
+    /// <summary>
+    /// Lists the names that no part of the agent measures. Called when all parts have made their meters.
+    /// </summary>
     public void DeclareUnmeasured()
     {
         var measured = _registry.Families.Select(static metric => metric.Name).ToHashSet(StringComparer.Ordinal);

@@ -1,8 +1,8 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Reads the metrics and adds up what they measured in an interval. One caller at a time. It has no clock: the caller says when an interval
-/// ends.
+/// Reads the metrics and adds up what they measured in an interval. One caller at a time. It has no clock: the caller
+/// says when an interval ends.
 /// </summary>
 internal sealed class MetricCollector(MetricRegistry registry)
 {

@@ -2,14 +2,17 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Agent.Telemetry;
 
-/// <summary>A metric: what one instrument has measured, in a series for each combination of labels. From any thread.</summary>
+/// <summary>
+/// A metric: what one instrument has measured, in a series for each combination of labels. From any thread.
+/// </summary>
 internal sealed class MetricFamily
 {
-    // Labels are names of services, paths and the like. An agent with more of them reports those that came first; a series that was idle for
-    // long makes room.
+    // Labels are names of services, paths and the like. An agent with more of them reports those that came first; a
+    // series that was idle for long makes room.
     private const int SeriesMax = 2048;
 
-    // Clients choose some labels, up to the length of a URL. Measurements with more characters than a packet of statsd holds are dropped.
+    // Clients choose some labels, up to the length of a URL. Measurements with more characters than a packet of statsd
+    // holds are dropped.
     private const int LabelsLengthMax = 1024;
 
     private static readonly MetricLabels.Comparer ByContent = new();
@@ -51,7 +54,9 @@ internal sealed class MetricFamily
 
     public MetricKind Kind { get; }
 
-    /// <summary>Whether it is one of those that all programs have, which only Prometheus gets, and without our prefix.</summary>
+    /// <summary>
+    /// Whether it is one of those that all programs have, which only Prometheus gets, and without our prefix.
+    /// </summary>
     public bool IsOfProcess { get; }
 
     /// <summary>The series that have measurements; the one without labels if there is none.</summary>
@@ -88,7 +93,9 @@ internal sealed class MetricFamily
     public void Shift(double difference, ReadOnlySpan<KeyValuePair<string, object?>> tags) =>
         Find(tags)?.Shift(difference);
 
-    /// <summary>Removes series with labels, so that others get room. A measurement that comes at this moment is lost.</summary>
+    /// <summary>
+    /// Removes series with labels, so that others get room. A measurement that comes at this moment is lost.
+    /// </summary>
     public void Remove(IReadOnlySet<MetricSeries> idle)
     {
         lock (_gate)

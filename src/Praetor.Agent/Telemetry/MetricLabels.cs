@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The labels of a series, in the order in which the instrument's user gives them. A measurement finds its series by its tags, without
-/// making a key of them first.
+/// The labels of a series, in the order in which the instrument's user gives them. A measurement finds its series by
+/// its tags, without making a key of them first.
 /// </summary>
 internal sealed class MetricLabels
 {
@@ -75,7 +75,10 @@ internal sealed class MetricLabels
             return new MetricLabels(pairs);
         }
 
-        /// <summary>A fraction of the cost of a string's own hash. Clients could make labels collide, but a metric has a bounded number of series.</summary>
+        /// <summary>
+        /// A fraction of the cost of a string's own hash. Clients could make labels collide, but a metric has a bounded
+        /// number of series.
+        /// </summary>
         private static int Combine(int hash, string text)
         {
             foreach (var letter in text)

@@ -49,7 +49,10 @@ internal sealed class MetricNames
         return All(metric).Where(Allows).Select(name => withHost ? name : _prefix + name[length..]);
     }
 
-    /// <summary>The whole names of a metric, whether they are reported or not; none for the one that must be asked for, unless it is.</summary>
+    /// <summary>
+    /// The whole names of a metric, whether they are reported or not; none for the one that must be asked for, unless
+    /// it is.
+    /// </summary>
     public IReadOnlyList<string> All(MetricFamily metric)
     {
         var prefix = metric.Kind == MetricKind.Gauge ? _gaugePrefix : _prefix;

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The metrics of one agent. Its parts make their meters here, and every measurement of their instruments is recorded, from any thread.
-/// Meters that others make, such as those of the .NET libraries, are ignored.
+/// The metrics of one agent. Its parts make their meters here, and every measurement of their instruments is recorded,
+/// from any thread. Meters that others make, such as those of the .NET libraries, are ignored.
 /// </summary>
 internal sealed class MetricRegistry : IMeterFactory
 {
@@ -19,7 +19,9 @@ internal sealed class MetricRegistry : IMeterFactory
     private readonly List<(Instrument Instrument, MetricFamily Family)> _samples = [];
 
     /// <param name="keepsDistributions">Whether a reader asks for quantiles. They cost 3 KiB for each series.</param>
-    /// <param name="isReported">Whether the configuration has a metric reported. Samples that are not reported are not measured.</param>
+    /// <param name="isReported">
+    /// Whether the configuration has a metric reported. Samples that are not reported are not measured.
+    /// </param>
     public MetricRegistry(bool keepsDistributions, Func<MetricFamily, bool> isReported)
     {
         (_keepsDistributions, _isReported) = (keepsDistributions, isReported);

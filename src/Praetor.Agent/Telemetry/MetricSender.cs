@@ -15,8 +15,8 @@ public delegate ValueTask SendMetrics(ReadOnlyMemory<byte> packet, CancellationT
 public sealed record MetricServers(SendMetrics? Statsd, SendMetrics? Statsite, SendMetrics? Dogstatsd);
 
 /// <summary>
-/// Sends what the agent measured to the configured servers, once a second. What a server does not get is lost, as with statsd over UDP: the agent
-/// does not wait for it and keeps nothing.
+/// Sends what the agent measured to the configured servers, once a second. What a server does not get is lost, as with
+/// statsd over UDP: the agent does not wait for it and keeps nothing.
 /// </summary>
 public sealed partial class MetricSender
 {

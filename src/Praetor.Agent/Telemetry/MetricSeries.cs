@@ -1,15 +1,17 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The measurements of one metric with one combination of labels. Any thread records, without a lock and without allocation; only the
-/// collector takes what was recorded.
+/// The measurements of one metric with one combination of labels. Any thread records, without a lock and without
+/// allocation; only the collector takes what was recorded.
 /// </summary>
 /// <remarks>
-/// Each number is exact, but they change one after another: what is recorded while the collector reads may have its count in this reading
-/// and its sum in the next.
+/// Each number is exact, but they change one after another: what is recorded while the collector reads may have its
+/// count in this reading and its sum in the next.
 /// </remarks>
 /// <param name="labels">The labels.</param>
-/// <param name="distribution">Where a sample's values are counted; null if no reader of the agent's metrics asks for quantiles.</param>
+/// <param name="distribution">
+/// Where a sample's values are counted; null if no reader of the agent's metrics asks for quantiles.
+/// </param>
 internal sealed class MetricSeries(MetricLabels labels, ValueDistribution? distribution)
 {
     private double _level = double.NaN;

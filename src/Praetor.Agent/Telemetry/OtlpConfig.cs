@@ -1,8 +1,8 @@
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Where a collector of OpenTelemetry takes metrics and traces. Consul's configuration has no keys for it: the agent reads the variables that all
-/// programs with OpenTelemetry read.
+/// Where a collector of OpenTelemetry takes metrics and traces. Consul's configuration has no keys for it: the agent
+/// reads the variables that all programs with OpenTelemetry read.
 /// </summary>
 /// <param name="Metrics">The address for metrics; null if none are sent.</param>
 /// <param name="Traces">The address for traces; null if none are recorded.</param>

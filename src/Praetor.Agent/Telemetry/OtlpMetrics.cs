@@ -3,8 +3,8 @@ using Google.Protobuf;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Writes metrics as OpenTelemetry's <c>ExportMetricsServiceRequest</c> (opentelemetry-proto 1.0, in protobuf): totals since the start, and
-/// summaries with the quantiles that Prometheus gets.
+/// Writes metrics as OpenTelemetry's <c>ExportMetricsServiceRequest</c> (opentelemetry-proto 1.0, in protobuf): totals
+/// since the start, and summaries with the quantiles that Prometheus gets.
 /// </summary>
 /// <remarks>OpenTelemetry's SDK cannot send summaries; see docs/reference/dependencies.md.</remarks>
 /// <param name="started">When the agent started.</param>

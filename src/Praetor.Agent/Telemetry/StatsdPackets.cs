@@ -4,17 +4,22 @@ using System.Text;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// Writes metrics in the format of statsd, a line each, in packets that fit any network. Each kind of server wants the labels elsewhere.
+/// Writes metrics in the format of statsd, a line each, in packets that fit any network. Each kind of server wants the
+/// labels elsewhere.
 /// </summary>
-/// <param name="tags">Null for statsd and statsite, which know no tags: labels become parts of the name. For DogStatsD the tags of every line.</param>
+/// <param name="tags">
+/// Null for statsd and statsite, which know no tags: labels become parts of the name. For DogStatsD the tags of every
+/// line.
+/// </param>
 internal sealed class StatsdPackets(IReadOnlyList<string>? tags)
 {
     /// <summary>Consul's: below the MTU of Ethernet.</summary>
     private const int PacketBytesMax = 1400;
 
     /// <summary>
-    /// The most values of a sample that are sent for an interval. If there were more, quantiles of their distribution are sent with statsd's
-    /// sampling rate. An agent that answers ten thousand requests a second would otherwise send as many packets.
+    /// The most values of a sample that are sent for an interval. If there were more, quantiles of their distribution
+    /// are sent with statsd's sampling rate. An agent that answers ten thousand requests a second would otherwise send
+    /// as many packets.
     /// </summary>
     private const int ValuesMax = 32;
 

@@ -21,7 +21,8 @@ public readonly record struct Tally(long Count, double Sum, double SumOfSquares,
             : Math.Sqrt(Math.Max(0, (Count * SumOfSquares) - (Sum * Sum)) / ((double)Count * (Count - 1)));
 
     /// <summary>
-    /// The same with extremes in any case: those of a measurement that was under way may be in the reading before the one that has its count.
+    /// The same with extremes in any case: those of a measurement that was under way may be in the reading before the
+    /// one that has its count.
     /// </summary>
     public Tally WithExtremes() => Min <= Max ? this : this with { Min = Mean, Max = Mean };
 

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Agent.Telemetry;
 
 /// <summary>
-/// The names that every agent of Consul lists for Prometheus from its start, used or not. Dashboards and alerts name them, so that those which
-/// this agent does not measure are listed too: counters at 0, gauges as "not a number".
+/// The names that every agent of Consul lists for Prometheus from its start, used or not. Dashboards and alerts name
+/// them, so that those which this agent does not measure are listed too: counters at 0, gauges as "not a number".
 /// </summary>
 internal static class UnmeasuredMetrics
 {

@@ -7,7 +7,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Agent.Tokens;
 
 /// <summary>
-/// Decides the agent's tokens, from the configuration and from the API. A token that was set through the API wins over the configuration:
+/// Decides the agent's tokens, from the configuration and from the API. A token that was set through the API wins over
+/// the configuration:
 /// with <c>acl.enable_token_persistence</c> for good, and otherwise until a restart or a reload. From any thread.
 /// </summary>
 /// <param name="tokens">Where the other parts of the process read the tokens.</param>
@@ -60,7 +61,10 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
             CancellationToken.None
         );
 
-    /// <summary>Uses a new secret instead of an old one that <c>auto_config</c> has given. One from a file or from the API stays.</summary>
+    /// <summary>
+    /// Uses a new secret instead of an old one that <c>auto_config</c> has given. One from a file or from the API
+    /// stays.
+    /// </summary>
     internal async ValueTask ReplaceAsync(
         AgentTokenKind kind,
         (string Old, string New) secrets,

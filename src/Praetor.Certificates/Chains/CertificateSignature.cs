@@ -6,8 +6,8 @@ using Org.BouncyCastle.Math.EC.Rfc8032;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// The signature of a certificate (RFC 5280, section 4.1.1), which is verified by ECDSA or RSA with SHA-2, or by Ed25519. One with another
-/// algorithm, such as SHA-1, is valid for no key.
+/// The signature of a certificate (RFC 5280, section 4.1.1), which is verified by ECDSA or RSA with SHA-2, or by
+/// Ed25519. One with another algorithm, such as SHA-1, is valid for no key.
 /// </summary>
 internal sealed class CertificateSignature
 {
@@ -86,7 +86,9 @@ internal sealed class CertificateSignature
         && _value.Length == Ed25519.SignatureSize
         && Ed25519.Verify(_value, 0, point, 0, _signed.ToArray(), 0, _signed.Length);
 
-    /// <summary>The algorithm as the signed part names it, after the version, if there is one, and the serial number.</summary>
+    /// <summary>
+    /// The algorithm as the signed part names it, after the version, if there is one, and the serial number.
+    /// </summary>
     private static ReadOnlyMemory<byte> SignedAlgorithm(ReadOnlyMemory<byte> signed)
     {
         var fields = new AsnReader(signed, AsnEncodingRules.DER).ReadSequence();
@@ -100,8 +102,8 @@ internal sealed class CertificateSignature
     }
 
     /// <summary>
-    /// The digest in the parameters of RSASSA-PSS (RFC 4055, section 3.1), if the mask is made with it too and the salt has its length;
-    /// otherwise null.
+    /// The digest in the parameters of RSASSA-PSS (RFC 4055, section 3.1), if the mask is made with it too and the salt
+    /// has its length; otherwise null.
     /// </summary>
     private static Digest? DigestOfPss(AsnReader identifier)
     {

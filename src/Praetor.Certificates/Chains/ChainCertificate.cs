@@ -5,8 +5,8 @@ using System.Security.Cryptography.X509Certificates;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// What the verification of a chain needs of one certificate, decoded once. Immutable; it holds no native resource and does not refer to
-/// the certificate that it was made of.
+/// What the verification of a chain needs of one certificate, decoded once. Immutable; it holds no native resource and
+/// does not refer to the certificate that it was made of.
 /// </summary>
 internal sealed class ChainCertificate
 {
@@ -16,7 +16,8 @@ internal sealed class ChainCertificate
     // P-224, P-256, P-384 and P-521.
     private static readonly string[] Curves = ["1.3.132.0.33", "1.2.840.10045.3.1.7", "1.3.132.0.34", "1.3.132.0.35"];
 
-    // Key identifiers, lists of revocations, policies and the issuer's addresses. As in Go they decide nothing, even if they are critical.
+    // Key identifiers, lists of revocations, policies and the issuer's addresses. As in Go they decide nothing, even if
+    // they are critical.
     private static readonly string[] Ignored =
     [
         "2.5.29.14",
@@ -34,7 +35,9 @@ internal sealed class ChainCertificate
     private X509KeyUsageFlags _keyUsages;
     private string?[] _purposes = [];
 
-    /// <exception cref="CryptographicException">The certificate is malformed, or its key is on a curve that is not supported.</exception>
+    /// <exception cref="CryptographicException">
+    /// The certificate is malformed, or its key is on a curve that is not supported.
+    /// </exception>
     public ChainCertificate(X509Certificate2 certificate)
     {
         _encoded = certificate.RawData;
@@ -94,19 +97,30 @@ internal sealed class ChainCertificate
     /// <summary>How many intermediate certificates may be between it and a peer's own; null for any number.</summary>
     public int? PathLengthMax { get; private set; }
 
-    /// <summary>Whether it is the same certificate, byte for byte. <c>X509Certificate.Equals</c> compares only issuer and serial number.</summary>
+    /// <summary>
+    /// Whether it is the same certificate, byte for byte. <c>X509Certificate.Equals</c> compares only issuer and serial
+    /// number.
+    /// </summary>
     public bool IsSameAs(ChainCertificate other) => _encoded.AsSpan().SequenceEqual(other._encoded);
 
-    /// <summary>Whether it names another certificate's subject as its issuer, byte for byte. That proves nothing: anyone can write it.</summary>
+    /// <summary>
+    /// Whether it names another certificate's subject as its issuer, byte for byte. That proves nothing: anyone can
+    /// write it.
+    /// </summary>
     public bool NamesAsIssuer(ChainCertificate other) => Issuer.RawData.AsSpan().SequenceEqual(other.Subject.RawData);
 
-    /// <summary>Whether both are for the same subject, names and key, like a certificate and its cross-signed form.</summary>
+    /// <summary>
+    /// Whether both are for the same subject, names and key, like a certificate and its cross-signed form.
+    /// </summary>
     public bool HasSubjectOf(ChainCertificate other) =>
         Subject.RawData.AsSpan().SequenceEqual(other.Subject.RawData)
         && Key.EncodedKeyValue.RawData.AsSpan().SequenceEqual(other.Key.EncodedKeyValue.RawData)
         && AlternativeNames.Span.SequenceEqual(other.AlternativeNames.Span);
 
-    /// <summary>Whether its key may sign certificates. A certificate before version 3 cannot say so, and may only if it is configured.</summary>
+    /// <summary>
+    /// Whether its key may sign certificates. A certificate before version 3 cannot say so, and may only if it is
+    /// configured.
+    /// </summary>
     public bool MaySign(bool isConfigured) =>
         (_isCA ?? (isConfigured && _version < 3))
         && (_keyUsages == X509KeyUsageFlags.None || _keyUsages.HasFlag(X509KeyUsageFlags.KeyCertSign));

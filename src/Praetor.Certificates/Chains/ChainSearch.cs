@@ -4,14 +4,16 @@ using System.Security.Cryptography;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// One search for a valid chain from a peer's certificate to a trusted authority (RFC 5280, section 6). It is depth-first and tries every
-/// issuer, so an expired or cross-signed form of a certificate does not hide the valid one (RFC 4158, section 2.4).
+/// One search for a valid chain from a peer's certificate to a trusted authority (RFC 5280, section 6). It is
+/// depth-first and tries every issuer, so an expired or cross-signed form of a certificate does not hide the valid one
+/// (RFC 4158, section 2.4).
 /// </summary>
 /// <remarks>
 /// 1. The peer's own certificate is valid now, and is for the host.
 /// 2. Each further certificate has signed the one before it, may do so, and is valid now. That includes the authority.
 /// 3. The chain ends at an authority, which need not be self-signed. The peer's own certificate may be one itself.
-/// 4. The whole chain permits the purpose and the names. This comes last, so that only constraints that an authority has signed cost time.
+/// 4. The whole chain permits the purpose and the names. This comes last, so that only constraints that an authority
+///    has signed cost time.
 /// </remarks>
 /// <param name="caCertificates">The trusted certificates.</param>
 /// <param name="sent">The further certificates that the peer has sent, in any order. None of them is trusted.</param>
@@ -96,7 +98,9 @@ internal sealed class ChainSearch(
         : _chain.Count - 1 > issuer.PathLengthMax ? "too many intermediates for path length constraint"
         : null;
 
-    /// <summary>As in the Go of Consul 1.16, an issuer's constraints apply to the peer's names and to the issuer's own.</summary>
+    /// <summary>
+    /// As in the Go of Consul 1.16, an issuer's constraints apply to the peer's names and to the issuer's own.
+    /// </summary>
     private string? FaultOfChain()
     {
         foreach (var issuer in _chain.Skip(1))

@@ -16,11 +16,13 @@ internal enum NameKind
 }
 
 /// <summary>
-/// An alternative name of a subject, or the base of a name constraint. It is read as it is written: <see cref="System.Uri"/> would turn
-/// <c>svc/x/../admin</c> into another name.
+/// An alternative name of a subject, or the base of a name constraint. It is read as it is written:
+/// <see cref="System.Uri"/> would turn <c>svc/x/../admin</c> into another name.
 /// </summary>
 /// <param name="Kind">What it names.</param>
-/// <param name="Value">ASCII; for an address its bytes, which in a constraint are followed by those of the mask.</param>
+/// <param name="Value">
+/// ASCII; for an address its bytes, which in a constraint are followed by those of the mask.
+/// </param>
 internal sealed partial record GeneralName(NameKind Kind, byte[] Value)
 {
     /// <summary>The name as people write it. Not for the address of a constraint.</summary>
@@ -29,7 +31,9 @@ internal sealed partial record GeneralName(NameKind Kind, byte[] Value)
     /// <summary>The host of a URI with its port, if it has one; empty if it has no host.</summary>
     public string Authority => UriAuthority().Match(Text).Groups[1].Value;
 
-    /// <summary>The names in the value of the extension Subject Alternative Name, without those of other kinds.</summary>
+    /// <summary>
+    /// The names in the value of the extension Subject Alternative Name, without those of other kinds.
+    /// </summary>
     /// <exception cref="CryptographicException">It is malformed.</exception>
     public static List<GeneralName> Decode(byte[] extension)
     {

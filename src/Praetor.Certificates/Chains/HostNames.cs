@@ -5,8 +5,8 @@ using System.Text.RegularExpressions;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// Compares a host with the alternative names of a certificate (RFC 6125, section 6.4). The common name never counts, and only ASCII
-/// letters are compared without case.
+/// Compares a host with the alternative names of a certificate (RFC 6125, section 6.4). The common name never counts,
+/// and only ASCII letters are compared without case.
 /// </summary>
 internal static partial class HostNames
 {
@@ -30,7 +30,9 @@ internal static partial class HostNames
             : $"certificate is not valid for any names, but wanted to match {host}";
     }
 
-    /// <summary>The labels of a domain, without a leading dot; null if one is empty or has a character that is not printable.</summary>
+    /// <summary>
+    /// The labels of a domain, without a leading dot; null if one is empty or has a character that is not printable.
+    /// </summary>
     public static string[]? LabelsOf(string domain)
     {
         string[] labels = domain.Length == 0 ? [] : (domain[0] == '.' ? domain[1..] : domain).Split('.');
@@ -39,7 +41,9 @@ internal static partial class HostNames
             : labels;
     }
 
-    /// <summary>The address that a text is; null for a name. .NET alone would also take <c>127.1</c> and <c>0x7f000001</c>.</summary>
+    /// <summary>
+    /// The address that a text is; null for a name. .NET alone would also take <c>127.1</c> and <c>0x7f000001</c>.
+    /// </summary>
     public static IPAddress? AddressOf(string text) =>
         IPAddress.TryParse(text, out var address)
         && (text.Contains(':') ? !text.AsSpan().ContainsAny('%', '[') : address.ToString() == text)
@@ -48,7 +52,9 @@ internal static partial class HostNames
 
     private static bool IsSame(IPAddress first, IPAddress second) => first.MapToIPv6().Equals(second.MapToIPv6());
 
-    /// <summary>A wildcard is the whole first label, and matches one label. Names that are not host names match only themselves.</summary>
+    /// <summary>
+    /// A wildcard is the whole first label, and matches one label. Names that are not host names match only themselves.
+    /// </summary>
     private static bool Matches(string pattern, string host)
     {
         var name = host.EndsWith('.') ? host[..^1] : host;

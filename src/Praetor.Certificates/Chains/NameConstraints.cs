@@ -5,8 +5,8 @@ using System.Text;
 namespace Praetor.Certificates.Chains;
 
 /// <summary>
-/// The names for which an authority may issue certificates: RFC 5280, section 4.2.1.10. A kind of name without permitted subtrees is not
-/// limited by those of other kinds.
+/// The names for which an authority may issue certificates: RFC 5280, section 4.2.1.10. A kind of name without
+/// permitted subtrees is not limited by those of other kinds.
 /// </summary>
 internal sealed class NameConstraints
 {

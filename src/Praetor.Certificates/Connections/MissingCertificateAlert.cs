@@ -5,12 +5,13 @@ using System.Runtime.InteropServices;
 namespace Praetor.Certificates.Connections;
 
 /// <summary>
-/// Makes OpenSSL answer a client without a certificate with the alert <c>certificate required</c>. <see cref="SslStream"/> asks its
-/// callback only after the handshake, when it can send no alert on Linux, so such a client would see the connection end without a reason.
+/// Makes OpenSSL answer a client without a certificate with the alert <c>certificate required</c>.
+/// <see cref="SslStream"/> asks its callback only after the handshake, when it can send no alert on Linux, so such a
+/// client would see the connection end without a reason.
 /// </summary>
 /// <remarks>
-/// The framework has no option for it, so this sets the flag on its private handle. It decides no trust: where it has no effect,
-/// <see cref="TlsServer"/> refuses the client after the handshake.
+/// The framework has no option for it, so this sets the flag on its private handle. It decides no trust: where it has
+/// no effect, <see cref="TlsServer"/> refuses the client after the handshake.
 /// </remarks>
 public static partial class MissingCertificateAlert
 {

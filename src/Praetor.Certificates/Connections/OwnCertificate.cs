@@ -8,7 +8,10 @@ using Praetor.Certificates.Pem;
 
 namespace Praetor.Certificates.Connections;
 
-/// <summary>The certificate that this side of a connection shows, with its key and the further certificates of its file. Immutable.</summary>
+/// <summary>
+/// The certificate that this side of a connection shows, with its key and the further certificates of its file.
+/// Immutable.
+/// </summary>
 public sealed class OwnCertificate
 {
     private OwnCertificate(X509Certificate2 pair, X509Certificate2[] further)
@@ -25,8 +28,12 @@ public sealed class OwnCertificate
 
     internal SslStreamCertificateContext Context { get; }
 
-    /// <summary>Reads the texts of the two files. As in Go, peers get every certificate of the first, in its order.</summary>
-    /// <exception cref="CryptographicException">A certificate or the key is missing or malformed, or they do not belong together.</exception>
+    /// <summary>
+    /// Reads the texts of the two files. As in Go, peers get every certificate of the first, in its order.
+    /// </summary>
+    /// <exception cref="CryptographicException">
+    /// A certificate or the key is missing or malformed, or they do not belong together.
+    /// </exception>
     public static OwnCertificate FromPem(string certificatePem, string keyPem)
     {
         var pair = ForHandshakes(KeyPair.FromPem(certificatePem, keyPem));
@@ -47,7 +54,10 @@ public sealed class OwnCertificate
         }
     }
 
-    /// <summary>Windows does handshakes in another process, which cannot use a key in our memory. The import puts it into the account's key store.</summary>
+    /// <summary>
+    /// Windows does handshakes in another process, which cannot use a key in our memory. The import puts it into the
+    /// account's key store.
+    /// </summary>
     private static X509Certificate2 ForHandshakes(X509Certificate2 pair)
     {
         if (!OperatingSystem.IsWindows())
@@ -62,9 +72,9 @@ public sealed class OwnCertificate
     }
 
     /// <summary>
-    /// The private constructor. The public <c>Create</c> builds one chain and sends only that, so peers with the other root of a
-    /// cross-signed authority would refuse us; it also reads all authorities of the machine. The runtime is shipped with the program, and
-    /// every test of a handshake fails if this constructor changes.
+    /// The private constructor. The public <c>Create</c> builds one chain and sends only that, so peers with the other
+    /// root of a cross-signed authority would refuse us; it also reads all authorities of the machine. The runtime is
+    /// shipped with the program, and every test of a handshake fails if this constructor changes.
     /// </summary>
     [UnsafeAccessor(UnsafeAccessorKind.Constructor)]
     private static extern SslStreamCertificateContext NewContext(

@@ -5,15 +5,17 @@ using Praetor.Certificates.Trust;
 namespace Praetor.Certificates.Connections;
 
 /// <summary>
-/// The side that opens TLS connections. A handshake with a server that is not trusted throws <see cref="UntrustedPeerException"/>, which an
-/// HTTP client wraps.
+/// The side that opens TLS connections. A handshake with a server that is not trusted throws
+/// <see cref="UntrustedPeerException"/>, which an HTTP client wraps.
 /// </summary>
 public sealed record TlsClient
 {
     /// <summary>Trusts the authorities of the machine, and shows no certificate.</summary>
     public static TlsClient Default { get; } = new() { Trust = CertificateTrust.Machine };
 
-    /// <summary>The authorities of the servers; null accepts every server, where the operator has asked for that.</summary>
+    /// <summary>
+    /// The authorities of the servers; null accepts every server, where the operator has asked for that.
+    /// </summary>
     public required CertificateTrust? Trust { get; init; }
 
     /// <summary>Whether a server's certificate must be for the host that is asked for.</summary>

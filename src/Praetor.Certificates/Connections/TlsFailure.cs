@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Certificates.Connections;
 
-/// <summary>Explains a failed TLS connection in one sentence. The framework's exceptions only refer to their inner ones.</summary>
+/// <summary>
+/// Explains a failed TLS connection in one sentence. The framework's exceptions only refer to their inner ones.
+/// </summary>
 public static partial class TlsFailure
 {
     /// <summary>Go's error text for a peer that does not speak TLS.</summary>

@@ -13,14 +13,22 @@ public sealed record TlsServer
     /// <summary>The authorities of the certificates that clients must show; null asks for none.</summary>
     public required CertificateTrust? ClientTrust { get; init; }
 
-    /// <summary>Gives further authorities, or null. It is called only for a client that <see cref="ClientTrust"/> does not vouch for.</summary>
+    /// <summary>
+    /// Gives further authorities, or null. It is called only for a client that <see cref="ClientTrust"/> does not vouch
+    /// for.
+    /// </summary>
     public Func<CertificateTrust?>? FurtherTrust { get; init; }
 
-    /// <summary>Chooses a client's authorities by its certificate, in place of <see cref="ClientTrust"/>, or gives null to refuse it.</summary>
+    /// <summary>
+    /// Chooses a client's authorities by its certificate, in place of <see cref="ClientTrust"/>, or gives null to
+    /// refuse it.
+    /// </summary>
     public Func<X509Certificate2, CertificateTrust?>? TrustFor { get; init; }
 
     /// <summary>The options of a handshake. The caller may add versions, suites and protocols.</summary>
-    /// <param name="refused">Called with the reason before the handshake with a client that is not trusted fails.</param>
+    /// <param name="refused">
+    /// Called with the reason before the handshake with a client that is not trusted fails.
+    /// </param>
     public SslServerAuthenticationOptions Options(Action<UntrustedPeerException> refused) =>
         new()
         {

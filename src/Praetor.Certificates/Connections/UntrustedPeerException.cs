@@ -4,7 +4,9 @@ using Praetor.Certificates.Trust;
 
 namespace Praetor.Certificates.Connections;
 
-/// <summary>The other side of a handshake has no certificate, or one that is not trusted. The message is Go's error text.</summary>
+/// <summary>
+/// The other side of a handshake has no certificate, or one that is not trusted. The message is Go's error text.
+/// </summary>
 public sealed class UntrustedPeerException : AuthenticationException
 {
     internal UntrustedPeerException(string message)

@@ -8,7 +8,8 @@ using Praetor.Certificates.Chains;
 namespace Praetor.Certificates.Issuing;
 
 /// <summary>
-/// The certificate authority of a cluster's agents. Its key is in a file, never in the state: with an operator, or after <c>init</c> on each server.
+/// The certificate authority of a cluster's agents. Its key is in a file, never in the state: with an operator, or
+/// after <c>init</c> on each server.
 /// </summary>
 /// <param name="certificate">Its certificate with the private key.</param>
 public sealed class AgentCA(X509Certificate2 certificate) : IDisposable

@@ -8,8 +8,8 @@ using Praetor.Certificates.Chains;
 namespace Praetor.Certificates.Issuing;
 
 /// <summary>
-/// The extension Subject Alternative Name, read and written as ASN.1. The framework's builder would add a slash to the URI of a trust
-/// domain, and turn <c>svc/x/../admin</c> into another name.
+/// The extension Subject Alternative Name, read and written as ASN.1. The framework's builder would add a slash to the
+/// URI of a trust domain, and turn <c>svc/x/../admin</c> into another name.
 /// </summary>
 public sealed record AlternativeNames
 {

@@ -34,7 +34,10 @@ public static class MeshCertificates
             new X509BasicConstraintsExtension(false, false, 0, critical: true),
         ];
 
-    /// <summary>Refuses an ECDSA key that peers would refuse. The system also knows weak curves, and takes any that is given by its numbers.</summary>
+    /// <summary>
+    /// Refuses an ECDSA key that peers would refuse. The system also knows weak curves, and takes any that is given by
+    /// its numbers.
+    /// </summary>
     /// <exception cref="CryptographicException">Its curve is not one of P-224, P-256, P-384 and P-521.</exception>
     public static void CheckCurve(PublicKey key)
     {
@@ -66,7 +69,9 @@ public static class MeshCertificates
             PemBlocks.Certificates(pem).FirstOrDefault() ?? throw new CryptographicException(PemBlocks.Missing)
         );
 
-    /// <summary>A signing request with all extensions that it asks for, which must never be signed as they are.</summary>
+    /// <summary>
+    /// A signing request with all extensions that it asks for, which must never be signed as they are.
+    /// </summary>
     /// <exception cref="CryptographicException">The first block is no request, or it is malformed.</exception>
     public static CertificateRequest RequestFromPem(string pem) =>
         !PemEncoding.TryFind(pem, out var block) ? throw new CryptographicException(PemBlocks.Missing)

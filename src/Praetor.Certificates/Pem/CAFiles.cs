@@ -4,14 +4,18 @@ using Praetor.Certificates.Trust;
 
 namespace Praetor.Certificates.Pem;
 
-/// <summary>The files that an operator names as <c>ca_file</c> or <c>ca_path</c>, to an agent or to a command.</summary>
+/// <summary>
+/// The files that an operator names as <c>ca_file</c> or <c>ca_path</c>, to an agent or to a command.
+/// </summary>
 public static class CAFiles
 {
     // A folder of all public authorities has 300 files.
     private const int FilesMax = 2_000;
 
     /// <summary>The files in a folder and below it, ordered by path; or the path itself, if it is a file.</summary>
-    /// <remarks>Links to files count, links to folders are not followed: the folder of a Kubernetes secret has both.</remarks>
+    /// <remarks>
+    /// Links to files count, links to folders are not followed: the folder of a Kubernetes secret has both.
+    /// </remarks>
     /// <exception cref="IOException">The folder cannot be read, or has more than 2,000 files.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder may not be read.</exception>
     public static IReadOnlyList<string> Under(string path)
@@ -39,8 +43,12 @@ public static class CAFiles
     /// <summary>Trusts the certificates in all these files.</summary>
     /// <param name="paths">The files.</param>
     /// <param name="textOf">Reads one; its exceptions are passed on.</param>
-    /// <param name="skipped">Called with file and reason for each certificate that is damaged. As in Go, the others are used.</param>
-    /// <exception cref="CryptographicException">There is no file, or one has no certificate that can be used.</exception>
+    /// <param name="skipped">
+    /// Called with file and reason for each certificate that is damaged. As in Go, the others are used.
+    /// </param>
+    /// <exception cref="CryptographicException">
+    /// There is no file, or one has no certificate that can be used.
+    /// </exception>
     public static CertificateTrust TrustOf(
         IReadOnlyList<string> paths,
         Func<string, string> textOf,

@@ -8,8 +8,12 @@ namespace Praetor.Certificates.Pem;
 public static class KeyPair
 {
     /// <summary>The first certificate of a PEM text, with the first key of another.</summary>
-    /// <remarks>As in Go, the content of the key's block tells its form (PKCS #1, PKCS #8 or SEC 1), and not its label.</remarks>
-    /// <exception cref="CryptographicException">One is missing or malformed, or they do not belong together.</exception>
+    /// <remarks>
+    /// As in Go, the content of the key's block tells its form (PKCS #1, PKCS #8 or SEC 1), and not its label.
+    /// </remarks>
+    /// <exception cref="CryptographicException">
+    /// One is missing or malformed, or they do not belong together.
+    /// </exception>
     public static X509Certificate2 FromPem(string certificatePem, string keyPem)
     {
         using var certificate = X509CertificateLoader.LoadCertificate(

@@ -2,7 +2,10 @@ using System.Security.Cryptography;
 
 namespace Praetor.Certificates.Pem;
 
-/// <summary>Finds certificates and keys in a PEM text (RFC 7468). Text between blocks, and blocks that are not base64, are skipped.</summary>
+/// <summary>
+/// Finds certificates and keys in a PEM text (RFC 7468). Text between blocks, and blocks that are not base64, are
+/// skipped.
+/// </summary>
 internal static class PemBlocks
 {
     /// <summary>Consul's error for a text without the block that is needed.</summary>
@@ -11,7 +14,9 @@ internal static class PemBlocks
     /// <summary>The content of each certificate's block, in the order of the text.</summary>
     public static IEnumerable<byte[]> Certificates(string pem) => Find(pem, static label => label == "CERTIFICATE");
 
-    /// <summary>The content of the first block of a private key, whatever form its label names; null if there is none.</summary>
+    /// <summary>
+    /// The content of the first block of a private key, whatever form its label names; null if there is none.
+    /// </summary>
     public static byte[]? PrivateKey(string pem) =>
         Find(pem, static label => label.EndsWith("PRIVATE KEY", StringComparison.Ordinal)).FirstOrDefault();
 

@@ -7,9 +7,9 @@ using Praetor.Certificates.Pem;
 namespace Praetor.Certificates.Trust;
 
 /// <summary>
-/// A set of authorities, and the one place that decides whether a peer's certificate is trusted. It accepts what Go's <c>crypto/x509</c>
-/// accepts, never fetches an address from a certificate, and asks for no revocations: docs/internals/certificates.md. Immutable; from any
-/// thread.
+/// A set of authorities, and the one place that decides whether a peer's certificate is trusted. It accepts what Go's
+/// <c>crypto/x509</c> accepts, never fetches an address from a certificate, and asks for no revocations:
+/// docs/internals/certificates.md. Immutable; from any thread.
 /// </summary>
 public sealed class CertificateTrust
 {
@@ -29,12 +29,15 @@ public sealed class CertificateTrust
     /// <summary>The authorities; for <see cref="Machine"/> this reads them.</summary>
     internal IReadOnlyList<ChainCertificate> CACertificates => _caCertificates.Value;
 
-    // Windows adds authorities when they are first needed, and like macOS it has a list of those that it distrusts. Go asks these systems too.
+    // Windows adds authorities when they are first needed, and like macOS it has a list of those that it distrusts. Go
+    // asks these systems too.
     private bool UsesSystemRoots => this == Machine && !OperatingSystem.IsLinux();
 
     /// <summary>Trusts the certificates in a PEM text, which need not be self-signed.</summary>
     /// <param name="pem">The text. Blocks of other kinds are ignored.</param>
-    /// <param name="skipped">Called with the reason for each certificate that is damaged. As in Go, the others are used.</param>
+    /// <param name="skipped">
+    /// Called with the reason for each certificate that is damaged. As in Go, the others are used.
+    /// </param>
     /// <returns>Null if the text has no certificate that can be used.</returns>
     public static CertificateTrust? FromPem(string pem, Action<string>? skipped = null)
     {
@@ -59,12 +62,16 @@ public sealed class CertificateTrust
     internal static CertificateTrust Union(IReadOnlyList<CertificateTrust> sets) =>
         new(() => [.. sets.SelectMany(static set => set.CACertificates)]);
 
-    /// <summary>Whether the certificate of a connection's peer is for a host. It says nothing about who has signed it.</summary>
+    /// <summary>
+    /// Whether the certificate of a connection's peer is for a host. It says nothing about who has signed it.
+    /// </summary>
     public static bool HasName(SslStream connection, string host) =>
         connection.RemoteCertificate is X509Certificate2 certificate
         && HostNames.FaultOf(new ChainCertificate(certificate), host) is null;
 
-    /// <summary>The URIs among a certificate's alternative names, as they are written. It says nothing about who has signed it.</summary>
+    /// <summary>
+    /// The URIs among a certificate's alternative names, as they are written. It says nothing about who has signed it.
+    /// </summary>
     /// <returns>None if the certificate is malformed.</returns>
     public static IReadOnlyList<string> UrisOf(X509Certificate2 certificate) => NamesOf(certificate, NameKind.Uri);
 
@@ -87,7 +94,9 @@ public sealed class CertificateTrust
         }
     }
 
-    /// <summary>Why a peer is not trusted, as Go's error text that begins with <c>x509:</c>; null if it is trusted.</summary>
+    /// <summary>
+    /// Why a peer is not trusted, as Go's error text that begins with <c>x509:</c>; null if it is trusted.
+    /// </summary>
     /// <param name="own">The certificate whose key the peer has.</param>
     /// <param name="sent">The further certificates that it has sent.</param>
     /// <param name="purpose">One of <see cref="CertificatePurpose"/>.</param>
@@ -122,8 +131,9 @@ public sealed class CertificateTrust
         string.Concat(text.Take(FaultLengthMax).Select(static letter => char.IsControl(letter) ? '?' : letter));
 
     /// <summary>
-    /// What a handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always builds a chain of its own, which
-    /// collects the certificates that the peer has sent. Without a policy it would fetch issuers from the addresses in them.
+    /// What a handshake needs, whether it verifies the peer or not. <see cref="SslStream"/> always builds a chain of
+    /// its own, which collects the certificates that the peer has sent. Without a policy it would fetch issuers from
+    /// the addresses in them.
     /// </summary>
     internal static X509ChainPolicy PolicyOf(CertificateTrust? trust) =>
         new()
@@ -135,7 +145,9 @@ public sealed class CertificateTrust
             DisableCertificateDownloads = true,
         };
 
-    /// <summary>The same as the other overload, for what a handshake with <see cref="PolicyOf"/> hands to its callback.</summary>
+    /// <summary>
+    /// The same as the other overload, for what a handshake with <see cref="PolicyOf"/> hands to its callback.
+    /// </summary>
     internal string? FaultOf(X509Certificate2 own, X509Chain chain, Oid purpose, string? host)
     {
         var now = TimeProvider.System.GetUtcNow();

@@ -22,16 +22,17 @@ public enum CertificateAge
 /// <param name="NotAfter">When it expires.</param>
 public sealed record ChainExpiry(string Subject, DateTimeOffset NotBefore, DateTimeOffset NotAfter)
 {
-    // As in Consul. Programs renew short-lived certificates after two thirds of their life, so for these the warning begins then.
+    // As in Consul. Programs renew short-lived certificates after two thirds of their life, so for these the warning
+    // begins then.
     private static readonly TimeSpan WarningTimeMax = TimeSpan.FromDays(28);
 
     /// <summary>The time of validity as an interval of ISO 8601.</summary>
     public string Period => $"{ChainSearch.TextOf(NotBefore)}/{ChainSearch.TextOf(NotAfter)}";
 
     /// <summary>
-    /// Follows the issuers' names from our own certificate up to an authority. Of several certificates with one name the last to expire
-    /// counts, so a renewed one hides the old one. Without a certificate of our own, the last authority to expire counts. This is for
-    /// warnings, and verifies nothing.
+    /// Follows the issuers' names from our own certificate up to an authority. Of several certificates with one name
+    /// the last to expire counts, so a renewed one hides the old one. Without a certificate of our own, the last
+    /// authority to expire counts. This is for warnings, and verifies nothing.
     /// </summary>
     /// <returns>Null if there is neither a certificate nor an authority.</returns>
     public static ChainExpiry? Of(OwnCertificate? own, CertificateTrust? trust)

@@ -7,7 +7,9 @@ using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Acl;
 
-/// <summary>One run of an <see cref="AclCommand"/>. Turns what was typed into complete IDs and into the content of files.</summary>
+/// <summary>
+/// One run of an <see cref="AclCommand"/>. Turns what was typed into complete IDs and into the content of files.
+/// </summary>
 internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions Reading)
 {
     private const int IdLength = 36;
@@ -19,7 +21,9 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
         return Encoding.UTF8.GetString(bytes ?? throw new CommandException($"{failure}: {error}"));
     }
 
-    /// <summary>For a value that replaces a stored one. Refuses a blank file or input, which is what a failed pipeline delivers.</summary>
+    /// <summary>
+    /// For a value that replaces a stored one. Refuses a blank file or input, which is what a failed pipeline delivers.
+    /// </summary>
     public async Task<string> LoadReplacementAsync(string argument, string failure, CancellationToken cancellationToken)
     {
         var text = await LoadAsync(argument, failure, cancellationToken);
@@ -53,7 +57,9 @@ internal sealed record AclCall(CommandContext Context, AclApi Api, ReadOptions R
     public Task<string> BindingRuleIdAsync(string prefix, CancellationToken cancellationToken) =>
         CompleteAsync("rule", Api.BindingRules, static rule => rule.ID, prefix, cancellationToken);
 
-    /// <summary>An empty prefix matches nothing, so that an unset shell variable does not choose the only object.</summary>
+    /// <summary>
+    /// An empty prefix matches nothing, so that an unset shell variable does not choose the only object.
+    /// </summary>
     private async Task<string> CompleteAsync<T>(
         string noun,
         AclObjectApi<T> objects,

@@ -3,7 +3,9 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl;
 
-/// <summary>A sub-command of <c>acl</c>: a few requests, of which each can fail with a text of its own, and one output.</summary>
+/// <summary>
+/// A sub-command of <c>acl</c>: a few requests, of which each can fail with a text of its own, and one output.
+/// </summary>
 internal abstract class AclCommand()
     : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Namespace | HttpFlagKinds.Partition)
 {
@@ -41,7 +43,9 @@ internal abstract class AclCommand()
     /// <summary>For updates: a flag that was not given keeps what is stored.</summary>
     protected static string ValueOr(GoFlag<string> flag, string stored) => flag.Value.Length > 0 ? flag.Value : stored;
 
-    /// <summary>The first argument ends the flags, so a restriction after it, such as <c>-expires-ttl</c>, would be lost.</summary>
+    /// <summary>
+    /// The first argument ends the flags, so a restriction after it, such as <c>-expires-ttl</c>, would be lost.
+    /// </summary>
     private void RefuseIgnored(IReadOnlyList<string> arguments)
     {
         // A line that ends with "" or with "-local true" does what it says, and scripts for Consul may have such lines.

@@ -7,7 +7,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Cli.Acl;
 
-/// <summary>The JSON that Consul's command line prints, which differs from that of the HTTP API in a few members.</summary>
+/// <summary>
+/// The JSON that Consul's command line prints, which differs from that of the HTTP API in a few members.
+/// </summary>
 internal static class AclJson
 {
     public static JsonObject Of<T>(T value)

@@ -2,7 +2,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>The flags that say which agents an event is for: <c>-node</c>, <c>-service</c> and <c>-tag</c>, regular expressions.</summary>
+/// <summary>
+/// The flags that say which agents an event is for: <c>-node</c>, <c>-service</c> and <c>-tag</c>, regular expressions.
+/// </summary>
 internal static class EventFilterFlags
 {
     /// <summary>What is wrong with their values; null if nothing is.</summary>

@@ -111,7 +111,9 @@ internal sealed class MembersCommand : ApiCommand
         ];
 
     /// <summary>A member as the tables show it.</summary>
-    /// <param name="ofAllSegments">Whether the segment of servers is shown as "all", because they are in all segments.</param>
+    /// <param name="ofAllSegments">
+    /// Whether the segment of servers is shown as "all", because they are in all segments.
+    /// </param>
     private sealed class Row(AgentMember member, bool ofAllSegments)
     {
         public string Name => member.Name;

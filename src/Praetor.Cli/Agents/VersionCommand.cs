@@ -8,7 +8,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Cli.Agents;
 
-/// <summary>Shows the version of Consul that this program is compatible with, and its own version: <c>version</c>.</summary>
+/// <summary>
+/// Shows the version of Consul that this program is compatible with, and its own version: <c>version</c>.
+/// </summary>
 internal sealed class VersionCommand : Command
 {
     private const int ProtocolDefault = 2;

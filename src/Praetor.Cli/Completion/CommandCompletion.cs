@@ -3,8 +3,8 @@ using Praetor.Cli.Running;
 namespace Praetor.Cli.Completion;
 
 /// <summary>
-/// What may follow in a line that is being typed. Shells ask by running the program with the line in <c>COMP_LINE</c>, as bash does for
-/// <c>complete -C</c>.
+/// What may follow in a line that is being typed. Shells ask by running the program with the line in <c>COMP_LINE</c>,
+/// as bash does for <c>complete -C</c>.
 /// </summary>
 internal static class CommandCompletion
 {

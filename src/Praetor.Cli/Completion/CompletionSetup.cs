@@ -2,7 +2,10 @@ using Praetor.Cli.Running;
 
 namespace Praetor.Cli.Completion;
 
-/// <summary>Makes the user's shells ask this program for completions: <c>-autocomplete-install</c> and <c>-autocomplete-uninstall</c>.</summary>
+/// <summary>
+/// Makes the user's shells ask this program for completions: <c>-autocomplete-install</c> and
+/// <c>-autocomplete-uninstall</c>.
+/// </summary>
 internal static class CompletionSetup
 {
     /// <summary>The name by which scripts for Consul call the program.</summary>

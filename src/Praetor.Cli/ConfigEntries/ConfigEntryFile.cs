@@ -58,7 +58,10 @@ internal sealed record ConfigEntryFile(string Kind, string Name, byte[] Json, st
             : (null, fault);
     }
 
-    /// <summary>Templates produce <c>Namespace = ""</c> and <c>Partition = ""</c>. Consul's command omits both, because the HTTP API rejects them.</summary>
+    /// <summary>
+    /// Templates produce <c>Namespace = ""</c> and <c>Partition = ""</c>. Consul's command omits both, because the HTTP
+    /// API rejects them.
+    /// </summary>
     private static ObjectNode WithoutEmptyTenancy(ObjectNode block) =>
         block with
         {

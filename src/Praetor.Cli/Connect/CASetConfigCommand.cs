@@ -72,7 +72,8 @@ internal sealed class CASetConfigCommand : ApiCommand
             "Error setting CA configuration",
             async client =>
             {
-                // Only the flag counts: a file from get-config has the value of the last change, which must not force this one.
+                // Only the flag counts: a file from get-config has the value of the last change, which must not force
+                // this one.
                 var forced = configuration with
                 {
                     ForceWithoutCrossSigning = _force.Value,

@@ -11,8 +11,8 @@ using Praetor.RestClient;
 namespace Praetor.Cli.Connect;
 
 /// <summary>
-/// Adds a service to a listener of an ingress gateway, and allows the gateway to call it: <c>connect expose</c>. The entry is changed as JSON, so
-/// that fields which this client does not know stay.
+/// Adds a service to a listener of an ingress gateway, and allows the gateway to call it: <c>connect expose</c>. The
+/// entry is changed as JSON, so that fields which this client does not know stay.
 /// </summary>
 internal sealed class ExposeCommand : ApiCommand
 {

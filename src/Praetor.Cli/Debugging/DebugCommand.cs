@@ -9,7 +9,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Debugging;
 
-/// <summary>Records an agent for a while, and makes an archive of it for people who look into a problem: <c>debug</c>.</summary>
+/// <summary>
+/// Records an agent for a while, and makes an archive of it for people who look into a problem: <c>debug</c>.
+/// </summary>
 internal sealed class DebugCommand : ApiCommand
 {
     private static readonly GoDuration DurationMin = GoDuration.FromSeconds(10);

@@ -10,8 +10,8 @@ using Praetor.RestClient.Sessions;
 namespace Praetor.Cli.Exec;
 
 /// <summary>
-/// The session of one <c>consul exec</c>, which holds the entries by which it talks to the agents. When it ends, the servers delete them; when
-/// this process is killed, after the session's TTL.
+/// The session of one <c>consul exec</c>, which holds the entries by which it talks to the agents. When it ends, the
+/// servers delete them; when this process is killed, after the session's TTL.
 /// </summary>
 internal sealed class ExecSession : IAsyncDisposable
 {
@@ -78,7 +78,8 @@ internal sealed class ExecSession : IAsyncDisposable
         );
 
     /// <summary>
-    /// Shows what nodes report, until none has reported anything for a time. That is twice as long while a node still runs the command.
+    /// Shows what nodes report, until none has reported anything for a time. That is twice as long while a node still
+    /// runs the command.
     /// </summary>
     public async Task FollowAsync(
         ExecResults results,
@@ -111,7 +112,10 @@ internal sealed class ExecSession : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the session, whatever has happened: the servers then delete its entries, and agents end what they still run.</summary>
+    /// <summary>
+    /// Ends the session, whatever has happened: the servers then delete its entries, and agents end what they still
+    /// run.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         try
@@ -135,8 +139,8 @@ internal sealed class ExecSession : IAsyncDisposable
     }
 
     /// <summary>
-    /// The node to which the session will belong. Empty, for the agent's own node, when the session is in the agent's datacenter; the name of a
-    /// server when it is in another one.
+    /// The node to which the session will belong. Empty, for the agent's own node, when the session is in the agent's
+    /// datacenter; the name of a server when it is in another one.
     /// </summary>
     private static async Task<string> ForeignNodeAsync(ApiClient client, CancellationToken cancellationToken)
     {

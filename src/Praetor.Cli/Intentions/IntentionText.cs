@@ -17,7 +17,10 @@ internal static class IntentionText
         return $"{SourceOf(intention)} => {DestinationOf(intention)} ({decision})";
     }
 
-    /// <summary>The source as the commands take it. A peer's is marked, so that it is not mistaken for the local service of that name.</summary>
+    /// <summary>
+    /// The source as the commands take it. A peer's is marked, so that it is not mistaken for the local service of that
+    /// name.
+    /// </summary>
     public static string SourceOf(Intention intention) =>
         (intention.SourcePeer.Length > 0 ? $"peer:{intention.SourcePeer}/" : "")
         + (intention.SourceSamenessGroup.Length > 0 ? $"sameness-group:{intention.SourceSamenessGroup}/" : "")

@@ -6,7 +6,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Journal;
 
-/// <summary>Writes an earlier value of a key again: <c>kv restore</c>. It is an ordinary write, with the rights of one.</summary>
+/// <summary>
+/// Writes an earlier value of a key again: <c>kv restore</c>. It is an ordinary write, with the rights of one.
+/// </summary>
 internal sealed class KvRestoreCommand : ApiCommand
 {
     private readonly GoFlag<ulong> _before;

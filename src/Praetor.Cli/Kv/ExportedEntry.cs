@@ -7,7 +7,9 @@ using Praetor.Model.Kv;
 
 namespace Praetor.Cli.Kv;
 
-/// <summary>An entry as <c>kv export</c> writes and <c>kv import</c> reads it. Indexes and locks are not exported.</summary>
+/// <summary>
+/// An entry as <c>kv export</c> writes and <c>kv import</c> reads it. Indexes and locks are not exported.
+/// </summary>
 /// <param name="Key">The key.</param>
 /// <param name="Flags">The client's number.</param>
 /// <param name="Value">The value, in base64.</param>

@@ -64,7 +64,8 @@ internal sealed class KvDeleteCommand : ApiCommand
     }
 
     /// <summary>
-    /// The error text for wrong arguments, or null. With several errors, the order of these checks decides, as in Consul.
+    /// The error text for wrong arguments, or null. With several errors, the order of these checks decides, as in
+    /// Consul.
     /// </summary>
     private string? FaultOf(string key, int count) =>
         count > 1 ? $"Too many arguments (expected 1, got {count})"

@@ -99,8 +99,8 @@ internal sealed class KvImportCommand : ApiCommand
     }
 
     /// <summary>
-    /// Writes full batches as transactions. The entries of any other batch, and of a refused one, are written one by one, as in Consul: so the
-    /// error names the first key that fails, and the keys before it are written.
+    /// Writes full batches as transactions. The entries of any other batch, and of a refused one, are written one by
+    /// one, as in Consul: so the error names the first key that fails, and the keys before it are written.
     /// </summary>
     private async Task WriteAsync(
         CommandOutput output,
@@ -137,7 +137,9 @@ internal sealed class KvImportCommand : ApiCommand
         && batch.Sum(it => (long)KeyOf(it).Length + it.Value.Length) <= BatchBytesMax
         && batch.All(it => Base64.IsValid(it.Value) && !it.Value.Any(char.IsWhiteSpace) && IsPlain(KeyOf(it)));
 
-    /// <summary>Whether a path and a transaction treat the key alike. A transaction would store keys that no path can read.</summary>
+    /// <summary>
+    /// Whether a path and a transaction treat the key alike. A transaction would store keys that no path can read.
+    /// </summary>
     private static bool IsPlain(ByteString key) =>
         key.Length > 0
         && !key.Span.ContainsAnyExceptInRange((byte)' ', (byte)'~')

@@ -99,7 +99,9 @@ internal sealed class KvPutCommand : ApiCommand
         );
     }
 
-    /// <summary>If the value is no base64, prints an error and writes an empty value nevertheless, as Consul does.</summary>
+    /// <summary>
+    /// If the value is no base64, prints an error and writes an empty value nevertheless, as Consul does.
+    /// </summary>
     private static byte[] Decode(CommandContext context, byte[] text)
     {
         try

@@ -8,7 +8,10 @@ using Praetor.RestClient.Login;
 
 namespace Praetor.Cli.Login;
 
-/// <summary>A login by OIDC: the user signs in with a browser, which the provider then redirects to this process (RFC 8252, section 7.3).</summary>
+/// <summary>
+/// A login by OIDC: the user signs in with a browser, which the provider then redirects to this process (RFC 8252,
+/// section 7.3).
+/// </summary>
 /// <param name="address">The host and port of the redirect URI.</param>
 internal sealed class BrowserLogin(CommandContext context, string address)
 {

@@ -46,7 +46,10 @@ internal sealed class RedirectListener : IDisposable
             ? WebUtility.UrlDecode(found[(name.Length + 1)..])
             : "";
 
-    /// <summary>The query of the redirect with this state; null if none comes in time. Any web page can send requests here, so others are ignored.</summary>
+    /// <summary>
+    /// The query of the redirect with this state; null if none comes in time. Any web page can send requests here, so
+    /// others are ignored.
+    /// </summary>
     public async Task<string?> WaitAsync(string state, TimeSpan timeMax, CancellationToken cancellationToken)
     {
         using var timeout = new CancellationTokenSource(timeMax, _clock);

@@ -4,7 +4,10 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Cli.Login;
 
-/// <summary>The file that a login writes its secret to. Only its owner can read it, and a reader finds the old secret or the whole new one.</summary>
+/// <summary>
+/// The file that a login writes its secret to. Only its owner can read it, and a reader finds the old secret or the
+/// whole new one.
+/// </summary>
 internal static class TokenSink
 {
     /// <summary>Creates missing folders too.</summary>
@@ -34,7 +37,9 @@ internal static class TokenSink
         }
     }
 
-    /// <summary>.NET does not tell the type of a file. Pipes and devices have the length 0, and their length cannot be set.</summary>
+    /// <summary>
+    /// .NET does not tell the type of a file. Pipes and devices have the length 0, and their length cannot be set.
+    /// </summary>
     private static void RefuseSpecialFile(FileInfo target)
     {
         if (target is not { Exists: true, LinkTarget: null, Length: 0 })

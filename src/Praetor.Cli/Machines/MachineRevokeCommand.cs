@@ -58,7 +58,9 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
         return "Revoked the join token.";
     }
 
-    /// <summary>Each step is skipped if it is done, so that the command can be repeated once the machine is stopped.</summary>
+    /// <summary>
+    /// Each step is skipped if it is done, so that the command can be repeated once the machine is stopped.
+    /// </summary>
     private static async Task<string> RevokeAsync(ApiClient client, string node, CancellationToken cancellationToken)
     {
         var accessor = MachineTokens.AccessorOfMachine(node);

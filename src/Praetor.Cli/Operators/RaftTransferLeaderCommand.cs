@@ -51,8 +51,8 @@ internal sealed class RaftTransferLeaderCommand : ApiCommand
         );
 
     /// <summary>
-    /// Consul's command ignores the ID and transfers the leadership to any server. Here the ID counts if it names a server; with any other text scripts
-    /// get what they get from Consul.
+    /// Consul's command ignores the ID and transfers the leadership to any server. Here the ID counts if it names a
+    /// server; with any other text scripts get what they get from Consul.
     /// </summary>
     private async Task TransferAsync(ApiClient client, CancellationToken cancellationToken)
     {

@@ -53,7 +53,8 @@ internal sealed class StateHashCommand : ApiCommand
         );
 
     /// <summary>
-    /// A server that is down is no sign of damage, and servers that differ are: scripts can tell them apart by the exit code.
+    /// A server that is down is no sign of damage, and servers that differ are: scripts can tell them apart by the exit
+    /// code.
     /// </summary>
     private static int Evaluate(CommandContext context, IReadOnlyList<ServerState> servers)
     {

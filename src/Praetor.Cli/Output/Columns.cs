@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Praetor.Cli.Output;
 
-/// <summary>Lays out a table: every column as wide as its widest cell, two blanks between columns, none at a line's end.</summary>
+/// <summary>
+/// Lays out a table: every column as wide as its widest cell, two blanks between columns, none at a line's end.
+/// </summary>
 public static class Columns
 {
     private const string Gap = "  ";
@@ -38,7 +40,10 @@ public static class Columns
         return text.ToString();
     }
 
-    /// <summary>A text that others have written, with blanks for its control characters: they could move the cursor or add lines.</summary>
+    /// <summary>
+    /// A text that others have written, with blanks for its control characters: they could move the cursor or add
+    /// lines.
+    /// </summary>
     public static string Printable(string text) =>
         string.Concat(text.Select(static it => char.IsControl(it) ? ' ' : it));
 

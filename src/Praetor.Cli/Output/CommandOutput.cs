@@ -19,8 +19,8 @@ public sealed class CommandOutput(Stream stream)
     public bool AllowsColour { get; init; }
 
     /// <summary>
-    /// Whether control characters are written as escapes such as <c>\u001b</c>. Set it for every kind of terminal: names, tags and values come from
-    /// other users, and could otherwise move the cursor or write to the clipboard.
+    /// Whether control characters are written as escapes such as <c>\u001b</c>. Set it for every kind of terminal:
+    /// names, tags and values come from other users, and could otherwise move the cursor or write to the clipboard.
     /// </summary>
     public bool EscapesControls { get; init; }
 

@@ -5,7 +5,10 @@ namespace Praetor.Cli.Output;
 /// <summary>Makes the control characters of ECMA-48 visible, so that a terminal does not obey them.</summary>
 internal static class ControlCharacters
 {
-    /// <summary>Replaces each control character with an escape such as <c>\u001b</c>, which keeps JSON valid. Tabs and line ends stay.</summary>
+    /// <summary>
+    /// Replaces each control character with an escape such as <c>\u001b</c>, which keeps JSON valid. Tabs and line ends
+    /// stay.
+    /// </summary>
     /// <param name="text">UTF-8, or any other bytes.</param>
     public static byte[] Escape(ReadOnlySpan<byte> text)
     {

@@ -33,7 +33,9 @@ internal static class ProgressLine
 
     /// <summary>Waits for the work, and erases the line when the work has ended or failed.</summary>
     /// <param name="work">Must not write to the terminal.</param>
-    /// <param name="describe">Called while the work runs. The text must be short: a line that wraps is not erased.</param>
+    /// <param name="describe">
+    /// Called while the work runs. The text must be short: a line that wraps is not erased.
+    /// </param>
     public static async Task ShowAsync(CommandContext context, Task work, Func<FormattableString> describe)
     {
         var started = context.Clock.GetTimestamp();

@@ -3,8 +3,8 @@ using System.Text;
 namespace Praetor.Cli.Output;
 
 /// <summary>
-/// Lays out a table as Go's <c>text/tabwriter</c> does with a padding of six: a cell that is followed by another is padded, also
-/// an empty one, to the widest of the adjacent rows that have such a cell.
+/// Lays out a table as Go's <c>text/tabwriter</c> does with a padding of six: a cell that is followed by another is
+/// padded, also an empty one, to the widest of the adjacent rows that have such a cell.
 /// </summary>
 internal static class TabbedText
 {

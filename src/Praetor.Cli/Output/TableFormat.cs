@@ -21,7 +21,9 @@ public sealed class TableFormat
 
     public bool IsJson { get; private set; }
 
-    /// <summary>Prints columns, or a list with an object of texts for each row, whose names are the headings without blanks.</summary>
+    /// <summary>
+    /// Prints columns, or a list with an object of texts for each row, whose names are the headings without blanks.
+    /// </summary>
     /// <param name="rows">The headings first.</param>
     public void Write(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows)
     {
@@ -49,7 +51,9 @@ public sealed class TableFormat
         output.WriteLine("");
     }
 
-    /// <summary>The same for cells that others have written: in columns they are <see cref="Columns.Printable"/>.</summary>
+    /// <summary>
+    /// The same for cells that others have written: in columns they are <see cref="Columns.Printable"/>.
+    /// </summary>
     public void WriteUntrusted(CommandOutput output, IReadOnlyList<IReadOnlyList<string>> rows) =>
         Write(output, IsJson ? rows : [.. rows.Select(static row => row.Select(Columns.Printable).ToList())]);
 }

@@ -1,6 +1,8 @@
 namespace Praetor.Cli.Output;
 
-/// <summary>Passes on what is written at once, through a stream that would buffer it: for what comes over time.</summary>
+/// <summary>
+/// Passes on what is written at once, through a stream that would buffer it: for what comes over time.
+/// </summary>
 internal sealed class UnbufferedStream(Stream inner) : Stream
 {
     public override bool CanRead => false;

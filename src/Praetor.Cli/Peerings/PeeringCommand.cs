@@ -5,7 +5,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Peerings;
 
-/// <summary>What the sub-commands of <c>peering</c> share: required flags, the format of the output, and one conversation with the agent.</summary>
+/// <summary>
+/// What the sub-commands of <c>peering</c> share: required flags, the format of the output, and one conversation with
+/// the agent.
+/// </summary>
 internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | HttpFlagKinds.Partition)
 {
     private readonly List<(string Name, GoFlag<string> Flag)> _required = [];

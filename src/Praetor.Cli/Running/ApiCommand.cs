@@ -16,7 +16,9 @@ public abstract class ApiCommand : Command
     /// <summary>The flags that this command does not share with the others.</summary>
     protected IEnumerable<GoFlag> OwnFlags => Flags.Flags.Where(flag => !_http.Has(flag.Name));
 
-    /// <summary>Connects to the agent and runs the request. If it fails, prints the error after the given text.</summary>
+    /// <summary>
+    /// Connects to the agent and runs the request. If it fails, prints the error after the given text.
+    /// </summary>
     /// <param name="failure">The text before the error of a failed request: <c>Error retrieving members</c>.</param>
     protected async Task<int> RequestAsync(CommandContext context, string failure, Func<ApiClient, Task<int>> request)
     {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>A command with flags. Parses the flags and prints their errors and help; the subclass does the work.</summary>
+/// <summary>
+/// A command with flags. Parses the flags and prints their errors and help; the subclass does the work.
+/// </summary>
 public abstract class Command : ICommand
 {
     /// <summary>The flags it understands; subclasses declare them when they are made.</summary>
@@ -14,7 +16,9 @@ public abstract class Command : ICommand
     /// <summary>What it does, for the help: sentences, wrapped and indented by two.</summary>
     protected abstract string Description { get; }
 
-    /// <summary>Whether the error of a flag is printed again below the help, as Consul's command of this name does.</summary>
+    /// <summary>
+    /// Whether the error of a flag is printed again below the help, as Consul's command of this name does.
+    /// </summary>
     protected virtual bool RepeatsFlagError => false;
 
     /// <inheritdoc/>
@@ -64,7 +68,9 @@ public abstract class Command : ICommand
     private protected virtual IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> Sections() =>
         [("Command Options", Flags.Flags)];
 
-    /// <exception cref="CommandException">There are more arguments; flags after the first argument count as arguments.</exception>
+    /// <exception cref="CommandException">
+    /// There are more arguments; flags after the first argument count as arguments.
+    /// </exception>
     private protected static void RefuseMoreThan(int count, IReadOnlyList<string> arguments)
     {
         if (arguments.Count > count)

@@ -28,25 +28,36 @@ public sealed class CommandContext
 
     public required TimeProvider Clock { get; init; }
 
-    /// <summary>Calls an action when the process is asked to end (SIGINT, SIGTERM) instead of ending it, until the result is disposed.</summary>
+    /// <summary>
+    /// Calls an action when the process is asked to end (SIGINT, SIGTERM) instead of ending it, until the result is
+    /// disposed.
+    /// </summary>
     public required Func<Action, IDisposable> OnEndSignal { get; init; }
 
     /// <summary>Asks the process with this ID, and those that it has started, to end.</summary>
     public required Action<int> RequestProcessEnd { get; init; }
 
-    /// <summary>Asks a process and those that it has started to end, waits for all of them, and kills those that are left after the time.</summary>
+    /// <summary>
+    /// Asks a process and those that it has started to end, waits for all of them, and kills those that are left after
+    /// the time.
+    /// </summary>
     public required Func<Process, TimeSpan, Task> EndProcess { get; init; }
 
     /// <summary>
-    /// Runs a command in the place of this process, and returns its exit code if it returns at all. The command is made from the path of a file with
-    /// the bytes, which other users cannot read.
+    /// Runs a command in the place of this process, and returns its exit code if it returns at all. The command is made
+    /// from the path of a file with the bytes, which other users cannot read.
     /// </summary>
     public required Func<Func<string, IReadOnlyList<string>>, byte[], int> HandOver { get; init; }
 
-    /// <summary>Executes the go-sockaddr template in an address, if it has one; fails with a <see cref="FormatException"/>.</summary>
+    /// <summary>
+    /// Executes the go-sockaddr template in an address, if it has one; fails with a <see cref="FormatException"/>.
+    /// </summary>
     public required Func<string, string> ExpandAddress { get; init; }
 
-    /// <summary>Makes a file durable, or fails with an <see cref="IOException"/>, which <see cref="FileStream.Flush(bool)"/> does not.</summary>
+    /// <summary>
+    /// Makes a file durable, or fails with an <see cref="IOException"/>, which <see cref="FileStream.Flush(bool)"/>
+    /// does not.
+    /// </summary>
     public required Action<SafeFileHandle> SyncFile { get; init; }
 
     /// <summary>Finds AWS credentials and signs a login with them; fails with an <see cref="IOException"/>.</summary>

@@ -20,7 +20,9 @@ public sealed class CommandTable
         }
     }
 
-    /// <summary>The command that the most words at the front of a line name, and how many those are; null for none.</summary>
+    /// <summary>
+    /// The command that the most words at the front of a line name, and how many those are; null for none.
+    /// </summary>
     public (CommandEntry Entry, int Words)? Find(IReadOnlyList<string> words)
     {
         // No name has more than three words.
@@ -35,7 +37,9 @@ public sealed class CommandTable
         return null;
     }
 
-    /// <summary>The commands right below a group, or those at the top for an empty name, in the order of their names.</summary>
+    /// <summary>
+    /// The commands right below a group, or those at the top for an empty name, in the order of their names.
+    /// </summary>
     public IEnumerable<CommandEntry> Below(string group)
     {
         var prefix = group.Length == 0 ? "" : group + " ";

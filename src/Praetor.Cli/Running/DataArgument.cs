@@ -6,7 +6,9 @@ namespace Praetor.Cli.Running;
 /// <summary>The bytes that an argument names, or why they cannot be read.</summary>
 internal readonly record struct DataOutcome(byte[]? Bytes, string Error);
 
-/// <summary>Reads arguments that give data: the data itself, <c>@</c> and a file's name, or <c>-</c> for standard input.</summary>
+/// <summary>
+/// Reads arguments that give data: the data itself, <c>@</c> and a file's name, or <c>-</c> for standard input.
+/// </summary>
 internal static class DataArgument
 {
     /// <summary>The data that the argument gives.</summary>

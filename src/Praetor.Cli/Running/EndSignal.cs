@@ -1,7 +1,8 @@
 namespace Praetor.Cli.Running;
 
 /// <summary>
-/// For a command that runs until it is interrupted: SIGINT and SIGTERM cancel its token, so that it can clean up, and don't end the process.
+/// For a command that runs until it is interrupted: SIGINT and SIGTERM cancel its token, so that it can clean up, and
+/// don't end the process.
 /// </summary>
 public sealed class EndSignal : IDisposable
 {

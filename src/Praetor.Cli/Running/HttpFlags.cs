@@ -22,7 +22,9 @@ public enum HttpFlagKinds
     Partition = 4,
 }
 
-/// <summary>The flags that all commands with requests to an agent share, and the HTTP client that they configure.</summary>
+/// <summary>
+/// The flags that all commands with requests to an agent share, and the HTTP client that they configure.
+/// </summary>
 internal sealed class HttpFlags
 {
     private readonly List<string> _names = [];

@@ -1,6 +1,8 @@
 namespace Praetor.Cli.Running;
 
-/// <summary>A command of the command line. One object serves one run, because its flags hold the parsed values.</summary>
+/// <summary>
+/// A command of the command line. One object serves one run, because its flags hold the parsed values.
+/// </summary>
 public interface ICommand
 {
     /// <summary>The help text, with a line end.</summary>

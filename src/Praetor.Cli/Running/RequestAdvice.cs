@@ -6,7 +6,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>Follows the answers that a command gets, and then tells a person at a terminal what to do about them.</summary>
+/// <summary>
+/// Follows the answers that a command gets, and then tells a person at a terminal what to do about them.
+/// </summary>
 internal sealed class RequestAdvice
 {
     // Serf's number for a member that is alive.

@@ -7,8 +7,8 @@ namespace Praetor.Cli.Services;
 
 /// <summary>
 /// Converts a service definition of a configuration file to the JSON of the HTTP API. The two have the
-/// same members but for <see cref="DefinitionMembers"/>; files write their names in lower case with underscores between the words, and HCL writes a list of
-/// one where an object is meant.
+/// same members but for <see cref="DefinitionMembers"/>; files write their names in lower case with underscores between
+/// the words, and HCL writes a list of one where an object is meant.
 /// </summary>
 internal static class DefinitionJson
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Cli.Services;
 
-/// <summary>The members in which a service definition of a file differs from one of the HTTP API by more than spelling.</summary>
+/// <summary>
+/// The members in which a service definition of a file differs from one of the HTTP API by more than spelling.
+/// </summary>
 internal static class DefinitionMembers
 {
     /// <summary>The members of an object of a definition, as the API wants them.</summary>
@@ -21,8 +23,8 @@ internal static class DefinitionMembers
         };
 
     /// <summary>
-    /// A file may have any number of checks under either name, and those under <c>checks</c> are numbered first. The API takes one under
-    /// <c>check</c>, and numbers that first.
+    /// A file may have any number of checks under either name, and those under <c>checks</c> are numbered first. The
+    /// API takes one under <c>check</c>, and numbers that first.
     /// </summary>
     private static IEnumerable<ObjectEntry> OfService(ObjectNode service)
     {

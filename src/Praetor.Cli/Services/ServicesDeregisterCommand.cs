@@ -4,7 +4,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
-/// <summary>Removes services from an agent, by ID or by the files that defined them: <c>services deregister</c>.</summary>
+/// <summary>
+/// Removes services from an agent, by ID or by the files that defined them: <c>services deregister</c>.
+/// </summary>
 internal sealed class ServicesDeregisterCommand : ApiCommand
 {
     private readonly GoFlag<string> _id;

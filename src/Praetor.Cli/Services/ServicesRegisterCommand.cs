@@ -167,7 +167,9 @@ internal sealed class ServicesRegisterCommand : ApiCommand
         writer.WriteEndObject();
     }
 
-    /// <summary>An address and the port behind its last colon; 0 where there is none, as in a bare IPv6 address.</summary>
+    /// <summary>
+    /// An address and the port behind its last colon; 0 where there is none, as in a bare IPv6 address.
+    /// </summary>
     private static (string Address, int Port) Split(string text)
     {
         var colon = text.LastIndexOf(':');

@@ -13,7 +13,10 @@ internal abstract class ArchiveReadingCommand : Command
     private const string StateName = "state.bin";
     private const string MetaName = "meta.json";
 
-    /// <summary>Reads an archive to its end and checks it whole; or a server's own snapshot if the file is called <c>state.bin</c>.</summary>
+    /// <summary>
+    /// Reads an archive to its end and checks it whole; or a server's own snapshot if the file is called
+    /// <c>state.bin</c>.
+    /// </summary>
     /// <param name="context">Gets the error if it cannot be read.</param>
     /// <param name="path">The file.</param>
     /// <param name="state">Gets the state.</param>

@@ -8,7 +8,9 @@ namespace Praetor.Cli.Snapshots;
 internal sealed record RecordCount(string Name, long Sum, int Count);
 
 /// <summary>Counts the records of a state that is written into it, and keeps none.</summary>
-/// <param name="keyDepth">Into how many parts, separated by slashes, keys are cut to be counted together; 0: keys are not counted.</param>
+/// <param name="keyDepth">
+/// Into how many parts, separated by slashes, keys are cut to be counted together; 0: keys are not counted.
+/// </param>
 /// <param name="keyPrefix">Only keys that begin so are counted.</param>
 internal sealed class ArchiveStatistics(int keyDepth, string keyPrefix) : RecordStream
 {

@@ -9,8 +9,8 @@ namespace Praetor.Cli.Snapshots;
 
 /// <summary>Writes any msgpack value as JSON, as near to what Go writes for the record as its bytes tell.</summary>
 /// <remarks>
-/// Msgpack's old form has one type for texts and bytes. Bytes that are a time in Go's binary form become that time, those of an address in a
-/// field with that name its text, and others that are no readable text base64.
+/// Msgpack's old form has one type for texts and bytes. Bytes that are a time in Go's binary form become that time,
+/// those of an address in a field with that name its text, and others that are no readable text base64.
 /// </remarks>
 internal static class RecordJson
 {

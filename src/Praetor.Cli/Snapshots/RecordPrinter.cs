@@ -9,7 +9,9 @@ using Praetor.Model.Operations;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Prints each record of a state that is written into it, as a line of JSON: <c>{"Data":{...},"Type":"KVS"}</c>.</summary>
+/// <summary>
+/// Prints each record of a state that is written into it, as a line of JSON: <c>{"Data":{...},"Type":"KVS"}</c>.
+/// </summary>
 /// <param name="output">Gets the lines.</param>
 internal sealed class RecordPrinter(CommandOutput output) : RecordStream
 {

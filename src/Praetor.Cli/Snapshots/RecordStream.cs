@@ -4,7 +4,9 @@ using Praetor.Model.Operations;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Cuts a snapshot's state, which is written into it, into its records. At most the largest record is held.</summary>
+/// <summary>
+/// Cuts a snapshot's state, which is written into it, into its records. At most the largest record is held.
+/// </summary>
 internal abstract class RecordStream : Stream
 {
     private readonly ArrayBufferWriter<byte> _pending = new();

@@ -9,7 +9,9 @@ using Praetor.RestClient.Locks;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Runs a <see cref="BackupJob"/> over an agent's HTTP API while it holds the lock, and logs to standard output.</summary>
+/// <summary>
+/// Runs a <see cref="BackupJob"/> over an agent's HTTP API while it holds the lock, and logs to standard output.
+/// </summary>
 internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, BackupPlan plan, CommandContext context)
     : IBackupSource
 {
@@ -82,7 +84,8 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
             }
             finally
             {
-                // Without this the next process would wait for the lock delay. A session that cannot be reached ends by its TTL.
+                // Without this the next process would wait for the lock delay. A session that cannot be reached ends by
+                // its TTL.
                 await held.ReleaseAsync()
                     .WaitAsync(Retries.First, context.Clock, CancellationToken.None)
                     .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -109,7 +112,9 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
             : "Gave up leadership after too many failures, so that another snapshot agent can try";
     }
 
-    /// <summary>A token that was made for Consul's snapshot agent may not read the key. A backup is then due at once.</summary>
+    /// <summary>
+    /// A token that was made for Consul's snapshot agent may not read the key. A backup is then due at once.
+    /// </summary>
     private async Task<GoodBackup?> LastBackupAsync(CancellationToken ended)
     {
         try

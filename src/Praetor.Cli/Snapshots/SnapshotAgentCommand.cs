@@ -5,7 +5,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Takes backups through an agent's HTTP API: <c>snapshot agent</c>. The flags are those of Consul Enterprise's command.</summary>
+/// <summary>
+/// Takes backups through an agent's HTTP API: <c>snapshot agent</c>. The flags are those of Consul Enterprise's
+/// command.
+/// </summary>
 internal sealed class SnapshotAgentCommand : ApiCommand
 {
     private readonly S3Flags _s3;

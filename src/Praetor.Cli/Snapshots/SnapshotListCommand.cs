@@ -5,7 +5,10 @@ using Praetor.Foundation.Backups;
 
 namespace Praetor.Cli.Snapshots;
 
-/// <summary>Lists the backups in a folder or a bucket, the newest last: <c>snapshot list</c>. It asks no agent, since the cluster may be lost.</summary>
+/// <summary>
+/// Lists the backups in a folder or a bucket, the newest last: <c>snapshot list</c>. It asks no agent, since the
+/// cluster may be lost.
+/// </summary>
 internal sealed class SnapshotListCommand : Command
 {
     private readonly S3Flags _s3;

@@ -54,7 +54,8 @@ internal sealed class SnapshotSaveCommand : ApiCommand
     }
 
     /// <summary>
-    /// The file has its name only when it is whole and checked: a backup that is copied away meanwhile is never half of one.
+    /// The file has its name only when it is whole and checked: a backup that is copied away meanwhile is never half of
+    /// one.
     /// </summary>
     private async Task<int> SaveAsync(
         CommandContext context,

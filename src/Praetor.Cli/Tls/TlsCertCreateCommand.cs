@@ -156,7 +156,8 @@ internal sealed class TlsCertCreateCommand : Command
     private CertificateOptions OptionsOf(List<IPAddress> addresses)
     {
         var name = $"{Kind}.{_datacenter.Value}.{_domain.Value}";
-        // Agents of a datacenter verify that a server has the name; the node's own name is verified through mesh gateways.
+        // Agents of a datacenter verify that a server has the name; the node's own name is verified through mesh
+        // gateways.
         IEnumerable<string> ofNode = _node.Value.Length > 0 ? [$"{_node.Value}.{name}"] : [];
         return new CertificateOptions
         {

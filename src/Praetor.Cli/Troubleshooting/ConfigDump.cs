@@ -30,7 +30,9 @@ internal sealed class ConfigDump(JsonElement dump)
                 .DefaultIfEmpty(cluster),
         ];
 
-    /// <summary>Whether the cluster dials the address that the application dialed, and so has no endpoints of its own.</summary>
+    /// <summary>
+    /// Whether the cluster dials the address that the application dialed, and so has no endpoints of its own.
+    /// </summary>
     public bool PassesThrough(string cluster) =>
         ClustersNamed(cluster).Any(static it => it.TextAt("type") == "ORIGINAL_DST");
 

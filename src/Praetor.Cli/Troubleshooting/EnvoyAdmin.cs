@@ -50,7 +50,10 @@ internal sealed class EnvoyAdmin(GoFlagSet flags)
 /// <summary>Reads Envoy's JSON, in which any member may be missing.</summary>
 internal static class JsonPaths
 {
-    /// <summary>The values at a path of names with dots between them. A list on the way, or at the end, stands for each of its items.</summary>
+    /// <summary>
+    /// The values at a path of names with dots between them. A list on the way, or at the end, stands for each of its
+    /// items.
+    /// </summary>
     public static IEnumerable<JsonElement> At(this JsonElement root, string path) =>
         path.Split('.')
             .Aggregate(

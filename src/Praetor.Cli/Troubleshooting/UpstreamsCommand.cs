@@ -4,7 +4,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.Cli.Troubleshooting;
 
-/// <summary>Lists the upstreams of an Envoy, as <c>troubleshoot proxy</c> takes them: <c>troubleshoot upstreams</c>.</summary>
+/// <summary>
+/// Lists the upstreams of an Envoy, as <c>troubleshoot proxy</c> takes them: <c>troubleshoot upstreams</c>.
+/// </summary>
 internal sealed class UpstreamsCommand : Command
 {
     private static readonly IPNetwork VirtualAddresses = IPNetwork.Parse("240.0.0.0/4");

@@ -2,7 +2,9 @@ using System.Net;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>The blocks of addresses that RFCs reserve, by which address templates tell private addresses from public ones.</summary>
+/// <summary>
+/// The blocks of addresses that RFCs reserve, by which address templates tell private addresses from public ones.
+/// </summary>
 internal static class AddressBlocks
 {
     // RFC 6890, section 2.2: the blocks whose packets no router forwards.
@@ -29,7 +31,10 @@ internal static class AddressBlocks
 
     public static bool IsSpecial(IPAddress address) => Special.Any(block => block.Contains(address));
 
-    /// <summary>The blocks of an RFC by its number, as Consul 1.7.3 was observed to have them (but for 2001::/16 in 6890); null if it is not known here.</summary>
+    /// <summary>
+    /// The blocks of an RFC by its number, as Consul 1.7.3 was observed to have them (but for 2001::/16 in 6890); null
+    /// if it is not known here.
+    /// </summary>
     public static IPNetwork[]? OfRfc(string number) =>
         number switch
         {

@@ -119,7 +119,8 @@ internal sealed class AddressBuild(
 
         if (found.Count == 0 && bind.IsIPv4())
         {
-            // A machine without a network, such as a sandbox or a container: an agent can still serve the machine itself.
+            // A machine without a network, such as a sandbox or a container: an agent can still serve the machine
+            // itself.
             return IPAddress.Loopback;
         }
 
@@ -223,8 +224,8 @@ internal sealed class AddressBuild(
     }
 
     /// <summary>
-    /// Refuses a key without an address, in Consul's words. If a template yielded nothing, the file does set the key, so the error names
-    /// the template.
+    /// Refuses a key without an address, in Consul's words. If a template yielded nothing, the file does set the key,
+    /// so the error names the template.
     /// </summary>
     private void RefuseEmpty(ConfigKey<string> key)
     {

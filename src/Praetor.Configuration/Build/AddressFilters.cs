@@ -10,7 +10,10 @@ namespace Praetor.Configuration.Build;
 /// <summary>What the later stages of an address template do with addresses.</summary>
 internal static class AddressFilters
 {
-    /// <summary>Adds the functions, and returns the set. Each throws a <see cref="TemplateException"/> for an argument that it does not know.</summary>
+    /// <summary>
+    /// Adds the functions, and returns the set. Each throws a <see cref="TemplateException"/> for an argument that it
+    /// does not know.
+    /// </summary>
     public static FunctionSet AddTo(FunctionSet functions) =>
         functions
             .Add("include", static (string by, string value, object? all) => Filter(all, it => Included(it, by, value)))
@@ -72,7 +75,9 @@ internal static class AddressFilters
             : all.Where(Matcher(by, value));
 
     /// <summary>The test of <c>include</c> and <c>exclude</c>.</summary>
-    /// <exception cref="TemplateException">The selector is unknown or its value wrong, which must not look like "no match".</exception>
+    /// <exception cref="TemplateException">
+    /// The selector is unknown or its value wrong, which must not look like "no match".
+    /// </exception>
     public static Func<InterfaceAddress, bool> Matcher(string by, string value) =>
         by.ToLowerInvariant() switch
         {

@@ -6,8 +6,9 @@ using Praetor.Templates;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// The selector <c>flags</c> of address templates, as observed with Consul 1.7.3: an address matches if its interface has all the flags that
-/// describe interfaces, or if it has any of those that describe addresses. <c>loopback</c> and <c>multicast</c> describe both.
+/// The selector <c>flags</c> of address templates, as observed with Consul 1.7.3: an address matches if its interface
+/// has all the flags that describe interfaces, or if it has any of those that describe addresses. <c>loopback</c> and
+/// <c>multicast</c> describe both.
 /// </summary>
 internal static class AddressFlags
 {

@@ -10,7 +10,8 @@ namespace Praetor.Configuration.Build;
 /// </summary>
 public sealed class AddressTemplates(IHostNetwork network)
 {
-    // The steps allow a hundred actions for each of 10,000 addresses. A loop without end fails the configuration, and does not hang the agent.
+    // The steps allow a hundred actions for each of 10,000 addresses. A loop without end fails the configuration, and
+    // does not hang the agent.
     private static readonly TemplateOptions Options = new() { MissingKey = MissingKey.Error, StepsMax = 1_000_000 };
 
     /// <summary>Ends an execution with an <see cref="OperationCanceledException"/>. By default nothing does.</summary>

@@ -6,7 +6,9 @@ namespace Praetor.Configuration.Build;
 /// <summary>Parses and classifies addresses.</summary>
 internal static class AddressText
 {
-    /// <summary>Reads an address in its usual form. .NET also reads <c>1</c> and <c>0x7f.1</c>, which Go does not.</summary>
+    /// <summary>
+    /// Reads an address in its usual form. .NET also reads <c>1</c> and <c>0x7f.1</c>, which Go does not.
+    /// </summary>
     public static bool TryParse(string text, out IPAddress address)
     {
         var bare = text is ['[', .. var inner, ']'] ? inner : text;

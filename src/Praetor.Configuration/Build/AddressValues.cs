@@ -5,7 +5,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>The addresses of interfaces as values of templates. One prints as its IP address, and a list with spaces between them.</summary>
+/// <summary>
+/// The addresses of interfaces as values of templates. One prints as its IP address, and a list with spaces between
+/// them.
+/// </summary>
 internal static class AddressValues
 {
     private static readonly GoType OneType = new("sockaddr.IfAddr", GoKind.Struct)

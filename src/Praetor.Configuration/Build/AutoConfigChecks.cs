@@ -2,7 +2,10 @@ using System.Net;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of the keys under <c>auto_encrypt</c>, <c>auto_config</c> and <c>machines</c>. A server checks its rules for JWTs when it starts.</summary>
+/// <summary>
+/// What must hold of the keys under <c>auto_encrypt</c>, <c>auto_config</c> and <c>machines</c>. A server checks its
+/// rules for JWTs when it starts.
+/// </summary>
 internal static class AutoConfigChecks
 {
     private const string Encrypts = "auto_encrypt.tls";

@@ -9,7 +9,9 @@ internal static class BackupBuild
     // Each backup is a snapshot of Raft, and a write.
     private static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
 
-    /// <summary>Null if no key of the block is set. A block without a place is an error: its operator expects backups.</summary>
+    /// <summary>
+    /// Null if no key of the block is set. A block without a place is an error: its operator expects backups.
+    /// </summary>
     public static BackupPlan? Read(ConfigReader read, List<ConfigProblem> problems)
     {
         if (!BackupKeys.Group.All.Any(read.IsSet))

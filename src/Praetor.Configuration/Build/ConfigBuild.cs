@@ -8,12 +8,15 @@ using Praetor.Foundation.Text;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Builds an <see cref="AgentConfig"/> from the values of all keys: 1. every value is parsed, so that each invalid one is reported;
+/// Builds an <see cref="AgentConfig"/> from the values of all keys: 1. every value is parsed, so that each invalid one
+/// is reported;
 /// 2. the records are read; 3. what depends on several keys is filled in; 4. the whole is checked.
 /// </summary>
 internal static class ConfigBuild
 {
-    /// <summary>Adds to <paramref name="problems"/> all that is wrong; the result counts only when nothing was added.</summary>
+    /// <summary>
+    /// Adds to <paramref name="problems"/> all that is wrong; the result counts only when nothing was added.
+    /// </summary>
     public static AgentConfig Build(
         RawConfig raw,
         bool devMode,
@@ -48,7 +51,8 @@ internal static class ConfigBuild
         warnings.AddRange(DefinitionBuild.Warnings(config));
         warnings.AddRange(IgnoredKeys.OfOtherRole([PerformanceKeys.RpcEnableStreaming], config));
 
-        // Only an agent warns of the other keys of the other role: validate does not see the flag -server. Consul's validate warns of the one above.
+        // Only an agent warns of the other keys of the other role: validate does not see the flag -server. Consul's
+        // validate warns of the one above.
         return AfterBootstrap(config) with
         {
             Warnings =
@@ -59,7 +63,9 @@ internal static class ConfigBuild
         };
     }
 
-    /// <param name="found">Gets the problems: of values, and of watches and entries, which count only if there is none of the former.</param>
+    /// <param name="found">
+    /// Gets the problems: of values, and of watches and entries, which count only if there is none of the former.
+    /// </param>
     private static AgentConfig ReadParts(
         RawConfig raw,
         ConfigReader read,

@@ -4,8 +4,8 @@ using Praetor.Configuration.Schema;
 namespace Praetor.Configuration.Build;
 
 /// <summary>
-/// Warns of every key that is set and that this agent does not obey. The warnings follow from the declarations of the keys, so a new key
-/// is warned of until it is declared to have an effect.
+/// Warns of every key that is set and that this agent does not obey. The warnings follow from the declarations of the
+/// keys, so a new key is warned of until it is declared to have an effect.
 /// </summary>
 internal static class IgnoredKeys
 {
@@ -58,7 +58,10 @@ internal static class IgnoredKeys
         : value is true ? $"{key.Path} = true"
         : key.Path;
 
-    /// <summary>Whether the value turns off what is off by default. Generated files are full of such values, and the agent does what they say.</summary>
+    /// <summary>
+    /// Whether the value turns off what is off by default. Generated files are full of such values, and the agent does
+    /// what they say.
+    /// </summary>
     private static bool IsNoOp(ConfigKey key, object value) =>
         value is false or "" or -1 or IReadOnlyCollection<object> { Count: 0 } && key.Same(value, null, devMode: false);
 }

@@ -6,7 +6,10 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>Reads the keys under <c>tls</c>: each protocol has its own stanza, and takes what is not set there from the defaults.</summary>
+/// <summary>
+/// Reads the keys under <c>tls</c>: each protocol has its own stanza, and takes what is not set there from the
+/// defaults.
+/// </summary>
 internal static class TlsBuild
 {
     // Go's older names of two suites.

@@ -3,7 +3,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Build;
 
-/// <summary>What must hold of the keys under <c>tls</c>. Whether the files can be used is found out when they are loaded.</summary>
+/// <summary>
+/// What must hold of the keys under <c>tls</c>. Whether the files can be used is found out when they are loaded.
+/// </summary>
 internal static class TlsChecks
 {
     public static IEnumerable<ConfigProblem> All(AgentConfig config)

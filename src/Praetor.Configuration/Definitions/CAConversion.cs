@@ -4,7 +4,9 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Configuration.Definitions;
 
-/// <summary>Turns <c>connect.ca_provider</c> and <c>connect.ca_config</c> into the configuration that a first leader stores.</summary>
+/// <summary>
+/// Turns <c>connect.ca_provider</c> and <c>connect.ca_config</c> into the configuration that a first leader stores.
+/// </summary>
 internal static class CAConversion
 {
     /// <summary>The keys of the providers get the spelling of the API. The leader checks the values.</summary>

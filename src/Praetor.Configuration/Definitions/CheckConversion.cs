@@ -64,7 +64,9 @@ internal static class CheckConversion
         };
     }
 
-    /// <summary>The status that a check begins with, however it is capitalized; empty if there is none, or no known one.</summary>
+    /// <summary>
+    /// The status that a check begins with, however it is capitalized; empty if there is none, or no known one.
+    /// </summary>
     public static string StatusOf(RawConfig raw) =>
         raw.Get(CheckDefinitionKeys.Status).ToLowerInvariant() is var status && HealthStatus.IsValid(status)
             ? status

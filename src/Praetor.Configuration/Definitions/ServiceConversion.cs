@@ -8,7 +8,10 @@ namespace Praetor.Configuration.Definitions;
 /// <summary>Converts the services of configuration files.</summary>
 internal static class ServiceConversion
 {
-    /// <summary>In the order in which Consul numbers those of a file, whatever the order of the keys. Its API puts <c>check</c> first.</summary>
+    /// <summary>
+    /// In the order in which Consul numbers those of a file, whatever the order of the keys. Its API puts <c>check</c>
+    /// first.
+    /// </summary>
     public static IEnumerable<RawConfig> ChecksOf(RawConfig service) =>
         service.Get(ServiceDefinitionKeys.Checks).Concat(service.Get(ServiceDefinitionKeys.Check));
 

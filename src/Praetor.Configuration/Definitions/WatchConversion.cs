@@ -9,7 +9,10 @@ namespace Praetor.Configuration.Definitions;
 /// <summary>Reads the <c>watches</c> of files.</summary>
 internal static class WatchConversion
 {
-    /// <summary>The definitions of all watches. Invalid ones are left out and added to the problems, those that cannot run to the warnings.</summary>
+    /// <summary>
+    /// The definitions of all watches. Invalid ones are left out and added to the problems, those that cannot run to
+    /// the warnings.
+    /// </summary>
     public static IReadOnlyList<WatchDefinition> ToDefinitions(
         IReadOnlyList<ObjectNode> watches,
         List<ConfigProblem> problems,

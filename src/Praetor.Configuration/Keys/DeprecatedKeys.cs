@@ -60,7 +60,9 @@ internal static class DeprecatedKeys
     public static IEnumerable<(ConfigKey Key, string Replacement)> Replacements =>
         All.Select(deprecation => (deprecation.Key, deprecation.Replacement?.Path ?? ""));
 
-    /// <summary>Moves the values to their replacements within one source, unless it sets both, and returns the warnings.</summary>
+    /// <summary>
+    /// Moves the values to their replacements within one source, unless it sets both, and returns the warnings.
+    /// </summary>
     public static IReadOnlyList<string> Apply(RawConfig raw)
     {
         var warnings = new List<string>();

@@ -2,7 +2,9 @@ using Praetor.Configuration.Schema;
 
 namespace Praetor.Configuration.Keys;
 
-/// <summary>The keys of one stanza under <c>tls</c>. All stanzas have the same ones; some are refused in some.</summary>
+/// <summary>
+/// The keys of one stanza under <c>tls</c>. All stanzas have the same ones; some are refused in some.
+/// </summary>
 internal sealed class TlsStanza
 {
     public const string DefaultsPath = "tls.defaults";

@@ -10,8 +10,8 @@ using Setting = (string Name, object? Value);
 namespace Praetor.Configuration.Report;
 
 /// <summary>
-/// The configuration in effect, as <c>DebugConfig</c> of <c>/v1/agent/self</c>: all names of Consul 1.16.4, with the values in its forms.
-/// A dot in a name separates the keys of nested objects.
+/// The configuration in effect, as <c>DebugConfig</c> of <c>/v1/agent/self</c>: all names of Consul 1.16.4, with the
+/// values in its forms. A dot in a name separates the keys of nested objects.
 /// </summary>
 public sealed partial class DebugConfig
 {

@@ -7,9 +7,10 @@ using Praetor.Model.Json;
 namespace Praetor.Configuration.Report;
 
 /// <summary>
-/// Writes the values of <see cref="DebugConfig"/>, and hides secrets by Consul's rule: every text, also an empty one, whose name has
-/// <c>key</c>, <c>token</c> or <c>secret</c> in it. The rule also covers the names in maps and in definitions, which no declaration knows.
-/// In all other texts the <see cref="UrlSecrets"/> are hidden, which Consul shows.
+/// Writes the values of <see cref="DebugConfig"/>, and hides secrets by Consul's rule: every text, also an empty one,
+/// whose name has <c>key</c>, <c>token</c> or <c>secret</c> in it. The rule also covers the names in maps and in
+/// definitions, which no declaration knows. In all other texts the <see cref="UrlSecrets"/> are hidden, which Consul
+/// shows.
 /// </summary>
 internal static class DebugJson
 {
@@ -32,7 +33,9 @@ internal static class DebugJson
     }
 
     /// <param name="json">Where to.</param>
-    /// <param name="value">A map, a list, a truth value, a number or null. Anything else is written as its text.</param>
+    /// <param name="value">
+    /// A map, a list, a truth value, a number or null. Anything else is written as its text.
+    /// </param>
     /// <param name="hides">Whether its texts are secret.</param>
     public static void Write(Utf8JsonWriter json, object? value, bool hides)
     {

@@ -68,7 +68,9 @@ internal abstract class ConfigKey
     /// <summary>What is wrong with a raw value that only building finds, or null.</summary>
     public abstract string? FaultOf(object raw);
 
-    /// <summary>Whether two raw values mean the same; null means that the key is absent: the default of the mode applies.</summary>
+    /// <summary>
+    /// Whether two raw values mean the same; null means that the key is absent: the default of the mode applies.
+    /// </summary>
     public abstract bool Same(object? one, object? other, bool devMode);
 }
 

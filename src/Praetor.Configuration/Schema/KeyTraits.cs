@@ -32,7 +32,10 @@ internal enum KeyStanding
 /// <summary>Whether setting a key changes what the agent does.</summary>
 internal enum KeyEffect
 {
-    /// <summary>Not yet, which holds for every key that declares nothing else. The agent warns; docs/compatibility/configuration.md lists these keys.</summary>
+    /// <summary>
+    /// Not yet, which holds for every key that declares nothing else. The agent warns;
+    /// docs/compatibility/configuration.md lists these keys.
+    /// </summary>
     Missing,
 
     /// <summary>It does what it does in Consul.</summary>

@@ -2,7 +2,9 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Configuration.Schema;
 
-/// <summary>Merges objects whose keys are not declared: key by key, objects recursively, later values winning.</summary>
+/// <summary>
+/// Merges objects whose keys are not declared: key by key, objects recursively, later values winning.
+/// </summary>
 internal static class TreeMerge
 {
     public static ObjectNode Merge(ObjectNode earlier, ObjectNode later)

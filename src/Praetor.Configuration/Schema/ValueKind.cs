@@ -5,8 +5,8 @@ namespace Praetor.Configuration.Schema;
 
 /// <summary>How values of one type are read, merged, built and compared.</summary>
 /// <remarks>
-/// Types are taken strictly, as Consul takes them: a number in quotes is refused. A list with one element counts as that element,
-/// which is what HCL makes of a block.
+/// Types are taken strictly, as Consul takes them: a number in quotes is refused. A list with one element counts as
+/// that element, which is what HCL makes of a block.
 /// </remarks>
 internal abstract class ValueKind<T>
 {

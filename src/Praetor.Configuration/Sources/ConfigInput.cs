@@ -21,7 +21,9 @@ public sealed record ConfigInput
     /// <summary>Pieces of HCL in the order given (<c>-hcl</c>).</summary>
     public IReadOnlyList<string> Fragments { get; init; } = [];
 
-    /// <summary>What the servers have given a client with <c>auto_config</c>; null before their answer, and without it.</summary>
+    /// <summary>
+    /// What the servers have given a client with <c>auto_config</c>; null before their answer, and without it.
+    /// </summary>
     public AutoConfigValues? FromServers { get; init; }
 
     /// <summary>Flags that are lists or maps: the values of files are added after them.</summary>

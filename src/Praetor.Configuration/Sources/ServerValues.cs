@@ -5,7 +5,9 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Configuration.Sources;
 
-/// <summary>The keys that servers give a client agent with <c>auto_config</c>. They rank below all of its files and flags.</summary>
+/// <summary>
+/// The keys that servers give a client agent with <c>auto_config</c>. They rank below all of its files and flags.
+/// </summary>
 internal static class ServerValues
 {
     /// <summary>Sets the keys that have no value yet, and adds the servers to <c>retry_join</c>.</summary>
@@ -46,7 +48,10 @@ internal static class ServerValues
         ];
     }
 
-    /// <summary>Not what the agent has in <c>tls.defaults</c>, which the stanza for RPC would override. Servers never turn a check off.</summary>
+    /// <summary>
+    /// Not what the agent has in <c>tls.defaults</c>, which the stanza for RPC would override. Servers never turn a
+    /// check off.
+    /// </summary>
     private static IEnumerable<(ConfigKey, string?)> Of(AutoConfigTls? tls, RawConfig raw)
     {
         var version = tls?.MinVersion is ['t', 'l', 's', '1', var minor] ? $"TLSv1_{minor}" : null;

@@ -103,8 +103,9 @@ internal sealed class CandidateRole : RoleState
     }
 
     /// <summary>
-    /// When those that can still grant their votes are no majority, waiting for them is of no use: it is tried again soon, and later each
-    /// time. So two servers that campaign at once cost the group some milliseconds, not an election timeout.
+    /// When those that can still grant their votes are no majority, waiting for them is of no use: it is tried again
+    /// soon, and later each time. So two servers that campaign at once cost the group some milliseconds, not an
+    /// election timeout.
     /// </summary>
     private void Refused(ServerId voter)
     {
@@ -132,8 +133,8 @@ internal sealed class CandidateRole : RoleState
     }
 
     /// <summary>
-    /// A voter that has lost its data may have held the only other copy of a committed entry, and would elect a server that lacks it. Its vote
-    /// counts only when every voter has granted its own: then no newer log is left anywhere.
+    /// A voter that has lost its data may have held the only other copy of a committed entry, and would elect a server
+    /// that lacks it. Its vote counts only when every voter has granted its own: then no newer log is left anywhere.
     /// </summary>
     private bool IsElected() =>
         CommitRule.IsMajority(_core.Configuration, id => _granted.Contains(id) && !_withoutLog.Contains(id))

@@ -39,7 +39,9 @@ internal static class CommitRule
     public static bool IsMajority(ServerConfiguration configuration, Func<ServerId, bool> agrees) =>
         ReachedByMajority(configuration, id => agrees(id) ? 1UL : 0UL) == 1;
 
-    /// <summary>Whether a log is at least as new as another: the last term decides, the last index only between equals (5.4.1).</summary>
+    /// <summary>
+    /// Whether a log is at least as new as another: the last term decides, the last index only between equals (5.4.1).
+    /// </summary>
     public static bool IsUpToDate(Term lastTerm, LogIndex lastIndex, Term otherLastTerm, LogIndex otherLastIndex) =>
         lastTerm > otherLastTerm || (lastTerm == otherLastTerm && lastIndex >= otherLastIndex);
 }

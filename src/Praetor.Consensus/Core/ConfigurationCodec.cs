@@ -45,7 +45,9 @@ internal static class ConfigurationCodec
             AppendedAt = GoTime.Zero,
         };
 
-    /// <summary>The form of configurations before version 3 of HashiCorp Raft's protocol: an array of the voters' addresses.</summary>
+    /// <summary>
+    /// The form of configurations before version 3 of HashiCorp Raft's protocol: an array of the voters' addresses.
+    /// </summary>
     public static byte[] EncodeVoterAddresses(ServerConfiguration configuration)
     {
         var output = new ArrayBufferWriter<byte>();

@@ -1,6 +1,8 @@
 namespace Praetor.Consensus.Core;
 
-/// <summary>The core's options. Only the three times can change; they are as in <see cref="Driver.RaftOptions"/>.</summary>
+/// <summary>
+/// The core's options. Only the three times can change; they are as in <see cref="Driver.RaftOptions"/>.
+/// </summary>
 internal sealed record CoreOptions
 {
     public const int KeptEntriesDefault = 4096;
@@ -12,14 +14,17 @@ internal sealed record CoreOptions
     /// <summary>After this time without an answer, a follower that lacks entries is asked again for its log.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How often a follower that has all entries is asked for its log. A restarted one gives no stale answers until then.</summary>
+    /// <summary>
+    /// How often a follower that has all entries is asked for its log. A restarted one gives no stale answers until
+    /// then.
+    /// </summary>
     public TimeSpan IdleProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Over how long the campaigns of servers are spread that notice the end of their leader together. An election takes some
-    /// milliseconds, so the second seldom begins during the first.
+    /// Over how long the campaigns of servers are spread that notice the end of their leader together. An election
+    /// takes some milliseconds, so the second seldom begins during the first.
     /// </summary>
     public TimeSpan CampaignSpread { get; init; } = TimeSpan.FromMilliseconds(100);
 
@@ -31,22 +36,24 @@ internal sealed record CoreOptions
 
     public int EntryBytesMax { get; init; } = 64 << 20;
 
-    /// <summary>A batch is bounded, so that one follower's backlog does not delay the heartbeats of the others.</summary>
+    /// <summary>
+    /// A batch is bounded, so that one follower's backlog does not delay the heartbeats of the others.
+    /// </summary>
     public int BatchEntriesMax { get; init; } = 64;
 
     public int BatchBytesMax { get; init; } = 1 << 20;
 
     /// <summary>
-    /// How many entries stay in memory when they are durable and handed over: a follower that is a little behind is served
-    /// without the disk. 4096 are a few milliseconds of full load.
+    /// How many entries stay in memory when they are durable and handed over: a follower that is a little behind is
+    /// served without the disk. 4096 are a few milliseconds of full load.
     /// </summary>
     public int KeptEntriesMax { get; init; } = KeptEntriesDefault;
 
     public long KeptBytesMax { get; init; } = 8 << 20;
 
     /// <summary>
-    /// How many uncommitted entries a leader accepts before it answers proposals with Busy: half a second (a lease without
-    /// quorum) at 100,000 entries a second, rounded up.
+    /// How many uncommitted entries a leader accepts before it answers proposals with Busy: half a second (a lease
+    /// without quorum) at 100,000 entries a second, rounded up.
     /// </summary>
     public int UncommittedMax { get; init; } = 65536;
 }

@@ -4,8 +4,8 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The writes that were requested and not confirmed, the last entry that each will make durable, and the messages that wait
-/// for them.
+/// The writes that were requested and not confirmed, the last entry that each will make durable, and the messages that
+/// wait for them.
 /// </summary>
 internal sealed class DurabilityQueue
 {

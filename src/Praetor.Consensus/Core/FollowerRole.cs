@@ -2,7 +2,10 @@ using Praetor.Consensus.Driver;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>A server that stores the entries of its leader, and starts an election when no leader sends anything for an election timeout.</summary>
+/// <summary>
+/// A server that stores the entries of its leader, and starts an election when no leader sends anything for an election
+/// timeout.
+/// </summary>
 internal sealed class FollowerRole : RoleState
 {
     private readonly RaftCore _core;
@@ -18,9 +21,9 @@ internal sealed class FollowerRole : RoleState
     private (LogIndex Commit, TimeSpan At)? _goal;
 
     /// <param name="isStart">
-    /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease relies on this server giving no
-    /// vote for an election timeout, and has forgotten it. So it acts as if it had heard from a leader now, unless its
-    /// <see cref="LeaderSearch"/> shows that there is none.
+    /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease
+    /// relies on this server giving no vote for an election timeout, and has forgotten it. So it acts as if it had
+    /// heard from a leader now, unless its <see cref="LeaderSearch"/> shows that there is none.
     /// </param>
     public FollowerRole(RaftCore core, ServerId? leader, bool isStart)
     {
@@ -47,8 +50,9 @@ internal sealed class FollowerRole : RoleState
 
     /// <summary>When this server was last known to keep up with its leader; null if it knows no leader.</summary>
     /// <remarks>
-    /// Heartbeats have no commit index, so they do not show that entries are missing. A leader sends no more entries to a follower whose disk does
-    /// not complete a write, or that needs a snapshot. All other followers get at least a probe in each idle interval.
+    /// Heartbeats have no commit index, so they do not show that entries are missing. A leader sends no more entries to
+    /// a follower whose disk does not complete a write, or that needs a snapshot. All other followers get at least a
+    /// probe in each idle interval.
     /// </remarks>
     public TimeSpan? KeptUpAt
     {
@@ -60,7 +64,9 @@ internal sealed class FollowerRole : RoleState
         }
     }
 
-    /// <summary>The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.</summary>
+    /// <summary>
+    /// The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.
+    /// </summary>
     public LogIndex ContradictedIndex { get; private set; }
 
     public bool HeardWithin(TimeSpan span) => _heardAt is { } heardAt && _core.Now - heardAt < span;
@@ -68,8 +74,8 @@ internal sealed class FollowerRole : RoleState
     public void PostponeElection() => _campaignAt = _core.Now + _core.RandomElectionTimeout();
 
     /// <summary>
-    /// The leader's process has ended: it cannot rely on this server any more, and this server need not wait for it. A random
-    /// moment later it campaigns, since the others have noticed the same.
+    /// The leader's process has ended: it cannot rely on this server any more, and this server need not wait for it. A
+    /// random moment later it campaigns, since the others have noticed the same.
     /// </summary>
     public void LeaderEnded(ServerId leader)
     {
@@ -87,7 +93,8 @@ internal sealed class FollowerRole : RoleState
     {
         if (_search?.IsCompletedBy(reply) == true)
         {
-            // One after another, because processes that start are slow, and campaigns that overlap can cost an election timeout.
+            // One after another, because processes that start are slow, and campaigns that overlap can cost an election
+            // timeout.
             var place = _core
                 .Configuration.Servers.TakeWhile(it => it.Id != _core.Self)
                 .Count(static it => it.Suffrage == Suffrage.Voter);
@@ -106,7 +113,8 @@ internal sealed class FollowerRole : RoleState
 
         if (!_core.Configurations.MayLead(_core.Self))
         {
-            // A non-voter does not campaign. It forgets the leader that it has not heard from, so that clients learn of it.
+            // A non-voter does not campaign. It forgets the leader that it has not heard from, so that clients learn of
+            // it.
             _leader = null;
             PostponeElection();
             return;
@@ -164,13 +172,14 @@ internal sealed class FollowerRole : RoleState
         };
 
     /// <remarks>
-    /// 1. The entry before must match, or nothing is taken (5.3). What our snapshot covers matches, unless the leader has an entry
-    ///    of a later term there.
+    /// 1. The entry before must match, or nothing is taken (5.3). What our snapshot covers matches, unless the leader
+    ///    has an entry of a later term there.
     /// 2. Entries that we have are skipped, whatever comes behind them: a message may be old, and truncating what it
     ///    does not mention would lose what was acknowledged since. Only a real conflict truncates.
     /// 3. The commit index goes no further than what this message proves to match.
     /// 4. The answer claims durability, and waits for it.
-    /// A leader that lacks a committed entry has lost data, or is none. Its entries are refused: what is committed is never truncated.
+    /// A leader that lacks a committed entry has lost data, or is none. Its entries are refused: what is committed is
+    /// never truncated.
     /// </remarks>
     private void Append(RaftMessage.AppendEntries append)
     {

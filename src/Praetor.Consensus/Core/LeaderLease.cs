@@ -2,9 +2,10 @@ namespace Praetor.Consensus.Core;
 
 /// <summary>Decides whether a leader still reaches a majority, and must step down otherwise (thesis, 6.2).</summary>
 /// <remarks>
-/// A leader whose own process stood still has heard no answers because it has sent no heartbeats. Stepping down would cost an election
-/// timeout, although the followers still wait for it. So it asks them once more. It cannot know whether they have elected another, so it answers no
-/// reads until a majority has answered a heartbeat from after the stall: answers from before it may still be in its sockets.
+/// A leader whose own process stood still has heard no answers because it has sent no heartbeats. Stepping down would
+/// cost an election timeout, although the followers still wait for it. So it asks them once more. It cannot know
+/// whether they have elected another, so it answers no reads until a majority has answered a heartbeat from after the
+/// stall: answers from before it may still be in its sockets.
 /// </remarks>
 internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDictionary<ServerId, Progress> followers)
 {
@@ -20,8 +21,8 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
     /// <returns>Whether this server goes on leading.</returns>
     public bool Tick()
     {
-        // Ticks are a small part of a lease apart. After two election timeouts every follower that runs has campaigned, and sessions need
-        // the new time to live that an election gives them.
+        // Ticks are a small part of a lease apart. After two election timeouts every follower that runs has campaigned,
+        // and sessions need the new time to live that an election gives them.
         var (gap, options) = (core.Now - _tickedAt, core.Options);
         _tickedAt = core.Now;
         if (!IsInDoubt && gap > options.LeaderLease / 2 && gap < options.ElectionTimeout * 2)
@@ -61,8 +62,9 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         || CommitRule.IsMajority(core.Configuration, id => id == core.Self || Counts(followers[id]));
 
     /// <summary>
-    /// Followers with a restore that this leader cannot replace yet do not count. If it needs them for a majority, it can never commit, and
-    /// makes room for one of them. That one is elected only by a majority without entries of a later term.
+    /// Followers with a restore that this leader cannot replace yet do not count. If it needs them for a majority, it
+    /// can never commit, and makes room for one of them. That one is elected only by a majority without entries of a
+    /// later term.
     /// </summary>
     private bool Counts(Progress follower) =>
         IsResponding(follower) && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));

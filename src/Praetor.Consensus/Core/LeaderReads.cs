@@ -28,7 +28,9 @@ internal sealed class LeaderReads(RaftCore core)
         _waiting.Add((request, index, RequestRound()));
     }
 
-    /// <summary>Has the next flush begin a round, and returns it: a message that is already out was sent before the question.</summary>
+    /// <summary>
+    /// Has the next flush begin a round, and returns it: a message that is already out was sent before the question.
+    /// </summary>
     public ulong RequestRound()
     {
         _isRequested = true;

@@ -5,8 +5,8 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The leader of a term: takes proposals, replicates the log to the followers, commits what a majority holds durably, and steps
-/// down when a majority does not answer or its own disk has stalled.
+/// The leader of a term: takes proposals, replicates the log to the followers, commits what a majority holds durably,
+/// and steps down when a majority does not answer or its own disk has stalled.
 /// </summary>
 internal sealed class LeaderRole : RoleState
 {
@@ -19,7 +19,8 @@ internal sealed class LeaderRole : RoleState
     private readonly LogIndex _firstOfTerm;
     private TimeSpan _tickedAt;
 
-    // Reads wait for this entry: the first of the term, or the first behind a restored state, which may be lost until that entry is committed.
+    // Reads wait for this entry: the first of the term, or the first behind a restored state, which may be lost until
+    // that entry is committed.
     private LogIndex _firstReadable;
 
     public LeaderRole(RaftCore core)
@@ -37,8 +38,8 @@ internal sealed class LeaderRole : RoleState
     public override ServerId? Leader => _core.Self;
 
     /// <summary>
-    /// A heartbeat is at most a quarter late. What a follower lacks is not delayed until the next heartbeat. A server alone only sees whether
-    /// its disk has stalled, and has nothing to do while the disk has no write to complete.
+    /// A heartbeat is at most a quarter late. What a follower lacks is not delayed until the next heartbeat. A server
+    /// alone only sees whether its disk has stalled, and has nothing to do while the disk has no write to complete.
     /// </summary>
     public override TimeSpan TickAt =>
         _followers.Count == 0 ? NextLookAtDisk
@@ -59,7 +60,9 @@ internal sealed class LeaderRole : RoleState
         }
     }
 
-    /// <summary>Whether an entry of this term is committed: before, what earlier leaders committed is not known.</summary>
+    /// <summary>
+    /// Whether an entry of this term is committed: before, what earlier leaders committed is not known.
+    /// </summary>
     public bool IsReady => _core.Commit >= _firstOfTerm;
 
     /// <summary>Whether another server may have been elected while this one stood still.</summary>
@@ -81,8 +84,8 @@ internal sealed class LeaderRole : RoleState
         _tickedAt = _core.Now;
         if (!_lease.Tick() || (_core.IsDiskStalled && !_core.IsOnlyVoter))
         {
-            // A leader that cannot reach a majority, or cannot write, makes room for another (6.2 of the thesis). The only
-            // voter keeps leading: no other server could, and its state is the newest, so that reads can go on.
+            // A leader that cannot reach a majority, or cannot write, makes room for another (6.2 of the thesis). The
+            // only voter keeps leading: no other server could, and its state is the newest, so that reads can go on.
             _core.BecomeFollower(_core.Term, leader: null);
             return;
         }
@@ -188,7 +191,10 @@ internal sealed class LeaderRole : RoleState
         }
     }
 
-    /// <summary>A restored state is on this server's disk: adopts it as the new state and sends it to the followers as a snapshot.</summary>
+    /// <summary>
+    /// A restored state is on this server's disk: adopts it as the new state and sends it to the followers as a
+    /// snapshot.
+    /// </summary>
     public void RestoreReady(RaftInput.RestoreReady ready)
     {
         if (_restoration.TryAdopt(ready))
@@ -249,7 +255,9 @@ internal sealed class LeaderRole : RoleState
             }
         );
 
-    /// <remarks>One change at a time, and the first only after an entry of this term is committed (Ongaro's erratum).</remarks>
+    /// <remarks>
+    /// One change at a time, and the first only after an entry of this term is committed (Ongaro's erratum).
+    /// </remarks>
     private void Change(MembershipRequest request)
     {
         if (!CanTake || !IsReady || _core.Configurations.LatestIndex > _core.Commit)
@@ -300,8 +308,8 @@ internal sealed class LeaderRole : RoleState
         _core.CommitTo(reached);
         if (reached >= _core.Configurations.LatestIndex && _core.Configuration.Find(_core.Self) is null)
         {
-            // The removal of this server is committed: it is no longer part of the group. Without a successor, the others would wait for an election
-            // timeout, since this process lives on.
+            // The removal of this server is committed: it is no longer part of the group. Without a successor, the
+            // others would wait for an election timeout, since this process lives on.
             _transfer.SendToSuccessor(_followers);
             _core.BecomeFollower(_core.Term, leader: null);
         }
@@ -339,7 +347,8 @@ internal sealed class LeaderRole : RoleState
             return; // The follower has moved on, or the entries are compacted: the next flush sends what it needs.
         }
 
-        // A log that is no longer as it was when it was read (this server lost and regained leadership since) is read again.
+        // A log that is no longer as it was when it was read (this server lost and regained leadership since) is read
+        // again.
         if (read.Entries is { Count: > 0 } entries && entries.All(entry => _core.Log.TermAt(entry.Index) == entry.Term))
         {
             Ship(read.Peer, follower, entries);
@@ -347,8 +356,9 @@ internal sealed class LeaderRole : RoleState
     }
 
     /// <summary>
-    /// A follower that lacks entries is asked when it was sent nothing for a while: something may be lost. One that has them all is
-    /// sent the commit index, if no later entries have carried it; and again from time to time, because it may have restarted or lost its data.
+    /// A follower that lacks entries is asked when it was sent nothing for a while: something may be lost. One that has
+    /// them all is sent the commit index, if no later entries have carried it; and again from time to time, because it
+    /// may have restarted or lost its data.
     /// </summary>
     private bool IsProbeDue(Progress follower) =>
         follower.Match < _core.Log.Last
@@ -356,8 +366,9 @@ internal sealed class LeaderRole : RoleState
             : _core.Commit > follower.CommitSent || _core.Now - _core.Options.IdleProbeInterval >= follower.LastSent;
 
     /// <summary>
-    /// A read may wait on the follower until it has applied the read index, so the commit index must not wait for the next tick. Only entries
-    /// that the follower has confirmed count: one that does not answer is not sent a message for each read.
+    /// A read may wait on the follower until it has applied the read index, so the commit index must not wait for the
+    /// next tick. Only entries that the follower has confirmed count: one that does not answer is not sent a message
+    /// for each read.
     /// </summary>
     private bool IsCommitAwaited(Progress follower) =>
         follower.Mode == ProgressMode.Pipeline
@@ -371,18 +382,21 @@ internal sealed class LeaderRole : RoleState
         follower.LastHeartbeat = _core.Now;
     }
 
-    /// <summary>Asks whether the follower has the entry before the next, which shows early what was lost on the way.</summary>
+    /// <summary>
+    /// Asks whether the follower has the entry before the next, which shows early what was lost on the way.
+    /// </summary>
     private void SendProbe(ServerId id, Progress follower)
     {
         if (follower.Next.Previous < _core.Log.Previous)
         {
-            // Compacted, so it cannot be asked, and what is in flight may be lost for good (regression: seed 49): begin again, which
-            // leads to a snapshot.
+            // Compacted, so it cannot be asked, and what is in flight may be lost for good (regression: seed 49): begin
+            // again, which leads to a snapshot.
             follower.BeginProbe(follower.Match.Next);
             return;
         }
 
-        // Also the retry of a probe that was lost. Its entries follow the answer: on a slow link, a copy of them for each retry would fill the link.
+        // Also the retry of a probe that was lost. Its entries follow the answer: on a slow link, a copy of them for
+        // each retry would fill the link.
         Ship(id, follower, []);
     }
 

@@ -1,10 +1,13 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Finds out for a server that has just started that there is no leader whose lease could rely on it: every other voter has said since the start
-/// that it neither leads nor follows. A majority would not do, because the one that is silent may be the leader.
+/// Finds out for a server that has just started that there is no leader whose lease could rely on it: every other voter
+/// has said since the start that it neither leads nor follows. A majority would not do, because the one that is silent
+/// may be the leader.
 /// </summary>
-/// <remarks>The question is a pre-vote, which changes nothing at its receiver. Consul's servers never give the answer.</remarks>
+/// <remarks>
+/// The question is a pre-vote, which changes nothing at its receiver. Consul's servers never give the answer.
+/// </remarks>
 internal sealed class LeaderSearch(RaftCore core)
 {
     private readonly SortedSet<ServerId> _leaderless = new(ServerId.Ordinal);

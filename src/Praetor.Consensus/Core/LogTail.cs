@@ -66,8 +66,8 @@ internal sealed class LogTail
     }
 
     /// <summary>
-    /// The last entry up to an index whose term is not above another; <see cref="Previous"/> if there is none. A log whose entry at
-    /// the index is of that term can match this one no later.
+    /// The last entry up to an index whose term is not above another; <see cref="Previous"/> if there is none. A log
+    /// whose entry at the index is of that term can match this one no later.
     /// </summary>
     public LogIndex LastUpTo(Term term, LogIndex index)
     {

@@ -9,7 +9,9 @@ internal abstract record MembershipChange
     /// <summary>Takes a server out of the group.</summary>
     internal sealed record Remove(ServerId Id) : MembershipChange;
 
-    /// <summary>The configuration after the change; null if the change is invalid: nothing changes, or no voter would be left.</summary>
+    /// <summary>
+    /// The configuration after the change; null if the change is invalid: nothing changes, or no voter would be left.
+    /// </summary>
     public ServerConfiguration? ApplyTo(ServerConfiguration before)
     {
         var servers = before.Servers.ToList();

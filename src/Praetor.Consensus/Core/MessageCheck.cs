@@ -1,8 +1,9 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Refuses messages that no correct member of the group sends, and reports them to the driver, which logs them. What arrives from
-/// others never breaks an invariant: the server port may be open to anyone, and one message must not end this server.
+/// Refuses messages that no correct member of the group sends, and reports them to the driver, which logs them. What
+/// arrives from others never breaks an invariant: the server port may be open to anyone, and one message must not end
+/// this server.
 /// </summary>
 internal static class MessageCheck
 {
@@ -28,7 +29,9 @@ internal static class MessageCheck
         return reason is not null;
     }
 
-    /// <summary>Why the sender of a snapshot, of entries or of a heartbeat cannot be the leader; null if it may be.</summary>
+    /// <summary>
+    /// Why the sender of a snapshot, of entries or of a heartbeat cannot be the leader; null if it may be.
+    /// </summary>
     public static string? FaultOfLeader(RaftCore core, ServerId from, Term term) =>
         from == core.Self
             ? "it has the ID of this server"

@@ -21,8 +21,8 @@ internal sealed class Progress
     // 16 batches of 64 entries keep a link of 10 ms busy at 100,000 entries a second.
     private const int InFlightMax = 16;
 
-    // Batches that are not full are held back while this many are out, and grow meanwhile: under load one sync and one message serve
-    // more entries. Two, so that the follower has the next batch when it has written the last.
+    // Batches that are not full are held back while this many are out, and grow meanwhile: under load one sync and one
+    // message serve more entries. Two, so that the follower has the next batch when it has written the last.
     private const int PartialInFlightMax = 2;
 
     // The last index of each batch sent and not answered, in order.
@@ -39,7 +39,10 @@ internal sealed class Progress
 
     public ProgressMode Mode { get; private set; } = ProgressMode.Probe;
 
-    /// <summary>The logs are known to match, durably, up to here. It falls within a term only when the follower has lost its log.</summary>
+    /// <summary>
+    /// The logs are known to match, durably, up to here. It falls within a term only when the follower has lost its
+    /// log.
+    /// </summary>
     public LogIndex Match { get; private set; }
 
     /// <summary>The next entry to send.</summary>
@@ -59,10 +62,15 @@ internal sealed class Progress
     /// <summary>The index of the snapshot that was delivered last; null once the logs match.</summary>
     public LogIndex? DeliveredSnapshot { get; private set; }
 
-    /// <summary>The term of its snapshot, if the leader's entries have contradicted it: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    /// <summary>
+    /// The term of its snapshot, if the leader's entries have contradicted it: see
+    /// <see cref="SnapshotTransfer.Contradicted"/>.
+    /// </summary>
     public Term? ContradictedTerm { get; set; }
 
-    /// <summary>The earliest time of the next probe; later than others after a snapshot could not be delivered.</summary>
+    /// <summary>
+    /// The earliest time of the next probe; later than others after a snapshot could not be delivered.
+    /// </summary>
     public TimeSpan ProbeAt { get; set; } = TimeSpan.MinValue;
 
     /// <summary>How far the last message lets it commit.</summary>
@@ -124,12 +132,13 @@ internal sealed class Progress
     }
 
     /// <summary>
-    /// The follower refused what came after <paramref name="previous"/>: its entry there is missing, or of another term. The next
-    /// probe goes back to what the follower says. Where that says nothing new, it goes back by one entry.
+    /// The follower refused what came after <paramref name="previous"/>: its entry there is missing, or of another
+    /// term. The next probe goes back to what the follower says. Where that says nothing new, it goes back by one
+    /// entry.
     /// </summary>
     /// <remarks>
-    /// Only followers of HashiCorp Raft say nothing new. They also refuse a previous entry that they have in their snapshot only, so a larger
-    /// step could pass over all entries that they accept.
+    /// Only followers of HashiCorp Raft say nothing new. They also refuse a previous entry that they have in their
+    /// snapshot only, so a larger step could pass over all entries that they accept.
     /// </remarks>
     /// <param name="previous">The index that was refused.</param>
     /// <param name="lastLog">The follower's hint.</param>
@@ -138,8 +147,8 @@ internal sealed class Progress
     {
         if (lastLog < Match && previous >= Match)
         {
-            // It had confirmed more: its data is lost, or was deleted to replace a broken disk. It gets the log from its beginning. If the reply is
-            // only late, this costs a few messages.
+            // It had confirmed more: its data is lost, or was deleted to replace a broken disk. It gets the log from
+            // its beginning. If the reply is only late, this costs a few messages.
             Match = default;
             BeginProbe(lastLog.Next);
             return;
@@ -153,7 +162,8 @@ internal sealed class Progress
 
         if (previous == DeliveredSnapshot && lastLog > previous && !_hasProbedBehindSnapshot)
         {
-            // The snapshot cannot conflict. The follower has entries behind it, perhaps from a batch whose reply was lost.
+            // The snapshot cannot conflict. The follower has entries behind it, perhaps from a batch whose reply was
+            // lost.
             _hasProbedBehindSnapshot = true;
             BeginProbe(LogIndex.Min(lastLog, leaderLast).Next);
             return;

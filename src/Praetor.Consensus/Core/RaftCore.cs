@@ -6,7 +6,8 @@ namespace Praetor.Consensus.Core;
 
 /// <summary>
 /// Raft (Ongaro and Ousterhout, extended version; Ongaro's thesis for pre-vote, membership, leadership transfer and
-/// reads): what all roles share, and the dispatch of inputs to them. No clock, lock, await or I/O: input in, effects out.
+/// reads): what all roles share, and the dispatch of inputs to them. No clock, lock, await or I/O: input in, effects
+/// out.
 /// </summary>
 /// <remarks>
 /// The driver steps a batch of inputs, calls <see cref="Flush"/> once, and performs the effects in the order that
@@ -20,7 +21,9 @@ internal sealed class RaftCore
     /// <param name="options">Fixed for the core's life.</param>
     /// <param name="recovered">What the disk holds.</param>
     /// <param name="random">For election timeouts.</param>
-    /// <param name="now">The time of the start; votes are refused for an election timeout from it, see <see cref="FollowerRole"/>.</param>
+    /// <param name="now">
+    /// The time of the start; votes are refused for an election timeout from it, see <see cref="FollowerRole"/>.
+    /// </param>
     public RaftCore(CoreOptions options, RecoveredLog recovered, Random random, TimeSpan now)
     {
         Options = options;
@@ -36,7 +39,10 @@ internal sealed class RaftCore
 
     public CoreOptions Options { get; private set; }
 
-    /// <summary>Until then a lease that was just shortened does not expire: the last answers are to heartbeats of the longer interval.</summary>
+    /// <summary>
+    /// Until then a lease that was just shortened does not expire: the last answers are to heartbeats of the longer
+    /// interval.
+    /// </summary>
     public TimeSpan LeaseHoldsUntil { get; private set; }
 
     public Random Random { get; }
@@ -86,14 +92,14 @@ internal sealed class RaftCore
     public bool IsDiskStalled => OldestWriteAge > Options.DiskStallMax;
 
     /// <summary>
-    /// The last leader whose process has ended; null if none has. It may have been started again since: this only says that a candidate
-    /// need not wait for its vote.
+    /// The last leader whose process has ended; null if none has. It may have been started again since: this only says
+    /// that a candidate need not wait for its vote.
     /// </summary>
     public ServerId? EndedLeader { get; private set; }
 
     /// <summary>
-    /// No entry behind the snapshot is known to be committed. If the snapshot is an operator's restore, which a follower cannot tell, the group may
-    /// have continued without it: see <see cref="StateRestoration"/>.
+    /// No entry behind the snapshot is known to be committed. If the snapshot is an operator's restore, which a
+    /// follower cannot tell, the group may have continued without it: see <see cref="StateRestoration"/>.
     /// </summary>
     public bool MayHoldLostRestore => Commit == Log.Previous && Commit > default(LogIndex);
 
@@ -176,7 +182,9 @@ internal sealed class RaftCore
         Invariant.Check(Commit >= Snapshot.Index, "What a snapshot covers is committed.");
     }
 
-    /// <summary>Becomes a follower in a term not below the current one; the leader is null while it is unknown.</summary>
+    /// <summary>
+    /// Becomes a follower in a term not below the current one; the leader is null while it is unknown.
+    /// </summary>
     public void BecomeFollower(Term term, ServerId? leader)
     {
         Invariant.Check(term >= Term, "Terms never fall.");
@@ -223,7 +231,10 @@ internal sealed class RaftCore
         _durability.TruncatedFrom(index);
     }
 
-    /// <summary>Whether a leader's snapshot holds more than is committed here, or replaces a restore that the group never committed.</summary>
+    /// <summary>
+    /// Whether a leader's snapshot holds more than is committed here, or replaces a restore that the group never
+    /// committed.
+    /// </summary>
     public bool Lacks(SnapshotMark mark) => mark.Index > Commit || (MayHoldLostRestore && mark.Term > Log.PreviousTerm);
 
     /// <summary>Takes over a snapshot that this server <see cref="Lacks"/>.</summary>
@@ -264,8 +275,8 @@ internal sealed class RaftCore
     public void Send(RaftMessage message) => Effects.Messages.Add(message);
 
     /// <summary>
-    /// Sends when every write requested so far is durable. If the term has changed by then, a request is dropped, and a reply
-    /// becomes a refusal that names the new term.
+    /// Sends when every write requested so far is durable. If the term has changed by then, a request is dropped, and a
+    /// reply becomes a refusal that names the new term.
     /// </summary>
     public void SendWhenDurable(RaftMessage message)
     {
@@ -282,15 +293,17 @@ internal sealed class RaftCore
     public void End(RaftRequest request, RequestEnd end, LogIndex index = default) =>
         Effects.Ended.Add((request, end, index));
 
-    /// <summary>A moment, so that servers that notice the same thing at the same time seldom campaign at the same time.</summary>
+    /// <summary>
+    /// A moment, so that servers that notice the same thing at the same time seldom campaign at the same time.
+    /// </summary>
     public TimeSpan RandomSpread() => Options.CampaignSpread * Random.NextDouble();
 
     /// <summary>From one to two election timeouts, so that two servers seldom campaign at once.</summary>
     public TimeSpan RandomElectionTimeout() => Options.ElectionTimeout * (1 + Random.NextDouble());
 
     /// <remarks>
-    /// The entry is the same on every founder, whatever has happened before: another may have begun an election already, and raised
-    /// the term here.
+    /// The entry is the same on every founder, whatever has happened before: another may have begun an election
+    /// already, and raised the term here.
     /// </remarks>
     private void Bootstrap(BootstrapRequest request)
     {

@@ -3,16 +3,21 @@ using Praetor.Consensus.Log;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// What the driver must do after a batch of steps. Reused between batches. The order: <see cref="Adopted"/> are published,
-/// <see cref="Write"/> is handed to the log's writer, then <see cref="Messages"/> are sent (those that need durability are held back
-/// by the core until the write is confirmed), then commits are handed to the apply loop, then requests are answered.
+/// What the driver must do after a batch of steps. Reused between batches. The order: <see cref="Adopted"/> are
+/// published, <see cref="Write"/> is handed to the log's writer, then <see cref="Messages"/> are sent (those that need
+/// durability are held back by the core until the write is confirmed), then commits are handed to the apply loop, then
+/// requests are answered.
 /// </summary>
 internal sealed class RaftEffects
 {
-    /// <summary>Snapshots that replace the log from now on. Each must have its name before <see cref="Write"/> removes entries.</summary>
+    /// <summary>
+    /// Snapshots that replace the log from now on. Each must have its name before <see cref="Write"/> removes entries.
+    /// </summary>
     public List<IStagedSnapshot> Adopted { get; } = [];
 
-    /// <summary>What must become durable; null if nothing. Its completion comes back as <see cref="RaftInput.Persisted"/>.</summary>
+    /// <summary>
+    /// What must become durable; null if nothing. Its completion comes back as <see cref="RaftInput.Persisted"/>.
+    /// </summary>
     public LogWrite? Write { get; set; }
 
     public List<RaftMessage> Messages { get; } = [];
@@ -21,8 +26,8 @@ internal sealed class RaftEffects
     public LogIndex? CommittedTo { get; set; }
 
     /// <summary>
-    /// The last of the newly committed entries, without a gap up to <see cref="CommittedTo"/>. Those before the first of
-    /// them are on disk, and are read from there.
+    /// The last of the newly committed entries, without a gap up to <see cref="CommittedTo"/>. Those before the first
+    /// of them are on disk, and are read from there.
     /// </summary>
     public List<LogEntry> Committed { get; } = [];
 
@@ -41,16 +46,24 @@ internal sealed class RaftEffects
     /// <summary>Followers that need a snapshot, over a connection of its own.</summary>
     public List<SnapshotSend> SnapshotSends { get; } = [];
 
-    /// <summary>A follower needs a snapshot that is newer than the newest: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    /// <summary>
+    /// A follower needs a snapshot that is newer than the newest: see <see cref="SnapshotTransfer.Contradicted"/>.
+    /// </summary>
     public bool IsSnapshotDue { get; set; }
 
-    /// <summary>Restored states to write as snapshots with this index and term; completion arrives as <see cref="RaftInput.RestoreReady"/>.</summary>
+    /// <summary>
+    /// Restored states to write as snapshots with this index and term; completion arrives as
+    /// <see cref="RaftInput.RestoreReady"/>.
+    /// </summary>
     public List<(RestoreRequest Request, SnapshotMark Mark)> RestoredSnapshots { get; } = [];
 
     /// <summary>Messages that no correct member of the group sends, with the reason; they changed nothing.</summary>
     public List<(ServerId From, string Reason)> Refusals { get; } = [];
 
-    /// <summary>The leader has stepped down, and this follower did not count for it: see <see cref="SnapshotTransfer.Contradicted"/>.</summary>
+    /// <summary>
+    /// The leader has stepped down, and this follower did not count for it: see
+    /// <see cref="SnapshotTransfer.Contradicted"/>.
+    /// </summary>
     public ServerId? BlockingFollower { get; set; }
 
     public void Clear()
@@ -75,7 +88,9 @@ internal sealed class RaftEffects
 /// <summary>How a request ended that was not appended, or asked for nothing to be.</summary>
 internal enum RequestEnd
 {
-    /// <summary>A read: the leadership is confirmed, and state that has applied the index is new enough. A transfer: done.</summary>
+    /// <summary>
+    /// A read: the leadership is confirmed, and state that has applied the index is new enough. A transfer: done.
+    /// </summary>
     Confirmed,
     NotLeader,
     LeadershipLost,

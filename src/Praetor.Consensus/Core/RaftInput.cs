@@ -14,8 +14,9 @@ internal abstract record RaftInput
     internal sealed record Received(RaftMessage Message) : RaftInput;
 
     /// <summary>
-    /// The process that led in a term has exited: it has closed a connection, and no process listens at its address any more. Both facts are
-    /// needed, because a firewall can reset and refuse connections while the leader is running and relies on its lease.
+    /// The process that led in a term has exited: it has closed a connection, and no process listens at its address any
+    /// more. Both facts are needed, because a firewall can reset and refuse connections while the leader is running and
+    /// relies on its lease.
     /// </summary>
     internal sealed record LeaderEnded(ServerId Leader, Term Term) : RaftInput;
 
@@ -30,19 +31,26 @@ internal abstract record RaftInput
 
     /// <summary>A snapshot of this server's own state is durable: the log before it may go.</summary>
     /// <param name="Mark">The last entry that it covers.</param>
-    /// <param name="TrailingLogs">How many entries stay behind it; null for <see cref="CoreOptions.TrailingLogs"/>.</param>
+    /// <param name="TrailingLogs">
+    /// How many entries stay behind it; null for <see cref="CoreOptions.TrailingLogs"/>.
+    /// </param>
     internal sealed record SnapshotTaken(SnapshotMark Mark, int? TrailingLogs = null) : RaftInput;
 
     /// <summary>The configuration was reloaded with other times. Timers that run keep their ends.</summary>
     internal sealed record TimesChanged(CoreOptions Options) : RaftInput;
 
-    /// <summary>The snapshot asked for by <see cref="RaftEffects.RestoredSnapshots"/> is durable; null if it could not be written.</summary>
+    /// <summary>
+    /// The snapshot asked for by <see cref="RaftEffects.RestoredSnapshots"/> is durable; null if it could not be
+    /// written.
+    /// </summary>
     internal sealed record RestoreReady(RestoreRequest Request, IStagedSnapshot? Snapshot) : RaftInput;
 
     /// <summary>A snapshot from a leader has arrived completely.</summary>
     internal sealed record SnapshotReceived(ServerId From, Term Term, SnapshotMark Mark) : RaftInput
     {
-        /// <summary>The snapshot, checked and durable; null if it was dropped because it seemed to cover nothing new.</summary>
+        /// <summary>
+        /// The snapshot, checked and durable; null if it was dropped because it seemed to cover nothing new.
+        /// </summary>
         public IStagedSnapshot? Snapshot { get; init; }
 
         /// <summary>Where the leader waits for the reply.</summary>
@@ -71,11 +79,14 @@ internal record MembershipRequest(MembershipChange Change) : RaftRequest;
 /// <summary>Asks whether this server still leads.</summary>
 internal record ReadRequest : RaftRequest;
 
-/// <summary>Asks the leader to hand its leadership to a server; null for the voter with the most up-to-date log.</summary>
+/// <summary>
+/// Asks the leader to hand its leadership to a server; null for the voter with the most up-to-date log.
+/// </summary>
 internal record TransferRequest(ServerId? Target) : RaftRequest;
 
 /// <summary>
-/// Bootstraps a group: the same configuration becomes the first entry of the log on each of its servers. Refused where there is a log.
+/// Bootstraps a group: the same configuration becomes the first entry of the log on each of its servers. Refused where
+/// there is a log.
 /// </summary>
 internal record BootstrapRequest(ServerConfiguration Configuration) : RaftRequest;
 
@@ -93,6 +104,9 @@ internal sealed record SnapshotMark(
 {
     public static SnapshotMark None { get; } = new(default, default, ServerConfiguration.Empty, default);
 
-    /// <summary>Whether this snapshot is from later in the group's history than an entry. The term decides first, as between two logs.</summary>
+    /// <summary>
+    /// Whether this snapshot is from later in the group's history than an entry. The term decides first, as between two
+    /// logs.
+    /// </summary>
     public bool IsAfter(LogIndex index, Term term) => Term == term ? Index > index : Term > term;
 }

@@ -2,24 +2,28 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>A Raft message between two servers. Immutable; may be lost, delayed, doubled and reordered on the way.</summary>
+/// <summary>
+/// A Raft message between two servers. Immutable; may be lost, delayed, doubled and reordered on the way.
+/// </summary>
 /// <param name="From">The sender.</param>
 /// <param name="To">The receiver.</param>
 /// <param name="Term">The sender's term (in a pre-vote: the term it would have).</param>
 internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
 {
     /// <summary>
-    /// Where the sender of a request waits for the reply; null on requests that this server sends. The core copies it from
-    /// the request to its reply, and replies to each request exactly once.
+    /// Where the sender of a request waits for the reply; null on requests that this server sends. The core copies it
+    /// from the request to its reply, and replies to each request exactly once.
     /// </summary>
     public IReplyAddress? ReplyTo { get; init; }
 
-    /// <summary>What is sent instead of a reply that has waited for the disk while the term changed; null for a request.</summary>
+    /// <summary>
+    /// What is sent instead of a reply that has waited for the disk while the term changed; null for a request.
+    /// </summary>
     public virtual RaftMessage? ToRefusal(Term term) => null;
 
     /// <summary>
-    /// The leader is alive. It claims nothing about logs, so that it is answered without waiting for the disk, and travels beside
-    /// entries instead of behind them.
+    /// The leader is alive. It claims nothing about logs, so that it is answered without waiting for the disk, and
+    /// travels beside entries instead of behind them.
     /// </summary>
     internal sealed record Heartbeat(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
@@ -58,18 +62,22 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
     {
         public required bool IsSuccess { get; init; }
 
-        /// <summary>On success: the logs match up to here, durably. On refusal: the previous index that was refused.</summary>
+        /// <summary>
+        /// On success: the logs match up to here, durably. On refusal: the previous index that was refused.
+        /// </summary>
         public required LogIndex Index { get; init; }
 
         /// <summary>
-        /// On refusal: the last index at which this log can match the leader's, as far as the follower can tell. HashiCorp Raft has no
-        /// other hint, and its servers give their last index even if their entry before it conflicts.
+        /// On refusal: the last index at which this log can match the leader's, as far as the follower can tell.
+        /// HashiCorp Raft has no other hint, and its servers give their last index even if their entry before it
+        /// conflicts.
         /// </summary>
         public required LogIndex LastLog { get; init; }
 
         /// <summary>
-        /// On refusal: the term of the follower's snapshot, if the leader's entries contradict it. Only a snapshot of a later term can replace
-        /// it (<see cref="StateRestoration"/>). Zero otherwise, and from servers of HashiCorp Raft.
+        /// On refusal: the term of the follower's snapshot, if the leader's entries contradict it. Only a snapshot of a
+        /// later term can replace it (<see cref="StateRestoration"/>). Zero otherwise, and from servers of HashiCorp
+        /// Raft.
         /// </summary>
         public Term ContradictedTerm { get; init; }
 
@@ -100,7 +108,9 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         /// <summary>The voter has neither log nor snapshot: it says nothing about what is committed.</summary>
         public bool HasNoLog { get; init; }
 
-        /// <summary>In the answer to a pre-vote: the voter neither leads nor follows a leader. For <see cref="LeaderSearch"/>.</summary>
+        /// <summary>
+        /// In the answer to a pre-vote: the voter neither leads nor follows a leader. For <see cref="LeaderSearch"/>.
+        /// </summary>
         public bool HasNoLeader { get; init; }
 
         public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsGranted = false };

@@ -19,8 +19,9 @@ internal static class SnapshotTransfer
     }
 
     /// <summary>
-    /// On the leader: the transfer is over. After a failure the next probe leads to another try, later each time. So does a snapshot that the
-    /// follower had already: one of HashiCorp Raft that keeps conflicting entries behind it takes nothing until a newer one covers them.
+    /// On the leader: the transfer is over. After a failure the next probe leads to another try, later each time. So
+    /// does a snapshot that the follower had already: one of HashiCorp Raft that keeps conflicting entries behind it
+    /// takes nothing until a newer one covers them.
     /// </summary>
     public static void Sent(RaftInput.SnapshotSent sent, Progress follower, CoreOptions options, TimeSpan now)
     {
@@ -51,8 +52,9 @@ internal static class SnapshotTransfer
     }
 
     /// <summary>
-    /// On the leader: the follower holds a restore that the group never committed. A snapshot of a later term replaces it; if there is none, the
-    /// driver takes one. Before an entry of a later term is committed that is impossible, and the follower counts as a server that is down.
+    /// On the leader: the follower holds a restore that the group never committed. A snapshot of a later term replaces
+    /// it; if there is none, the driver takes one. Before an entry of a later term is committed that is impossible, and
+    /// the follower counts as a server that is down.
     /// </summary>
     public static void Contradicted(RaftCore core, RaftMessage.AppendReply reply, Progress follower)
     {

@@ -2,13 +2,15 @@ using Praetor.Foundation;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>Asks the leader to replace the state of the whole group by one that is already on the leader's disk.</summary>
+/// <summary>
+/// Asks the leader to replace the state of the whole group by one that is already on the leader's disk.
+/// </summary>
 /// <param name="After">The log continues after this index too: that of the entry at which the state was saved.</param>
 internal record RestoreRequest(LogIndex After) : RaftRequest;
 
 /// <summary>
-/// Replaces the state of a group, as an operator does who restores an archive (<c>consul snapshot restore</c>). HashiCorp Raft does it in
-/// the same way, so that groups may be mixed.
+/// Replaces the state of a group, as an operator does who restores an archive (<c>consul snapshot restore</c>).
+/// HashiCorp Raft does it in the same way, so that groups may be mixed.
 /// </summary>
 /// <remarks>
 /// <list type="number">
@@ -17,9 +19,10 @@ internal record RestoreRequest(LogIndex After) : RaftRequest;
 /// <item>The leader's log restarts behind that snapshot. Followers lack the entry, so each is sent the snapshot.</item>
 /// <item>An entry behind it commits when a majority has the snapshot. Only then the request is answered.</item>
 /// </list>
-/// Between 3 and 4 the snapshot is like an entry that is not committed: another leader may continue without it, although servers have
-/// applied it. Their log is gone, so they cannot truncate. They refuse that leader's entries (<see cref="FollowerRole"/>) until it sends a snapshot
-/// of a later term, which holds all that was committed before the restore (<see cref="SnapshotTransfer"/>).
+/// Between 3 and 4 the snapshot is like an entry that is not committed: another leader may continue without it,
+/// although servers have applied it. Their log is gone, so they cannot truncate. They refuse that leader's entries
+/// (<see cref="FollowerRole"/>) until it sends a snapshot of a later term, which holds all that was committed before
+/// the restore (<see cref="SnapshotTransfer"/>).
 /// </remarks>
 internal sealed class StateRestoration(RaftCore core)
 {

@@ -4,9 +4,9 @@ namespace Praetor.Consensus.Core;
 internal static class Voting
 {
     /// <remarks>
-    /// 1. A server that hears from a live leader refuses all candidates but the target of a transfer, and keeps its term: a server
-    ///    that was cut off does not disturb a group that works (thesis, 4.2.3 and 9.6), and a lease can be trusted. A server that is
-    ///    not in the group cannot be such a target.
+    /// 1. A server that hears from a live leader refuses all candidates but the target of a transfer, and keeps its
+    ///    term: a server that was cut off does not disturb a group that works (thesis, 4.2.3 and 9.6), and a lease can
+    ///    be trusted. A server that is not in the group cannot be such a target.
     /// 2. A higher term is taken over, unless it is only asked about.
     /// 3. The vote goes to the first of a term whose log is at least as new as ours, and to no other (5.2, 5.4.1).
     /// 4. It is on disk before it is given.
@@ -58,7 +58,10 @@ internal static class Voting
             IsTransfer = isTransfer,
         };
 
-    /// <summary>A granted pre-vote carries the term that was asked about, a refusal our own: so the candidate learns of a newer term.</summary>
+    /// <summary>
+    /// A granted pre-vote carries the term that was asked about, a refusal our own: so the candidate learns of a newer
+    /// term.
+    /// </summary>
     public static RaftMessage.VoteReply Reply(RaftCore core, RaftMessage.RequestVote request, bool isGranted) =>
         new(core.Self, request.From, request.IsPreVote && isGranted ? request.Term : core.Term)
         {

@@ -43,10 +43,14 @@ internal abstract record ApplyJob
     /// <param name="IsRemote">Whether the leader sent it, and not an operator to this server.</param>
     internal sealed record Restore(SnapshotMark Mark, bool IsRemote) : ApplyJob;
 
-    /// <summary>A read is to be answered when the state is as new as an index, and its last entry is of a term or a later one.</summary>
+    /// <summary>
+    /// A read is to be answered when the state is as new as an index, and its last entry is of a term or a later one.
+    /// </summary>
     internal sealed record CompleteWhenApplied(LogIndex Index, Term Term, PendingRead Read) : ApplyJob;
 
-    /// <summary>The leadership changed. Everything that was committed before has been applied when this job is performed.</summary>
+    /// <summary>
+    /// The leadership changed. Everything that was committed before has been applied when this job is performed.
+    /// </summary>
     internal sealed record PublishLeadership(Leadership Leadership, ChannelWriter<Leadership> Listener) : ApplyJob;
 
     /// <summary>An immutable version of the state is needed, for a snapshot.</summary>

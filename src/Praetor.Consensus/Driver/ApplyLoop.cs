@@ -8,8 +8,8 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>The only caller of the state machine: applies committed entries in order, and answers the proposals and reads that wait
-/// for them.</summary>
+/// <summary>The only caller of the state machine: applies committed entries in order, and answers the proposals and
+/// reads that wait for them.</summary>
 internal sealed partial class ApplyLoop
 {
     // The core hands over once per batch. When the state machine is this far behind, the core waits for it.
@@ -64,8 +64,8 @@ internal sealed partial class ApplyLoop
     public long AppliedBytes => Volatile.Read(ref _appliedBytes);
 
     /// <summary>
-    /// The term in which this server leads, once the state has everything that was committed before; zero while it does not
-    /// lead. From any thread.
+    /// The term in which this server leads, once the state has everything that was committed before; zero while it does
+    /// not lead. From any thread.
     /// </summary>
     public Term LedTerm => new(Volatile.Read(ref _ledTerm));
 
@@ -230,7 +230,8 @@ internal sealed partial class ApplyLoop
             }
         }
 
-        // Also removes the reads that their callers have cancelled: a follower that is cut off may never reach their index.
+        // Also removes the reads that their callers have cancelled: a follower that is cut off may never reach their
+        // index.
         _reads.RemoveAll(static waiting => waiting.Read.Completion.Task.IsCompleted);
     }
 

@@ -2,15 +2,21 @@ using Praetor.Consensus.Core;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>The requests whose entries are in the log and not committed, in the order of their entries. Belongs to the core's loop.</summary>
+/// <summary>
+/// The requests whose entries are in the log and not committed, in the order of their entries. Belongs to the core's
+/// loop.
+/// </summary>
 internal sealed class AwaitedEntries
 {
     private readonly Queue<(IPendingEntry Request, LogIndex Index, Term Term, long AcceptedAt)> _awaited = new();
 
-    // The traced ones whose entries are not durable here. They may be committed already: a majority may be faster than this server's disk.
+    // The traced ones whose entries are not durable here. They may be committed already: a majority may be faster than
+    // this server's disk.
     private readonly Queue<(EntryTrace Trace, LogIndex Index)> _traced = new();
 
-    /// <param name="request">Ended by <see cref="EndLost"/> or <see cref="Stop"/>, unless <see cref="TakeCommitted"/> returns it before.</param>
+    /// <param name="request">
+    /// Ended by <see cref="EndLost"/> or <see cref="Stop"/>, unless <see cref="TakeCommitted"/> returns it before.
+    /// </param>
     /// <param name="index">The index of its entry.</param>
     /// <param name="term">The term of its entry.</param>
     /// <param name="acceptedAt">When the leader took it, as the caller measures time.</param>
@@ -35,8 +41,8 @@ internal sealed class AwaitedEntries
     }
 
     /// <summary>
-    /// Takes the requests whose entries are committed. If this server has just lost its leadership, the new leader may have replaced an
-    /// entry: its request is not among them, though another entry with its index is committed.
+    /// Takes the requests whose entries are committed. If this server has just lost its leadership, the new leader may
+    /// have replaced an entry: its request is not among them, though another entry with its index is committed.
     /// </summary>
     /// <param name="commit">The last committed index.</param>
     /// <param name="termAt">The term that the log has at an index.</param>

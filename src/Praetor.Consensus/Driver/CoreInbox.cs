@@ -6,8 +6,8 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// The inbox of the core's loop. Callers and the connections of other servers wait for room. Inputs of our own loops have a queue
-/// of their own, whose writers never wait for the core, or two loops could wait for each other.
+/// The inbox of the core's loop. Callers and the connections of other servers wait for room. Inputs of our own loops
+/// have a queue of their own, whose writers never wait for the core, or two loops could wait for each other.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "Its token source has no timer and no wait handle.")]
 internal sealed class CoreInbox
@@ -15,8 +15,8 @@ internal sealed class CoreInbox
     // A few milliseconds of full load. A full inbox makes callers wait.
     private const int RequestsMax = 4096;
 
-    // Our own loops send at most one input for each job that the core has given them, and their inboxes are bounded below
-    // this (see LogLoop, SnapshotLoop, OldEntriesLoop).
+    // Our own loops send at most one input for each job that the core has given them, and their inboxes are bounded
+    // below this (see LogLoop, SnapshotLoop, OldEntriesLoop).
     private const int InternalMax = 4096;
 
     // What other servers send. Their connections wait for room, so that they read no more than the core can take.

@@ -16,8 +16,9 @@ internal sealed partial class CoreLoop
     // One batch shares one write. Bounded, so that a busy inbox cannot put the write off for ever.
     private const int BatchMax = 512;
 
-    // While the disk has this many writes to complete, callers' requests wait in the inbox. The log's loop takes twice as many before
-    // it would make this loop wait for the disk too: heartbeats and elections must go on while a disk stalls.
+    // While the disk has this many writes to complete, callers' requests wait in the inbox. The log's loop takes twice
+    // as many before it would make this loop wait for the disk too: heartbeats and elections must go on while a disk
+    // stalls.
     private const int WritesPendingMax = LogLoop.WritesMax / 2;
 
     // A fraction of the time over which the campaigns of several servers are spread.
@@ -75,13 +76,17 @@ internal sealed partial class CoreLoop
         _view = MakeView();
     }
 
-    /// <summary>What the core was after the last batch; applied index and last contact are the node's to fill in.</summary>
+    /// <summary>
+    /// What the core was after the last batch; applied index and last contact are the node's to fill in.
+    /// </summary>
     public RaftView View => _view;
 
     /// <summary>When the last message of the leader arrived, on the clock of <c>started</c>; null if never.</summary>
     public TimeSpan? HeardAt => Volatile.Read(ref _heardAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
-    /// <summary>The last value of <see cref="FollowerRole.KeptUpAt"/>, on the same clock; null if there never was one.</summary>
+    /// <summary>
+    /// The last value of <see cref="FollowerRole.KeptUpAt"/>, on the same clock; null if there never was one.
+    /// </summary>
     public TimeSpan? KeptUpAt => Volatile.Read(ref _keptUpAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
     public ChannelReader<Leadership> Leaderships => _leaderships.Reader;
@@ -108,7 +113,10 @@ internal sealed partial class CoreLoop
         }
     }
 
-    /// <summary>The core gets a tick at the start, and then only when one of its timers is due: an idle server costs next to nothing.</summary>
+    /// <summary>
+    /// The core gets a tick at the start, and then only when one of its timers is due: an idle server costs next to
+    /// nothing.
+    /// </summary>
     private TimeSpan TickAt =>
         _tickedAt + TickInterval is { } earliest
             ? new TimeSpan(Math.Max(earliest.Ticks, _core.Role.TickAt.Ticks))
@@ -161,8 +169,9 @@ internal sealed partial class CoreLoop
 
         foreach (var snapshot in _effects.Adopted)
         {
-            // A rename and a sync of its folder. The log's loop and the apply loop both rely on it, so neither can do it.
-            // A failure ends the node, also on a full disk: the core has replaced its log already, and cannot go back.
+            // A rename and a sync of its folder. The log's loop and the apply loop both rely on it, so neither can do
+            // it. A failure ends the node, also on a full disk: the core has replaced its log already, and cannot go
+            // back.
             snapshot.Publish();
         }
 
@@ -276,7 +285,9 @@ internal sealed partial class CoreLoop
         }
     }
 
-    /// <summary>Leadership is published by the apply loop, when the state has everything that was committed before.</summary>
+    /// <summary>
+    /// Leadership is published by the apply loop, when the state has everything that was committed before.
+    /// </summary>
     private async ValueTask PublishLeadershipAsync(CancellationToken stopping)
     {
         var now = new Leadership(_core.Role is LeaderRole { IsReady: true }, _core.Term);
@@ -324,8 +335,8 @@ internal sealed partial class CoreLoop
     }
 
     /// <summary>
-    /// The time stays when the leader is gone: clients that accept stale answers see how old they are. A leader that steps down was in contact
-    /// with itself until now.
+    /// The time stays when the leader is gone: clients that accept stale answers see how old they are. A leader that
+    /// steps down was in contact with itself until now.
     /// </summary>
     private void NoteContact(RaftView before)
     {

@@ -35,7 +35,8 @@ internal sealed partial class DurableIndexLoop(DurableIndexFile mark, TimeProvid
         }
         catch (StorageException failure)
         {
-            // The old durable index stays in the file. It is lower than the real one, which is safe. If the disk has failed, the log's next write ends the process.
+            // The old durable index stays in the file. It is lower than the real one, which is safe. If the disk has
+            // failed, the log's next write ends the process.
             LogMarkFailed(logger, failure.Message);
         }
     }

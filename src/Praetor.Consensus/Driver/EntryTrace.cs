@@ -3,8 +3,9 @@ using Praetor.Foundation.Diagnostics;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// When the entry of a traced request was accepted, durable, committed and applied on the leader. The loops note it, each time from one thread; the
-/// request's own code makes spans of it at the end, since a span belongs to the flow of the code that began it.
+/// When the entry of a traced request was accepted, durable, committed and applied on the leader. The loops note it,
+/// each time from one thread; the request's own code makes spans of it at the end, since a span belongs to the flow of
+/// the code that began it.
 /// </summary>
 internal sealed class EntryTrace(TimeProvider time)
 {
@@ -23,8 +24,8 @@ internal sealed class EntryTrace(TimeProvider time)
     public void Applied() => Note(ref _applied);
 
     /// <summary>
-    /// Adds the spans to the current request. The first two begin together: the leader writes an entry to its disk while the followers do. The first
-    /// is missing if a majority had the entry before the leader's disk did.
+    /// Adds the spans to the current request. The first two begin together: the leader writes an entry to its disk
+    /// while the followers do. The first is missing if a majority had the entry before the leader's disk did.
     /// </summary>
     public void Report()
     {

@@ -5,9 +5,11 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// Gives a server's data another configuration, when the group has lost its majority for good. Everything in the log is taken for
-/// committed, and a snapshot of it with the new configuration replaces the log. A log with the configuration appended would not do:
-/// the logs of the servers that are left may end at different entries, and two entries of one index and term must be the same.
+/// Gives a server's data another configuration, when the group has lost its majority for good. Everything in the log is
+/// taken for committed, and a snapshot of it with the new configuration replaces the log. A log with the configuration
+/// appended would not do:
+/// the logs of the servers that are left may end at different entries, and two entries of one index and term must be
+/// the same.
 /// </summary>
 internal static class GroupRecovery
 {

@@ -16,13 +16,14 @@ public enum GroupStatus
     LeadershipLost,
 
     /// <summary>
-    /// Another change is not committed yet, or a transfer is under way or has not succeeded in time. Nothing has changed; try again.
+    /// Another change is not committed yet, or a transfer is under way or has not succeeded in time. Nothing has
+    /// changed; try again.
     /// </summary>
     Busy,
 
     /// <summary>
-    /// The request is invalid: the configuration would not change, no voter would be left, the target of a transfer is no other
-    /// voter, or the server that is to found a group has a log already.
+    /// The request is invalid: the configuration would not change, no voter would be left, the target of a transfer is
+    /// no other voter, or the server that is to found a group has a log already.
     /// </summary>
     Refused,
 

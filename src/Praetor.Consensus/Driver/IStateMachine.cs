@@ -3,14 +3,15 @@ using Praetor.Consensus.Log;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// The replicated state machine that committed entries are applied to. Called by the apply loop only, one call at a time, from its own thread; entries come in the
-/// order of their indexes, each once in the life of the process, and only after they are committed.
+/// The replicated state machine that committed entries are applied to. Called by the apply loop only, one call at a
+/// time, from its own thread; entries come in the order of their indexes, each once in the life of the process, and
+/// only after they are committed.
 /// </summary>
 public interface IStateMachine
 {
     /// <summary>
-    /// Applies a command. It must be a function of the state and the entry alone: no clock, randomness or ids. Barriers,
-    /// no-ops and configurations are not handed over.
+    /// Applies a command. It must be a function of the state and the entry alone: no clock, randomness or ids.
+    /// Barriers, no-ops and configurations are not handed over.
     /// </summary>
     /// <returns>The answer to the caller that proposed the entry on this server; null if there is none.</returns>
     /// <remarks>An exception here ends the process: the states of the servers would diverge.</remarks>
@@ -24,8 +25,8 @@ public interface IStateMachine
     void BatchApplied(LogIndex applied);
 
     /// <summary>
-    /// Captures the state at the last applied entry, immutably. Must be quick: the apply loop waits for it. Later entries are
-    /// applied while the captured state is written.
+    /// Captures the state at the last applied entry, immutably. Must be quick: the apply loop waits for it. Later
+    /// entries are applied while the captured state is written.
     /// </summary>
     ISnapshotSource Snapshot();
 
@@ -35,7 +36,10 @@ public interface IStateMachine
     void Restore(Stream state, LogIndex index);
 }
 
-/// <summary>What a state machine answers to a command. Each machine derives its own closed set of answers; Raft only hands them to the proposer.</summary>
+/// <summary>
+/// What a state machine answers to a command. Each machine derives its own closed set of answers; Raft only hands them
+/// to the proposer.
+/// </summary>
 public abstract record ApplyResult;
 
 /// <summary>The state machine's state at one index. Disposed when it has been written, or writing it failed.</summary>

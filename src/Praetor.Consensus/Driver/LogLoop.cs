@@ -8,7 +8,8 @@ namespace Praetor.Consensus.Driver;
 
 /// <summary>
 /// The one writer of the log: takes all writes that have queued up while the last sync ran, and pays one sync for them
-/// together. Owns a thread, which the syncs block. While the disk is full it waits for space: to the core that is a stalled disk.
+/// together. Owns a thread, which the syncs block. While the disk is full it waits for space: to the core that is a
+/// stalled disk.
 /// </summary>
 internal sealed partial class LogLoop(
     SegmentedLog log,
@@ -18,8 +19,8 @@ internal sealed partial class LogLoop(
     ILogger logger
 )
 {
-    // The core makes one write of each of its batches. When the disk is this far behind, the core waits for it; it stops
-    // taking requests long before that.
+    // The core makes one write of each of its batches. When the disk is this far behind, the core waits for it; it
+    // stops taking requests long before that.
     internal const int WritesMax = 256;
 
     private static readonly TimeSpan SpacePause = TimeSpan.FromSeconds(1);

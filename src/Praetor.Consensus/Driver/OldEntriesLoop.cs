@@ -4,7 +4,9 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>Reads entries that a follower lacks and the core no longer holds in memory. Owns a thread, which the disk blocks.</summary>
+/// <summary>
+/// Reads entries that a follower lacks and the core no longer holds in memory. Owns a thread, which the disk blocks.
+/// </summary>
 internal sealed class OldEntriesLoop(SegmentedLog log, CoreInbox inbox, int bytesMax)
 {
     // One for each follower, and some that a retry has doubled.
@@ -14,7 +16,9 @@ internal sealed class OldEntriesLoop(SegmentedLog log, CoreInbox inbox, int byte
         new BoundedChannelOptions(ReadsMax) { SingleReader = true, SingleWriter = true }
     );
 
-    /// <summary>Never waits. When there are too many, the core is answered that there is nothing, and asks again.</summary>
+    /// <summary>
+    /// Never waits. When there are too many, the core is answered that there is nothing, and asks again.
+    /// </summary>
     public void Read(LogRead read)
     {
         if (!_reads.Writer.TryWrite(read))

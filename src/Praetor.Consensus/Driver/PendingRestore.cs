@@ -2,7 +2,9 @@ using Praetor.Consensus.Core;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>A pending snapshot restore. Its caller finishes the snapshot file once the core has chosen the index.</summary>
+/// <summary>
+/// A pending snapshot restore. Its caller finishes the snapshot file once the core has chosen the index.
+/// </summary>
 internal sealed record PendingRestore(LogIndex After) : RestoreRequest(After), IPendingEntry
 {
     private readonly PendingGroupRequest _caller = new();

@@ -27,7 +27,9 @@ public enum ProposeStatus
 }
 
 /// <summary>How a proposal ended, and where.</summary>
-/// <param name="Status">What happened; the other two mean something for <see cref="ProposeStatus.Applied"/> only.</param>
+/// <param name="Status">
+/// What happened; the other two mean something for <see cref="ProposeStatus.Applied"/> only.
+/// </param>
 /// <param name="Index">The entry's index.</param>
 /// <param name="Response">What the state machine answered.</param>
 public readonly record struct ProposeOutcome(ProposeStatus Status, LogIndex Index, ApplyResult? Response)
@@ -38,7 +40,9 @@ public readonly record struct ProposeOutcome(ProposeStatus Status, LogIndex Inde
 /// <summary>How a leadership check (ReadIndex, Consul's VerifyLeader) ended.</summary>
 public enum ReadStatus
 {
-    /// <summary>This server led after the question was asked, and its state is at least as new as the index given.</summary>
+    /// <summary>
+    /// This server led after the question was asked, and its state is at least as new as the index given.
+    /// </summary>
     Confirmed,
 
     /// <summary>This server does not lead.</summary>

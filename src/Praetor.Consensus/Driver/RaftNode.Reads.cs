@@ -20,13 +20,13 @@ public sealed partial class RaftNode
     }
 
     /// <summary>
-    /// Waits until this follower has applied the index that <see cref="ReadIndexAsync"/> returned on its leader: a read that began before
-    /// the leader was asked is then linearizable here too.
+    /// Waits until this follower has applied the index that <see cref="ReadIndexAsync"/> returned on its leader: a read
+    /// that began before the leader was asked is then linearizable here too.
     /// </summary>
     /// <param name="index">The read index.</param>
     /// <param name="term">
-    /// The leader's term, which the entry at a read index always has. The index alone is not enough: a former leader that restored a snapshot
-    /// which the others never received has higher indexes than they, and another state.
+    /// The leader's term, which the entry at a read index always has. The index alone is not enough: a former leader
+    /// that restored a snapshot which the others never received has higher indexes than they, and another state.
     /// </param>
     /// <param name="cancellationToken">Ends the wait, which has no limit of its own.</param>
     /// <returns>False if the node is stopping.</returns>

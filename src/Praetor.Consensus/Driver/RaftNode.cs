@@ -50,15 +50,15 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public LogIndex Applied => Started(_apply).Applied;
 
     /// <summary>
-    /// Whether this server leads and its state holds everything that was committed before it did: only then are its reads
-    /// as new as the group's. Allocates nothing.
+    /// Whether this server leads and its state holds everything that was committed before it did: only then are its
+    /// reads as new as the group's. Allocates nothing.
     /// </summary>
     public bool ServesNewest =>
         Started(_core).View is { IsReadyLeader: true, Term: var term } && Started(_apply).LedTerm == term;
 
     /// <summary>
-    /// Whether the state is at least as new as before the last start. Until a leader says how much of the log is committed, the state is only
-    /// the snapshot, which may be days old. Once true it stays so, and allocates nothing.
+    /// Whether the state is at least as new as before the last start. Until a leader says how much of the log is
+    /// committed, the state is only the snapshot, which may be days old. Once true it stays so, and allocates nothing.
     /// </summary>
     public bool HasCaughtUp
     {
@@ -79,8 +79,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     }
 
     /// <summary>
-    /// How old this server's state may be: the time since it last heard from the leader, or since it fell behind if that is longer. Zero on the
-    /// leader, and before the first contact with a leader. Allocates nothing.
+    /// How old this server's state may be: the time since it last heard from the leader, or since it fell behind if
+    /// that is longer. Zero on the leader, and before the first contact with a leader. Allocates nothing.
     /// </summary>
     public TimeSpan StateAge =>
         Started(_core) is { View.IsLeader: false, KeptUpAt: { } at }
@@ -158,12 +158,17 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         _metrics.Observe(this, new OldestEntry(_disk.Log, seams.Time));
     }
 
-    /// <summary>The entries that follow the restored snapshot; the last ones may never be committed. Only before <see cref="RunAsync"/>.</summary>
+    /// <summary>
+    /// The entries that follow the restored snapshot; the last ones may never be committed. Only before
+    /// <see cref="RunAsync"/>.
+    /// </summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public IEnumerable<LogEntry> UnappliedEntries() =>
         Started(_disk).BatchesAfterSnapshot().SelectMany(static batch => batch);
 
-    /// <summary>Reads a range of entries from the disk. Null unless all are among <see cref="RaftView.Stored"/>.</summary>
+    /// <summary>
+    /// Reads a range of entries from the disk. Null unless all are among <see cref="RaftView.Stored"/>.
+    /// </summary>
     /// <exception cref="StorageException">The disk fails, or an entry is damaged.</exception>
     public uint? ChecksumOf((LogIndex First, LogIndex Last) range) =>
         View.Stored is var stored && stored.First <= range.First && range.Last <= stored.Last
@@ -248,8 +253,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         ProposeAsync(default, LogEntryType.Barrier, cancellationToken);
 
     /// <summary>
-    /// Serves a connection that another server has opened for Raft, after the type byte. Completes when it has ended; the caller
-    /// closes the stream.
+    /// Serves a connection that another server has opened for Raft, after the type byte. Completes when it has ended;
+    /// the caller closes the stream.
     /// </summary>
     /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="WireFormatException">The other server sent something that is not Raft.</exception>
@@ -257,8 +262,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         new IncomingConnection(connection, Started(_codec), Started(_receiver)).ServeAsync(cancellationToken);
 
     /// <summary>
-    /// Bootstraps a group. Each of its servers must be given the same configuration, with the servers in the same order. Refused if this
-    /// server has a log already.
+    /// Bootstraps a group. Each of its servers must be given the same configuration, with the servers in the same
+    /// order. Refused if this server has a log already.
     /// </summary>
     public ValueTask<GroupStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
     {
@@ -267,8 +272,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     }
 
     /// <summary>
-    /// Adds a server, or gives one that is in the group another suffrage or address: promotes and demotes. One change at a time;
-    /// completes when the new configuration is committed.
+    /// Adds a server, or gives one that is in the group another suffrage or address: promotes and demotes. One change
+    /// at a time; completes when the new configuration is committed.
     /// </summary>
     public ValueTask<GroupStatus> PutServerAsync(RaftServer server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Put(server), cancellationToken);
@@ -283,7 +288,10 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// <summary>Takes the heartbeat interval, the election timeout and the lease of other options.</summary>
     public void UseTimes(RaftOptions times) => _inbox.AddInternal(new RaftInput.TimesChanged(CoreOptions(times)));
 
-    /// <summary>Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no longer leads.</summary>
+    /// <summary>
+    /// Hands the leadership to a voter; null for the voter with the most up-to-date log. Completes when this server no
+    /// longer leads.
+    /// </summary>
     public ValueTask<GroupStatus> TransferLeadershipAsync(ServerId? target, CancellationToken cancellationToken)
     {
         var request = new PendingTransfer(target);
@@ -294,11 +302,15 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public ValueTask<SnapshotMeta> TakeSnapshotAsync(CancellationToken cancellationToken) =>
         Started(_snapshots).TakeAsync(cancellationToken);
 
-    /// <summary>Opens the state of a snapshot that this node has taken; it may have been deleted if newer ones were taken since.</summary>
+    /// <summary>
+    /// Opens the state of a snapshot that this node has taken; it may have been deleted if newer ones were taken since.
+    /// </summary>
     /// <exception cref="StorageException">It was deleted, or the disk fails.</exception>
     public Stream OpenSnapshot(SnapshotMeta snapshot) => Started(_disk).Snapshots.Open(snapshot);
 
-    /// <summary>Closes the files and releases the lock of the directory. Call it after <see cref="RunAsync"/> has ended.</summary>
+    /// <summary>
+    /// Closes the files and releases the lock of the directory. Call it after <see cref="RunAsync"/> has ended.
+    /// </summary>
     public ValueTask DisposeAsync()
     {
         _disk?.Dispose();
@@ -339,8 +351,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     }
 
     /// <summary>
-    /// A server alone that was started with another ID than before would wait for a leader for ever, so it is refused. In a larger
-    /// group, or after this server was removed from one, the leader adds it again; that is only reported.
+    /// A server alone that was started with another ID than before would wait for a leader for ever, so it is refused.
+    /// In a larger group, or after this server was removed from one, the leader adds it again; that is only reported.
     /// </summary>
     private void CheckOwnId(ILogger logger, ServerConfiguration group)
     {

@@ -20,13 +20,20 @@ public sealed record RaftOptions
     /// <summary>How often a leader sends a heartbeat to each follower.</summary>
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>A follower that has not heard from a leader for a random time between this and twice this asks for votes.</summary>
+    /// <summary>
+    /// A follower that has not heard from a leader for a random time between this and twice this asks for votes.
+    /// </summary>
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>A leader steps down when a majority has not answered it for this long. Below the election timeout.</summary>
+    /// <summary>
+    /// A leader steps down when a majority has not answered it for this long. Below the election timeout.
+    /// </summary>
     public TimeSpan LeaderLease { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>When the disk has not completed a write for this long, it is logged, and the leader of a group of several steps down.</summary>
+    /// <summary>
+    /// When the disk has not completed a write for this long, it is logged, and the leader of a group of several steps
+    /// down.
+    /// </summary>
     public TimeSpan DiskStallMax { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>How often the need for a snapshot is looked at.</summary>
@@ -41,12 +48,16 @@ public sealed record RaftOptions
     /// <summary>How many snapshots are kept on disk.</summary>
     public int SnapshotsRetained { get; init; } = 2;
 
-    /// <summary>No entry is larger. Consul's largest commands are some MiB; 64 leave room and bound what one can cost.</summary>
+    /// <summary>
+    /// No entry is larger. Consul's largest commands are some MiB; 64 leave room and bound what one can cost.
+    /// </summary>
     public int EntryBytesMax { get; init; } = 64 << 20;
 
     /// <summary>A new log segment is begun when the last has reached this size.</summary>
     public int SegmentBytes { get; init; } = 16 << 20;
 
-    /// <summary>Whether the newest committed entries stay in memory. If not, a follower that lags is served from the disk.</summary>
+    /// <summary>
+    /// Whether the newest committed entries stay in memory. If not, a follower that lags is served from the disk.
+    /// </summary>
     public bool CachesLog { get; init; } = true;
 }

@@ -9,7 +9,9 @@ namespace Praetor.Consensus.Driver;
 /// <summary>The disk, clock, network and other dependencies of a node.</summary>
 public sealed record RaftSeams
 {
-    /// <summary>Where log, term, vote and snapshots live. A <see cref="MemoryDisk"/> for a node that persists nothing.</summary>
+    /// <summary>
+    /// Where log, term, vote and snapshots live. A <see cref="MemoryDisk"/> for a node that persists nothing.
+    /// </summary>
     public required IDisk Disk { get; init; }
 
     public required IStateMachine Machine { get; init; }
@@ -26,7 +28,9 @@ public sealed record RaftSeams
     /// <summary>Null: the other servers of the group cannot be reached.</summary>
     public IRaftDialer? Dialer { get; init; }
 
-    /// <summary>Null: nothing is known of the other servers but the group's configuration, and all of them support pre-vote.</summary>
+    /// <summary>
+    /// Null: nothing is known of the other servers but the group's configuration, and all of them support pre-vote.
+    /// </summary>
     public IRaftPeers? Peers { get; init; }
 
     /// <summary>Null: nothing is measured.</summary>

@@ -19,10 +19,15 @@ public sealed record RaftView
 
     public required RaftRole Role { get; init; }
 
-    /// <summary>The leader this server follows or is; null if it is unknown. The address is from the configuration.</summary>
+    /// <summary>
+    /// The leader this server follows or is; null if it is unknown. The address is from the configuration.
+    /// </summary>
     public required RaftServer? Leader { get; init; }
 
-    /// <summary>Whether this server leads, has committed an entry of its own term and holds its lease: only then is its state the newest.</summary>
+    /// <summary>
+    /// Whether this server leads, has committed an entry of its own term and holds its lease: only then is its state
+    /// the newest.
+    /// </summary>
     public required bool IsReadyLeader { get; init; }
 
     public required LogIndex Commit { get; init; }
@@ -50,7 +55,9 @@ public sealed record RaftView
 
     public required LogIndex ConfigurationIndex { get; init; }
 
-    /// <summary>The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.</summary>
+    /// <summary>
+    /// The committed entry that the leader's log contradicts, as it does after a split brain; zero if there is none.
+    /// </summary>
     public LogIndex ContradictedIndex { get; init; }
 
     public bool IsLeader => Role == RaftRole.Leader;

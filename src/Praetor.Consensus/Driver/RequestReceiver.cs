@@ -30,9 +30,9 @@ internal sealed class RequestReceiver(
     }
 
     /// <remarks>
-    /// A snapshot that covers nothing new is read and dropped, without touching the disk: a server that came back at the address of
-    /// another may get one that was meant for that. The core decides again, with what was committed until then. A snapshot of a server
-    /// that cannot be the leader ends the connection, before it costs space on disk.
+    /// A snapshot that covers nothing new is read and dropped, without touching the disk: a server that came back at
+    /// the address of another may get one that was meant for that. The core decides again, with what was committed
+    /// until then. A snapshot of a server that cannot be the leader ends the connection, before it costs space on disk.
     /// </remarks>
     /// <exception cref="IOException">The sender cannot be the leader, or the snapshot could not be stored.</exception>
     public async ValueTask ReceiveSnapshotAsync(
@@ -66,15 +66,16 @@ internal sealed class RequestReceiver(
             await connection.CopyAsync(writer.State, head.Size, cancellationToken);
             await writer.StageAsync();
 
-            // The writer deletes a snapshot that was not adopted, so it must outlast the core's decision. The connection's reply cannot say when
-            // that is: it is cancelled when the connection ends.
+            // The writer deletes a snapshot that was not adopted, so it must outlast the core's decision. The
+            // connection's reply cannot say when that is: it is cancelled when the connection ends.
             var decision = new PendingReply(reply.Rpc);
             await inbox.AddMessageAsync(received with { Snapshot = writer, ReplyTo = decision }, cancellationToken);
             reply.Reply(await decision.WaitAsync(inbox.Closed));
         }
         catch (StorageException failure)
         {
-            // Nothing that this server has acknowledged is lost. The leader sees the connection end, and sends the snapshot again.
+            // Nothing that this server has acknowledged is lost. The leader sees the connection end, and sends the
+            // snapshot again.
             throw new IOException($"The leader's snapshot could not be stored: {failure.Message}", failure);
         }
     }

@@ -3,7 +3,9 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>A request with a caller who waits for it. Each of its ends may be reported more than once; the first counts.</summary>
+/// <summary>
+/// A request with a caller who waits for it. Each of its ends may be reported more than once; the first counts.
+/// </summary>
 internal interface IPendingRequest
 {
     /// <summary>The core has ended it without an entry in the log.</summary>
@@ -74,7 +76,9 @@ internal sealed record PendingRead : ReadRequest, IPendingRequest
         );
 }
 
-/// <summary>A change of the group's servers with its caller, which is answered when the new configuration is applied.</summary>
+/// <summary>
+/// A change of the group's servers with its caller, which is answered when the new configuration is applied.
+/// </summary>
 internal sealed record PendingChange(MembershipChange Change) : MembershipRequest(Change), IPendingEntry
 {
     private readonly PendingGroupRequest _caller = new();

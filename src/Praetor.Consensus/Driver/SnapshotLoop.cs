@@ -22,7 +22,8 @@ internal sealed partial class SnapshotLoop(
     ILogger logger
 )
 {
-    // The policy counts entries, and its defaults would let 13 GB of large ones stay on disk. With this average they allow 512 MiB twice.
+    // The policy counts entries, and its defaults would let 13 GB of large ones stay on disk. With this average they
+    // allow 512 MiB twice.
     private const long EntryBytesUsualMax = 32 * 1024;
 
     // Null checks whether a snapshot is due. Callers wait for room; a check that finds the inbox full is dropped.
@@ -44,8 +45,9 @@ internal sealed partial class SnapshotLoop(
     );
 
     /// <summary>
-    /// Whether the entries since the last snapshot are enough for followers that lag, however few they are. They are longer than that snapshot,
-    /// so a follower that is faster than the writes can install one before the entries behind it are removed.
+    /// Whether the entries since the last snapshot are enough for followers that lag, however few they are. They are
+    /// longer than that snapshot, so a follower that is faster than the writes can install one before the entries
+    /// behind it are removed.
     /// </summary>
     private bool IsLogLong =>
         apply.AppliedBytes - _appliedBytesAtLast
@@ -58,14 +60,18 @@ internal sealed partial class SnapshotLoop(
         _requests.Writer.TryWrite(null);
     }
 
-    /// <summary>Has a snapshot taken whatever the policy says, unless one is being written. From any thread; does not wait.</summary>
+    /// <summary>
+    /// Has a snapshot taken whatever the policy says, unless one is being written. From any thread; does not wait.
+    /// </summary>
     public void TakeSoon()
     {
         _isDue = true;
         _requests.Writer.TryWrite(null);
     }
 
-    /// <summary>Takes a snapshot now; completes when it is durable. If nothing was applied since the last, that one is given.</summary>
+    /// <summary>
+    /// Takes a snapshot now; completes when it is durable. If nothing was applied since the last, that one is given.
+    /// </summary>
     public async ValueTask<SnapshotMeta> TakeAsync(CancellationToken cancellationToken)
     {
         var request = new TaskCompletionSource<SnapshotMeta>(TaskCreationOptions.RunContinuationsAsynchronously);

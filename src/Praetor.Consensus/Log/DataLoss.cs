@@ -4,9 +4,10 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// What this server has acknowledged and can no longer read. It does not start then. Only if it is the single server of its group,
-/// its operator can accept the loss by creating a file, which is deleted with the first start that succeeds. A member of a larger
-/// group must not vote with a shortened log: it could elect a leader that lacks committed entries, which the other servers then delete.
+/// What this server has acknowledged and can no longer read. It does not start then. Only if it is the single server of
+/// its group, its operator can accept the loss by creating a file, which is deleted with the first start that succeeds.
+/// A member of a larger group must not vote with a shortened log: it could elect a leader that lacks committed entries,
+/// which the other servers then delete.
 /// </summary>
 /// <param name="What">What is missing, and how we know.</param>
 /// <param name="Cut">Where the log must be cut to go on without it; null if it ends there already.</param>
@@ -16,8 +17,8 @@ internal sealed record DataLoss(string What, CutTail? Cut)
     public const string AcceptanceFile = "accept-data-loss";
 
     /// <summary>
-    /// Compares what recovery found with what must be there. The newest snapshot covers everything up to its index, however
-    /// damaged the log is there; behind it the log must have no gap, up to the index that was durable.
+    /// Compares what recovery found with what must be there. The newest snapshot covers everything up to its index,
+    /// however damaged the log is there; behind it the log must have no gap, up to the index that was durable.
     /// </summary>
     /// <param name="segments">What can be read.</param>
     /// <param name="snapshot">The newest whole snapshot.</param>
@@ -53,8 +54,12 @@ internal sealed record DataLoss(string What, CutTail? Cut)
             : null;
     }
 
-    /// <summary>Whether the operator can accept the loss: no other server of the group can have what is lost here.</summary>
-    /// <param name="group">The newest configuration that is known; empty if none is, and then there may be other servers.</param>
+    /// <summary>
+    /// Whether the operator can accept the loss: no other server of the group can have what is lost here.
+    /// </summary>
+    /// <param name="group">
+    /// The newest configuration that is known; empty if none is, and then there may be other servers.
+    /// </param>
     public static bool IsAcceptable(ServerConfiguration group) => group.Servers.Count == 1;
 
     /// <summary>The refusal to start, with the way out.</summary>
@@ -67,7 +72,8 @@ internal sealed record DataLoss(string What, CutTail? Cut)
                 : $"The cluster has {group.Servers.Count} servers, and the others may still have this data";
         var advice = IsAcceptable(group)
             ? $"To start without the lost data, create the file {path}/{AcceptanceFile} and start again"
-            // With its old ID the server would be a voter before it has the data, and could elect a leader that lacks committed entries.
+            // With its old ID the server would be a voter before it has the data, and could elect a leader that lacks
+            // committed entries.
             : $"{others}: start the other servers first. "
                 + $"Then delete the directory {path} of this server and the file node-id beside it, "
                 + "and start this server without the bootstrap option. "

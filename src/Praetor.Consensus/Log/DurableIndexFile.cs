@@ -15,8 +15,9 @@ namespace Praetor.Consensus.Log;
 /// once a second, so that writes to the log never wait for the mark.
 /// </para>
 /// <para>
-/// The file may say too little, never too much. So it is written after the entries are durable, and it is deleted, durably,
-/// before a truncation removes entries up to its index. Its content is synced before it gets its name, the name is not:
+/// The file may say too little, never too much. So it is written after the entries are durable, and it is deleted,
+/// durably, before a truncation removes entries up to its index. Its content is synced before it gets its name, the
+/// name is not:
 /// a power failure may bring the mark before it back, which is true as well.
 /// </para>
 /// </remarks>
@@ -36,7 +37,9 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
 
-    /// <summary>The index in the file; null where there is none, or a damaged one, which proves nothing. Once, at start.</summary>
+    /// <summary>
+    /// The index in the file; null where there is none, or a damaged one, which proves nothing. Once, at start.
+    /// </summary>
     public LogIndex? Read()
     {
         if (!disk.FileExists(_path))

@@ -5,8 +5,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// Term and vote on disk: a file that is replaced whole, so that a crash leaves the old or the new pair and never a mix.
-/// Magic "PRAETTRM", term (u64), length of the vote (i32, -1 for none), its UTF-8 bytes, CRC-32C of all before.
+/// Term and vote on disk: a file that is replaced whole, so that a crash leaves the old or the new pair and never a
+/// mix. Magic "PRAETTRM", term (u64), length of the vote (i32, -1 for none), its UTF-8 bytes, CRC-32C of all before.
 /// </summary>
 internal static class HardStateFile
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Consensus.Log;
 
-/// <summary>What an entry is for. The numbers are HashiCorp Raft's, as the wire and Consul's log store carry them.</summary>
+/// <summary>
+/// What an entry is for. The numbers are HashiCorp Raft's, as the wire and Consul's log store carry them.
+/// </summary>
 public enum LogEntryType : byte
 {
     /// <summary>For the state machine.</summary>

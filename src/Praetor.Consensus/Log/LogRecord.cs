@@ -21,8 +21,8 @@ namespace Praetor.Consensus.Log;
 /// </code>
 /// </summary>
 /// <remarks>
-/// <c>synced</c> distinguishes a torn tail from a corrupt middle: where a later record proves that damaged bytes were durable before
-/// it was written, the damage is no torn write, and acknowledged entries are lost.
+/// <c>synced</c> distinguishes a torn tail from a corrupt middle: where a later record proves that damaged bytes were
+/// durable before it was written, the damage is no torn write, and acknowledged entries are lost.
 /// </remarks>
 internal static class LogRecord
 {
@@ -52,7 +52,9 @@ internal static class LogRecord
     }
 
     /// <summary>Reads the record at the start of some bytes.</summary>
-    /// <returns>The entry, or null if the bytes do not begin with a whole, good record that was written at this place.</returns>
+    /// <returns>
+    /// The entry, or null if the bytes do not begin with a whole, good record that was written at this place.
+    /// </returns>
     public static LogEntry? TryRead(ReadOnlySpan<byte> bytes, RecordPlace place, out int size, out long synced)
     {
         (size, synced) = (0, 0);
@@ -92,9 +94,9 @@ internal static class LogRecord
 }
 
 /// <summary>
-/// Where a record is: the salt of its segment, a random number that no client learns, and its offset there. Both are part
-/// of the record's checksum. Values are stored as they come, and a value may hold the bytes of a log record, forged or
-/// copied from this very file: with the place in the checksum, recovery can never take them for a record.
+/// Where a record is: the salt of its segment, a random number that no client learns, and its offset there. Both are
+/// part of the record's checksum. Values are stored as they come, and a value may hold the bytes of a log record,
+/// forged or copied from this very file: with the place in the checksum, recovery can never take them for a record.
 /// </summary>
 /// <param name="Salt">Zero in segments of the format's first version, whose checksums are not bound to a place.</param>
 /// <param name="Offset">In bytes from the start of the segment.</param>

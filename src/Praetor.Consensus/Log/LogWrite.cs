@@ -23,11 +23,14 @@ internal abstract record LogOperation
     internal sealed record Append(LogEntry Entry) : LogOperation;
 
     /// <summary>
-    /// Removes this entry and all after it: a new leader has others in their place. The term is that of the entry before.
+    /// Removes this entry and all after it: a new leader has others in their place. The term is that of the entry
+    /// before.
     /// </summary>
     internal sealed record TruncateFrom(LogIndex Index, Term PreviousTerm) : LogOperation;
 
-    /// <summary>A snapshot covers everything up to here: these entries may be deleted, whole segments at a time.</summary>
+    /// <summary>
+    /// A snapshot covers everything up to here: these entries may be deleted, whole segments at a time.
+    /// </summary>
     internal sealed record CompactTo(LogIndex Index) : LogOperation;
 
     /// <summary>A snapshot replaces the whole log; the next entry follows it.</summary>

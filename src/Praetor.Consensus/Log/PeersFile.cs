@@ -4,8 +4,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// <c>peers.json</c>, with which an operator names the servers of a group that has lost its majority, as for Consul; and
-/// <c>peers.info</c> beside it, which explains that.
+/// <c>peers.json</c>, with which an operator names the servers of a group that has lost its majority, as for Consul;
+/// and <c>peers.info</c> beside it, which explains that.
 /// </summary>
 internal static class PeersFile
 {
@@ -87,7 +87,9 @@ internal static class PeersFile
         disk.SyncDirectory(folder);
     }
 
-    /// <summary>Writes the explanation, unless it is there. Does without it where the disk is full: it must not prevent a start.</summary>
+    /// <summary>
+    /// Writes the explanation, unless it is there. Does without it where the disk is full: it must not prevent a start.
+    /// </summary>
     public static void WriteInfo(IDisk disk, string folder)
     {
         var path = $"{folder}/{InfoName}";

@@ -25,7 +25,9 @@ internal sealed class RaftDisk : IDisposable
     /// <summary>The snapshot to restore the state from; null without one.</summary>
     public required SnapshotMeta? NewestSnapshot { get; init; }
 
-    /// <summary>The rest of an unfinished write, which was cut from the end of the log; null when the log was whole.</summary>
+    /// <summary>
+    /// The rest of an unfinished write, which was cut from the end of the log; null when the log was whole.
+    /// </summary>
     public CutTail? Torn { get; init; }
 
     /// <summary>Damaged files and strays that were skipped, since nothing in them is needed.</summary>
@@ -35,18 +37,24 @@ internal sealed class RaftDisk : IDisposable
     public string? AcceptedLoss { get; init; }
 
     /// <remarks>
-    /// 1. A folder with Consul's store is refused: we do not read it, and must not vote against the votes that it recorded.
-    /// 2. The newest whole snapshot, the segments, the term and the durable index are read. Nothing is changed yet, but for a log behind a
-    ///    restore that the snapshot has replaced (<see cref="StateRestoration"/>): it is reset.
-    /// 3. If something is lost that was durable, the server does not start, unless it is alone and its operator has accepted that.
+    /// 1. A folder with Consul's store is refused: we do not read it, and must not vote against the votes that it
+    ///    recorded.
+    /// 2. The newest whole snapshot, the segments, the term and the durable index are read. Nothing is changed yet, but
+    ///    for a log behind a restore that the snapshot has replaced (<see cref="StateRestoration"/>): it is reset.
+    /// 3. If something is lost that was durable, the server does not start, unless it is alone and its operator has
+    ///    accepted that.
     /// 4. The rest of an unfinished write is cut from the log.
-    /// 5. A log that ends before the newest snapshot, or contradicts it (a crash came between the two), is replaced by an empty
-    ///    segment behind the snapshot. On the first start an empty segment begins the log, before anything else is written.
+    /// 5. A log that ends before the newest snapshot, or contradicts it (a crash came between the two), is replaced by
+    ///    an empty segment behind the snapshot. On the first start an empty segment begins the log, before anything
+    ///    else is written.
     /// 6. A server that has never acknowledged anything bootstraps its group, if its options say so: term 1, and the
-    ///    configuration as entry 1. A crash during that leaves a term without entries, and the next start does it again.
+    ///    configuration as entry 1. A crash during that leaves a term without entries, and the next start does it
+    ///    again.
     /// 7. What was read counts as durable from here on; the loop of the durable index saves that.
     /// </remarks>
-    /// <exception cref="StorageException">The disk fails, is locked, holds a Consul raft.db, or has lost data.</exception>
+    /// <exception cref="StorageException">
+    /// The disk fails, is locked, holds a Consul raft.db, or has lost data.
+    /// </exception>
     public static async ValueTask<RaftDisk> OpenAsync(IDisk disk, RaftDiskOptions options)
     {
         var folder = options.Folder;

@@ -11,9 +11,13 @@ internal sealed record RaftDiskOptions
 
     public required int SnapshotsRetained { get; init; }
 
-    /// <summary>Random and not zero, for the segments that this process begins; see <see cref="RecordPlace"/>.</summary>
+    /// <summary>
+    /// Random and not zero, for the segments that this process begins; see <see cref="RecordPlace"/>.
+    /// </summary>
     public required uint Salt { get; init; }
 
-    /// <summary>The configuration to bootstrap a group with, if this server has never acknowledged anything; or null.</summary>
+    /// <summary>
+    /// The configuration to bootstrap a group with, if this server has never acknowledged anything; or null.
+    /// </summary>
     public ServerConfiguration? BootstrapConfiguration { get; init; }
 }

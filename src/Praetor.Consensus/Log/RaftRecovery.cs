@@ -65,7 +65,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             tail = TailOf(segments, snapshot);
         }
 
-        // Also term 0 of a new server: its leader's snapshot may be stored before the core writes a term (regression: raft seed 86).
+        // Also term 0 of a new server: its leader's snapshot may be stored before the core writes a term (regression:
+        // raft seed 86).
         if (state is null)
         {
             state = new HardState(tail.LastTerm, null);
@@ -94,7 +95,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <summary>
-    /// Whether the log continues a restore that the snapshot has replaced: a crash came before the log was reset. Zero is the term of a damaged head.
+    /// Whether the log continues a restore that the snapshot has replaced: a crash came before the log was reset. Zero
+    /// is the term of a damaged head.
     /// </summary>
     private static bool IsBehindLostRestore(RecoveredSegments segments, SnapshotMark snapshot) =>
         segments.Segments.Exists(segment =>
@@ -114,7 +116,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             return damage is null ? loss : loss with { What = $"{loss.What}; {damage}" };
         }
 
-        // The first start begins an empty segment before it writes anything else, and a log is never without one after that.
+        // The first start begins an empty segment before it writes anything else, and a log is never without one after
+        // that.
         var hasTermOrSnapshot = HardStateFile.Exists(disk, _folder) || snapshot.Index > default(LogIndex);
         if (segments.Segments.Count == 0 && hasTermOrSnapshot)
         {
@@ -128,7 +131,9 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             : null;
     }
 
-    /// <summary>The group as peers.json lists it, or else as the newest configuration that can be read has it.</summary>
+    /// <summary>
+    /// The group as peers.json lists it, or else as the newest configuration that can be read has it.
+    /// </summary>
     private ServerConfiguration GroupOf(RecoveredSegments segments, SnapshotMark snapshot) =>
         PeersFile.Read(disk, _folder)
         ?? (
@@ -144,7 +149,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             throw loss.ToException(disk, _folder, group);
         }
 
-        // Before the cut: a crash in between must find either the loss again, or a log that is as short as it should be.
+        // Before the cut: a crash in between must find either the loss again, or a log that is as short as it should
+        // be.
         _mark.FallBackTo(default);
         if (loss.Cut is { } cut)
         {
@@ -155,8 +161,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <remarks>
-    /// A process that was killed between its write and its sync left bytes and names that can be read and are not on disk.
-    /// From here on they count as durable, so they are made so (regression: disk seed 6).
+    /// A process that was killed between its write and its sync left bytes and names that can be read and are not on
+    /// disk. From here on they count as durable, so they are made so (regression: disk seed 6).
     /// </remarks>
     private async ValueTask MakeDurableAsync(RecoveredSegments segments)
     {
@@ -214,8 +220,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <remarks>
-    /// The durable index is only noted here. Its own loop saves it (see <see cref="DurableIndexFile"/>): the old one is true as well, and a
-    /// server whose disk is full must be able to start.
+    /// The durable index is only noted here. Its own loop saves it (see <see cref="DurableIndexFile"/>): the old one is
+    /// true as well, and a server whose disk is full must be able to start.
     /// </remarks>
     private void Finish(LogIndex last)
     {

@@ -3,7 +3,9 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Log;
 
-/// <summary>A checksum of consecutive entries as they are on the disk. It is equal on all servers that have these entries.</summary>
+/// <summary>
+/// A checksum of consecutive entries as they are on the disk. It is equal on all servers that have these entries.
+/// </summary>
 internal static class RangeChecksum
 {
     private const int ReadBytesMax = 1 << 20;

@@ -8,7 +8,9 @@ namespace Praetor.Consensus.Log;
 /// <param name="Bytes">How many bytes the segment has from the offset on, without the zeros of reserved space.</param>
 internal sealed record CutTail(string Path, long Offset, long Bytes);
 
-/// <summary>Entries that were durable, lie between others, and cannot be read. Harmless where a snapshot covers them.</summary>
+/// <summary>
+/// Entries that were durable, lie between others, and cannot be read. Harmless where a snapshot covers them.
+/// </summary>
 /// <param name="First">The first of them.</param>
 /// <param name="Last">The last of them; the one before <paramref name="First"/> where all entries can be read.</param>
 /// <param name="Cut">Where the log must be cut to go on without them and all that follow.</param>
@@ -36,7 +38,9 @@ internal sealed record RecoveredSegments
     /// <summary>Configuration entries of the run, still encoded.</summary>
     public List<LogEntry> Configurations { get; } = [];
 
-    /// <summary>The newest configuration entry that can be read, also where it lies before a gap; null if there is none.</summary>
+    /// <summary>
+    /// The newest configuration entry that can be read, also where it lies before a gap; null if there is none.
+    /// </summary>
     public LogEntry? NewestConfiguration { get; set; }
 
     /// <summary>The damaged end of a segment that is not the last, until the next one shows what is missing.</summary>
@@ -49,13 +53,15 @@ internal sealed record RecoveredSegments
     public CutTail? Torn { get; set; }
 }
 
-/// <summary>Reads the whole log at start, without changing it, and decides what is damaged and what a crash left unfinished.</summary>
+/// <summary>
+/// Reads the whole log at start, without changing it, and decides what is damaged and what a crash left unfinished.
+/// </summary>
 /// <remarks>
 /// 1. A segment is begun only when the one before is durable to its end. So damage in any but the last is a gap.
-/// 2. In the last segment, damage is a gap if a later record says that these bytes were durable when it was written. All
-///    else is the rest of a write that was never acknowledged.
-/// 3. Later records are found by searching behind the damage, since a damaged head does not say where the next one is. No
-///    value can pass for a record there: see <see cref="RecordPlace"/>. Segments without a salt are not searched.
+/// 2. In the last segment, damage is a gap if a later record says that these bytes were durable when it was written.
+///    All else is the rest of a write that was never acknowledged.
+/// 3. Later records are found by searching behind the damage, since a damaged head does not say where the next one is.
+///    No value can pass for a record there: see <see cref="RecordPlace"/>. Segments without a salt are not searched.
 /// </remarks>
 internal static class SegmentRecovery
 {
@@ -76,7 +82,9 @@ internal static class SegmentRecovery
         return found;
     }
 
-    /// <summary>Cuts the log, durably. From the newest file back, so that a crash in between leaves a log without gaps.</summary>
+    /// <summary>
+    /// Cuts the log, durably. From the newest file back, so that a crash in between leaves a log without gaps.
+    /// </summary>
     public static async ValueTask CutAsync(IDisk disk, string folder, CutTail cut)
     {
         foreach (var name in disk.List(folder).Where(name => LogSegment.FirstIndexOf(name) is not null).Reverse())
@@ -211,7 +219,9 @@ internal sealed class SegmentReader(
         found.Configurations.Clear();
     }
 
-    /// <summary>Whether a later record proves that what is at an offset was durable before that record was written.</summary>
+    /// <summary>
+    /// Whether a later record proves that what is at an offset was durable before that record was written.
+    /// </summary>
     private bool WasDurable(int offset) => RecordsBehind(offset).Any(record => record.Synced > offset);
 
     private IEnumerable<(int Offset, LogIndex Index, long Synced)> RecordsBehind(int offset)

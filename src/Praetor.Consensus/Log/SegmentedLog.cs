@@ -14,7 +14,8 @@ internal sealed class SegmentedLog : IDisposable
     private const int BufferBytes = 256 << 10;
     private const int BufferKeptBytesMax = 8 << 20;
 
-    // Space is reserved in parts of a segment, 256 KiB by default. Not after a large write, whose time goes into its bytes anyway.
+    // Space is reserved in parts of a segment, 256 KiB by default. Not after a large write, whose time goes into its
+    // bytes anyway.
     private const int ReservationsPerSegment = 64;
     private const int SmallWriteMax = 64 << 10;
 
@@ -70,8 +71,12 @@ internal sealed class SegmentedLog : IDisposable
     /// <summary>Where the segments of a Raft folder are.</summary>
     public static string FolderOf(string folder) => $"{folder}/log";
 
-    /// <summary>Performs writes in their order. Completes when all of them are durable, by one sync if they only append.</summary>
-    /// <exception cref="StorageException">The disk failed: the log must not be used any more, and the process ends.</exception>
+    /// <summary>
+    /// Performs writes in their order. Completes when all of them are durable, by one sync if they only append.
+    /// </summary>
+    /// <exception cref="StorageException">
+    /// The disk failed: the log must not be used any more, and the process ends.
+    /// </exception>
     public async ValueTask WriteAsync(IReadOnlyList<LogWrite> writes)
     {
         HardState? state = null;
@@ -82,7 +87,8 @@ internal sealed class SegmentedLog : IDisposable
 
         if (state is not null)
         {
-            // Before the entries: a vote is never sent before it is on disk, and no entry may be from a term above ours.
+            // Before the entries: a vote is never sent before it is on disk, and no entry may be from a term above
+            // ours.
             await WaitForSpaceAsync(() => HardStateFile.WriteAsync(_disk, _folder, state));
         }
 
@@ -97,7 +103,9 @@ internal sealed class SegmentedLog : IDisposable
         await SyncAsync();
     }
 
-    /// <summary>Reads durable entries, from an index up to another, within a bound of bytes (but at least one entry).</summary>
+    /// <summary>
+    /// Reads durable entries, from an index up to another, within a bound of bytes (but at least one entry).
+    /// </summary>
     /// <returns>Null if the first of them is no longer in the log.</returns>
     public List<LogEntry>? Read(LogIndex from, LogIndex lastMax, int bytesMax)
     {
@@ -221,7 +229,9 @@ internal sealed class SegmentedLog : IDisposable
         _buffer.ResetWrittenCount();
     }
 
-    /// <summary>Never beyond the size at which the next segment is begun: only the last segment may end with zeros.</summary>
+    /// <summary>
+    /// Never beyond the size at which the next segment is begun: only the last segment may end with zeros.
+    /// </summary>
     private void ReserveSpace(IDiskFile active)
     {
         if (_buffer.WrittenCount <= SmallWriteMax)
@@ -252,8 +262,8 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <summary>
-    /// Repeats a write that found no space. Unlike a failed sync, after which the kernel may have dropped what it could not write, a refused
-    /// write has changed nothing that was promised.
+    /// Repeats a write that found no space. Unlike a failed sync, after which the kernel may have dropped what it could
+    /// not write, a refused write has changed nothing that was promised.
     /// </summary>
     private async ValueTask WaitForSpaceAsync(Func<ValueTask> write)
     {
@@ -272,8 +282,8 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <remarks>
-    /// From the newest file back: wherever a crash stops it, what is left is a log without gaps. The first segment stays, if only
-    /// with its head: recovery takes a log without any segment for lost.
+    /// From the newest file back: wherever a crash stops it, what is left is a log without gaps. The first segment
+    /// stays, if only with its head: recovery takes a log without any segment for lost.
     /// </remarks>
     private async ValueTask TruncateFromAsync(LogIndex index)
     {
@@ -301,7 +311,8 @@ internal sealed class SegmentedLog : IDisposable
             gone++;
         }
 
-        // Unpublish the segments before their files are deleted. If a crash brings some back, they are only older than needed.
+        // Unpublish the segments before their files are deleted. If a crash brings some back, they are only older than
+        // needed.
         _segments = segments[gone..];
         foreach (var segment in segments.AsSpan(0, gone))
         {
@@ -316,8 +327,8 @@ internal sealed class SegmentedLog : IDisposable
 
     /// <summary>Replaces all entries by an empty segment behind a snapshot.</summary>
     /// <remarks>
-    /// The new segment is durable before the old ones are deleted. After a crash in between, recovery finds old entries that the
-    /// snapshot covers, and skips them, or does this again.
+    /// The new segment is durable before the old ones are deleted. After a crash in between, recovery finds old entries
+    /// that the snapshot covers, and skips them, or does this again.
     /// </remarks>
     private async ValueTask ResetAsync(LogIndex snapshot, Term term)
     {
@@ -344,7 +355,9 @@ internal sealed class SegmentedLog : IDisposable
         CompactTo(snapshot);
     }
 
-    /// <summary>The log begins at or behind the snapshot's end, so the new segment is not the last until the old one is gone.</summary>
+    /// <summary>
+    /// The log begins at or behind the snapshot's end, so the new segment is not the last until the old one is gone.
+    /// </summary>
     private async ValueTask ReplaceOnlySegmentAsync(LogSegment old, LogIndex first)
     {
         var segment = new LogSegment(LogSegment.PathFor(SegmentFolder, first), first, _lastTerm, _salt);

@@ -5,15 +5,16 @@ using System.Runtime.Intrinsics.X86;
 namespace Praetor.Consensus.Snapshots;
 
 /// <summary>
-/// CRC-64 with the ECMA polynomial, reflected, as Go's hash/crc64 computes it (also known as CRC-64/XZ). The framework's
-/// Crc64 is the unreflected one.
+/// CRC-64 with the ECMA polynomial, reflected, as Go's hash/crc64 computes it (also known as CRC-64/XZ). The
+/// framework's Crc64 is the unreflected one.
 /// </summary>
 internal sealed class Crc64
 {
     private const ulong Polynomial = 0xC96C5795D7870F42;
     private const int BlockBytes = 16;
 
-    // The first is that of a byte; each further one is for a byte that one more follows. Eight bytes are so taken at once.
+    // The first is that of a byte; each further one is for a byte that one more follows. Eight bytes are so taken at
+    // once.
     private static readonly ulong[][] Tables = MakeTables();
 
     // x^191 and x^127 modulo the polynomial: they move the two halves of a block of 16 bytes on to the next block.
@@ -30,8 +31,8 @@ internal sealed class Crc64
         AppendByTables(Pclmulqdq.IsSupported && bytes.Length >= 2 * BlockBytes ? Fold(bytes) : bytes);
 
     /// <summary>
-    /// Appends all whole blocks by reducing them to one with the same checksum, and returns the other bytes. See Gopal et al., "Fast CRC
-    /// Computation for Generic Polynomials Using PCLMULQDQ Instruction".
+    /// Appends all whole blocks by reducing them to one with the same checksum, and returns the other bytes. See Gopal
+    /// et al., "Fast CRC Computation for Generic Polynomials Using PCLMULQDQ Instruction".
     /// </summary>
     private ReadOnlySpan<byte> Fold(ReadOnlySpan<byte> bytes)
     {

@@ -10,7 +10,9 @@ using Praetor.Foundation.Archives;
 
 namespace Praetor.Consensus.Snapshots;
 
-/// <summary>What a snapshot says of itself: meta.json, in an archive and on disk, as HashiCorp Raft writes it.</summary>
+/// <summary>
+/// What a snapshot says of itself: meta.json, in an archive and on disk, as HashiCorp Raft writes it.
+/// </summary>
 public sealed record SnapshotMeta
 {
     // The log continues behind a restored archive, and followers refuse a snapshot above 2^62.

@@ -34,8 +34,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     }
 
     /// <summary>
-    /// The newest snapshot that is whole; null if there is none. Reads its state once against its checksum. Damaged ones are
-    /// no longer listed, and are deleted when a newer snapshot is complete. Once, at start.
+    /// The newest snapshot that is whole; null if there is none. Reads its state once against its checksum. Damaged
+    /// ones are no longer listed, and are deleted when a newer snapshot is complete. Once, at start.
     /// </summary>
     /// <param name="skipped">Receives what else lies in the folder, with the reason.</param>
     /// <exception cref="StorageException">The disk fails.</exception>
@@ -81,7 +81,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
                 .ThenByDescending(meta => meta.Id, StringComparer.Ordinal),
         ];
 
-    /// <summary>Begins a snapshot; nothing of it is seen by others until <see cref="SnapshotWriter.Publish"/>.</summary>
+    /// <summary>
+    /// Begins a snapshot; nothing of it is seen by others until <see cref="SnapshotWriter.Publish"/>.
+    /// </summary>
     public SnapshotWriter Create(SnapshotMark mark, DateTimeOffset now)
     {
         var id = SnapshotMeta.NewId(mark, now);
@@ -114,7 +116,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
         disk.DeleteDirectory(unfinished);
     }
 
-    /// <summary>Deletes damaged snapshots, what is older than those to keep, and a restore that the newest contradicts.</summary>
+    /// <summary>
+    /// Deletes damaged snapshots, what is older than those to keep, and a restore that the newest contradicts.
+    /// </summary>
     public void Prune()
     {
         lock (_pruning)
@@ -194,7 +198,9 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     }
 }
 
-/// <summary>A snapshot being written: first the state, through <see cref="State"/>, then <see cref="CompleteAsync"/>.</summary>
+/// <summary>
+/// A snapshot being written: first the state, through <see cref="State"/>, then <see cref="CompleteAsync"/>.
+/// </summary>
 internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
 {
     private readonly IDisk _disk;
@@ -223,7 +229,10 @@ internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
         return new StateReadStream(_disk.OpenRead($"{_temporary}/state.bin"));
     }
 
-    /// <summary>For a snapshot of this server's own state: makes it durable and gives it its name, then deletes those that are too old.</summary>
+    /// <summary>
+    /// For a snapshot of this server's own state: makes it durable and gives it its name, then deletes those that are
+    /// too old.
+    /// </summary>
     public async ValueTask<SnapshotMeta> CompleteAsync()
     {
         var meta = await StageAsync();

@@ -1,11 +1,14 @@
 namespace Praetor.Consensus.Transport;
 
-/// <summary>Opens connections to other servers of the group. Implemented by the executable, which knows ports and TLS.</summary>
+/// <summary>
+/// Opens connections to other servers of the group. Implemented by the executable, which knows ports and TLS.
+/// </summary>
 public interface IRaftDialer
 {
     /// <summary>
-    /// Opens a connection on which the first Raft message can be written at once: the type byte that the server port expects was
-    /// sent, and a TLS handshake is done. The caller owns the stream. Reads and writes may run at the same time.
+    /// Opens a connection on which the first Raft message can be written at once: the type byte that the server port
+    /// expects was sent, and a TLS handshake is done. The caller owns the stream. Reads and writes may run at the same
+    /// time.
     /// </summary>
     /// <param name="address">Host and port, from the group's configuration.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>

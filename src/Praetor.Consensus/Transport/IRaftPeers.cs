@@ -1,11 +1,16 @@
 namespace Praetor.Consensus.Transport;
 
-/// <summary>What gossip knows of the other servers of the group. Implemented by the executable; called by the core's loop, so it must not wait.</summary>
+/// <summary>
+/// What gossip knows of the other servers of the group. Implemented by the executable; called by the core's loop, so it
+/// must not wait.
+/// </summary>
 public interface IRaftPeers
 {
     /// <summary>What is known of a server; null if gossip does not know it.</summary>
     /// <param name="server">Its ID, which several members may claim.</param>
-    /// <param name="address">Its address in the group's configuration, or null. A living member there counts before all others.</param>
+    /// <param name="address">
+    /// Its address in the group's configuration, or null. A living member there counts before all others.
+    /// </param>
     RaftPeer? Find(ServerId server, string? address);
 }
 

@@ -16,12 +16,15 @@ internal interface IRequestTarget
     ValueTask ReceiveAsync(RaftMessage request, CancellationToken cancellationToken);
 
     /// <summary>
-    /// The server that last sent entries or heartbeats on the connection has closed it. A reset does not count, because a firewall can send one
-    /// while the leader is running.
+    /// The server that last sent entries or heartbeats on the connection has closed it. A reset does not count, because
+    /// a firewall can send one while the leader is running.
     /// </summary>
     void LeaderDisconnected(ServerId leader, Term term);
 
-    /// <summary>Reads a snapshot's bytes from the connection and hands it to the core when it is durable. Completes with the reply.</summary>
+    /// <summary>
+    /// Reads a snapshot's bytes from the connection and hands it to the core when it is durable. Completes with the
+    /// reply.
+    /// </summary>
     ValueTask ReceiveSnapshotAsync(
         SnapshotHead head,
         RaftStreamReader connection,
@@ -31,8 +34,8 @@ internal interface IRequestTarget
 }
 
 /// <summary>
-/// A connection that another server has opened to this one. Requests are handed on as they come, without waiting for the reply to
-/// the one before; replies are written in the order of the requests.
+/// A connection that another server has opened to this one. Requests are handed on as they come, without waiting for
+/// the reply to the one before; replies are written in the order of the requests.
 /// </summary>
 internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IRequestTarget target)
 {

@@ -5,12 +5,13 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Finds out whether the leader's process has ended, after it closed its connections to this server. If it has, this server need not
-/// wait for the election timeout. If only the connection broke, the leader may still rely on this server not voting for another.
+/// Finds out whether the leader's process has ended, after it closed its connections to this server. If it has, this
+/// server need not wait for the election timeout. If only the connection broke, the leader may still rely on this
+/// server not voting for another.
 /// </summary>
 /// <remarks>
-/// A refused connection alone is no proof, because a firewall refuses connections too. So the probe runs only after an orderly close (a TCP FIN),
-/// which comes from the leader's host. A firewall breaks a connection with a reset.
+/// A refused connection alone is no proof, because a firewall refuses connections too. So the probe runs only after an
+/// orderly close (a TCP FIN), which comes from the leader's host. A firewall breaks a connection with a reset.
 /// </remarks>
 internal sealed partial class LeaderProbe(
     IRaftDialer dialer,
@@ -19,8 +20,9 @@ internal sealed partial class LeaderProbe(
     ILogger logger
 )
 {
-    // A process that is killed closes its connections one after another: its listener may still take new ones for a moment, and
-    // closes them too. On an overloaded machine that takes long, and missing it would cost the group an election timeout.
+    // A process that is killed closes its connections one after another: its listener may still take new ones for a
+    // moment, and closes them too. On an overloaded machine that takes long, and missing it would cost the group an
+    // election timeout.
     private const int AttemptsMax = 200;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan OpenMin = TimeSpan.FromMilliseconds(250);

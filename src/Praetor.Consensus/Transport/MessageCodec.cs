@@ -8,8 +8,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// The core's messages as HashiCorp Raft's, protocol version 3, and back. Those have fewer fields than ours: what a reply lacks
-/// (the round of a heartbeat, the index that now matches) is taken from the request that it answers.
+/// The core's messages as HashiCorp Raft's, protocol version 3, and back. Those have fewer fields than ours: what a
+/// reply lacks (the round of a heartbeat, the index that now matches) is taken from the request that it answers.
 /// </summary>
 internal sealed class MessageCodec(ServerId self, string address)
 {
@@ -66,12 +66,17 @@ internal sealed class MessageCodec(ServerId self, string address)
             output
         );
 
-    /// <summary>Reads a request of another server; for <see cref="RaftRpc.InstallSnapshot"/> there is <see cref="ReadSnapshotHead"/>.</summary>
+    /// <summary>
+    /// Reads a request of another server; for <see cref="RaftRpc.InstallSnapshot"/> there is
+    /// <see cref="ReadSnapshotHead"/>.
+    /// </summary>
     /// <param name="rpc">The byte before the request.</param>
     /// <param name="frame">The request.</param>
     /// <param name="group">For senders that give their address only.</param>
     /// <param name="term">Our term, which a request without one is meant for.</param>
-    /// <exception cref="WireFormatException">The bytes are not such a request, or its entries do not follow each other.</exception>
+    /// <exception cref="WireFormatException">
+    /// The bytes are not such a request, or its entries do not follow each other.
+    /// </exception>
     public RaftMessage ReadRequest(RaftRpc rpc, ReadOnlySpan<byte> frame, ServerConfiguration group, Term term)
     {
         switch (rpc)
@@ -277,8 +282,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                 PrevLogEntry = append.Previous.Value,
                 PrevLogTerm = append.PreviousTerm.Value,
                 Entries = append.Entries,
-                // A follower of HashiCorp Raft commits up to this index whatever its log has there, also entries of a deposed leader that
-                // come after those of this message.
+                // A follower of HashiCorp Raft commits up to this index whatever its log has there, also entries of a
+                // deposed leader that come after those of this message.
                 LeaderCommitIndex = LogIndex.Min(append.LeaderCommit, append.Last).Value,
             }
         );
@@ -344,8 +349,8 @@ internal sealed class MessageCodec(ServerId self, string address)
     }
 
     /// <summary>
-    /// The sender's ID. Old versions give their address only: then the group's configuration has the ID, and while it does not
-    /// have that server, the address is used instead.
+    /// The sender's ID. Old versions give their address only: then the group's configuration has the ID, and while it
+    /// does not have that server, the address is used instead.
     /// </summary>
     private static ServerId Sender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration group)
     {

@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Finds where msgpack values end: HashiCorp Raft sends them back to back, without a length before them. Only heads are looked
-/// at, so the cost does not grow with the size of the data.
+/// Finds where msgpack values end: HashiCorp Raft sends them back to back, without a length before them. Only heads are
+/// looked at, so the cost does not grow with the size of the data.
 /// </summary>
 internal static class MsgPackFrame
 {

@@ -8,13 +8,13 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Sends requests to another server and reads its replies, over a connection that is opened when there is something to send, and
-/// opened again after it broke. What was under way then is lost: the core copes with that.
+/// Sends requests to another server and reads its replies, over a connection that is opened when there is something to
+/// send, and opened again after it broke. What was under way then is lost: the core copes with that.
 /// </summary>
 internal sealed partial class OutgoingConnection(OutgoingOptions options)
 {
-    // The core sends 16 batches ahead of their replies, and a heartbeat for each round of reads. More than this wait only when the other
-    // server does not answer: then they are dropped.
+    // The core sends 16 batches ahead of their replies, and a heartbeat for each round of reads. More than this wait
+    // only when the other server does not answer: then they are dropped.
     private const int WaitingMax = 64;
 
     // What is written at once. Larger messages are written in pieces, so that a slow link shows progress.
@@ -27,7 +27,8 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         new BoundedChannelOptions(WaitingMax) { SingleReader = true, SingleWriter = true }
     );
 
-    // Connections that ended since the last reply. Only a reply counts: a server that refuses this one may accept the connection and close it.
+    // Connections that ended since the last reply. Only a reply counts: a server that refuses this one may accept the
+    // connection and close it.
     private int _failures;
 
     // Whether the log has said since the last reply that another server answers at the address.
@@ -35,7 +36,9 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
 
     private ulong _respondedTerm;
 
-    /// <summary>The term of the last request that the other server has answered on the open connection; zero if there is none.</summary>
+    /// <summary>
+    /// The term of the last request that the other server has answered on the open connection; zero if there is none.
+    /// </summary>
     public Term RespondedTerm => new(Volatile.Read(ref _respondedTerm));
 
     /// <summary>Sends a request, unless too many wait already. Called by the core's loop.</summary>
@@ -72,8 +75,8 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     }
 
     /// <summary>
-    /// Drops what waits. A candidate learns that this server gives no vote: when two servers of three campaign at once and the third
-    /// is down, they try again soon instead of waiting for it.
+    /// Drops what waits. A candidate learns that this server gives no vote: when two servers of three campaign at once
+    /// and the third is down, they try again soon instead of waiting for it.
     /// </summary>
     private async ValueTask DropWaitingAsync(CancellationToken stopping)
     {
@@ -144,8 +147,8 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         var output = new ArrayBufferWriter<byte>(BufferBytesMin);
         while (await _waiting.Reader.WaitToReadAsync(ending) && await sent.WaitToWriteAsync(ending))
         {
-            // Everything that waits goes out with one write. No wait for room in here: only replies make room, and requests that are
-            // still in the buffer get none.
+            // Everything that waits goes out with one write. No wait for room in here: only replies make room, and
+            // requests that are still in the buffer get none.
             while (
                 output.WrittenCount < PieceBytes && _waiting.Reader.TryPeek(out var request) && sent.TryWrite(request)
             )

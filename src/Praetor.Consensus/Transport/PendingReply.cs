@@ -4,7 +4,9 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Consensus.Transport;
 
-/// <summary>The reply that an <see cref="IncomingConnection"/> owes for one request. The core's loop gives it.</summary>
+/// <summary>
+/// The reply that an <see cref="IncomingConnection"/> owes for one request. The core's loop gives it.
+/// </summary>
 internal sealed class PendingReply(RaftRpc rpc) : IReplyAddress
 {
     private readonly TaskCompletionSource<RaftMessage> _completion = new(

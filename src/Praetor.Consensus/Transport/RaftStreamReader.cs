@@ -2,12 +2,15 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Consensus.Transport;
 
-/// <summary>Reads HashiCorp Raft's messages from a connection, through a buffer that grows with the largest message.</summary>
+/// <summary>
+/// Reads HashiCorp Raft's messages from a connection, through a buffer that grows with the largest message.
+/// </summary>
 internal sealed class RaftStreamReader(Stream stream)
 {
     private const int BufferBytesMin = 64 << 10;
 
-    // 64 entries of 512 KiB, as Consul's leaders chunk them, or one of the largest that a log takes, with room for the heads.
+    // 64 entries of 512 KiB, as Consul's leaders chunk them, or one of the largest that a log takes, with room for the
+    // heads.
     private const long FrameBytesMax = 80 << 20;
 
     private byte[] _buffer = new byte[BufferBytesMin];
@@ -88,8 +91,8 @@ internal sealed class RaftStreamReader(Stream stream)
 
         if (_end == _buffer.Length)
         {
-            // Doubled only when it is full of one message: memory is reserved for what has arrived, not for the length that the other
-            // side has announced.
+            // Doubled only when it is full of one message: memory is reserved for what has arrived, not for the length
+            // that the other side has announced.
             var target = _start > _buffer.Length / 2 ? _buffer : new byte[2 * _buffer.Length];
             _buffer.AsSpan(_start, _end - _start).CopyTo(target);
             (_buffer, _start, _end) = (target, 0, _end - _start);

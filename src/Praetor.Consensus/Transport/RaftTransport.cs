@@ -6,9 +6,10 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Carries the core's requests to the other servers of the group, and snapshots. Entries have their own connection, because they must
-/// not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the core's loop and never wait.
-/// Each link, snapshot and probe has a thread of its own, so that requests which fill the thread pool cannot cost the leader its lease.
+/// Carries the core's requests to the other servers of the group, and snapshots. Entries have their own connection,
+/// because they must not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the
+/// core's loop and never wait. Each link, snapshot and probe has a thread of its own, so that requests which fill the
+/// thread pool cannot cost the leader its lease.
 /// </summary>
 internal sealed class RaftTransport(TransportOptions options)
 {
@@ -41,7 +42,9 @@ internal sealed class RaftTransport(TransportOptions options)
         }
     }
 
-    /// <summary>Sends the newest snapshot to a server, beside everything else. Its end comes back as an input of the core.</summary>
+    /// <summary>
+    /// Sends the newest snapshot to a server, beside everything else. Its end comes back as an input of the core.
+    /// </summary>
     public void SendSnapshot(SnapshotSend send, ServerConfiguration group) =>
         Start(stopping => options.Snapshots.SendAsync(send, AddressOf(send.Peer, group), group, stopping));
 
@@ -67,7 +70,9 @@ internal sealed class RaftTransport(TransportOptions options)
         }
     }
 
-    /// <summary>Runs the connections until stopping. An unexpected exception in one of them ends them all, and is thrown.</summary>
+    /// <summary>
+    /// Runs the connections until stopping. An unexpected exception in one of them ends them all, and is thrown.
+    /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(stopping);
@@ -112,8 +117,8 @@ internal sealed class RaftTransport(TransportOptions options)
         _jobs.Writer.TryWrite(job);
 
     /// <summary>
-    /// Gossip learns first that a server came back at another address. Of a server that it takes for failed it keeps the old one, which the
-    /// group may have replaced since.
+    /// Gossip learns first that a server came back at another address. Of a server that it takes for failed it keeps
+    /// the old one, which the group may have replaced since.
     /// </summary>
     private string? AddressOf(ServerId server, ServerConfiguration group)
     {
@@ -124,7 +129,8 @@ internal sealed class RaftTransport(TransportOptions options)
     }
 
     /// <summary>
-    /// Whether a server can be asked for a pre-vote. If it cannot, it counts as granting it while gossip says that it is alive:
+    /// Whether a server can be asked for a pre-vote. If it cannot, it counts as granting it while gossip says that it
+    /// is alive:
     /// the election itself asks it.
     /// </summary>
     private bool IsPreVoteReply(RaftMessage.RequestVote fetch, ServerConfiguration group)
@@ -170,9 +176,10 @@ internal sealed class RaftTransport(TransportOptions options)
 
     /// <summary>The connections to one server.</summary>
     /// <remarks>
-    /// A follower starts an early election only after the leader has closed a connection without a reset (<see cref="LeaderProbe"/>). When a
-    /// process is killed, the kernel resets the connections that have unread replies, which under load may be both busy ones. So a leader also
-    /// keeps an idle connection. It carries heartbeats only until the follower has answered one in the current term.
+    /// A follower starts an early election only after the leader has closed a connection without a reset
+    /// (<see cref="LeaderProbe"/>). When a process is killed, the kernel resets the connections that have unread
+    /// replies, which under load may be both busy ones. So a leader also keeps an idle connection. It carries
+    /// heartbeats only until the follower has answered one in the current term.
     /// </remarks>
 #pragma warning disable CA1001 // _closed has no timer and no wait handle; it may be cancelled after the link has ended.
     private sealed class PeerLink(OutgoingOptions options)
@@ -229,7 +236,9 @@ internal sealed record TransportOptions
     /// <summary>Hands a reply to the core; waits while it has too much to do.</summary>
     public required Func<RaftMessage, CancellationToken, ValueTask> ReceiveAsync { get; init; }
 
-    /// <summary>Takes the pre-vote of a server that cannot be asked. Called by the core's loop; must not wait.</summary>
+    /// <summary>
+    /// Takes the pre-vote of a server that cannot be asked. Called by the core's loop; must not wait.
+    /// </summary>
     public required Action<RaftMessage> Granted { get; init; }
 
     public required ILoopThreads Threads { get; init; }

@@ -10,7 +10,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Consensus.Transport;
 
-/// <summary>Sends snapshots to followers, each over a connection of its own. The time without progress is bounded, not that of the whole.</summary>
+/// <summary>
+/// Sends snapshots to followers, each over a connection of its own. The time without progress is bounded, not that of
+/// the whole.
+/// </summary>
 internal sealed partial class SnapshotSender(
     SnapshotStore snapshots,
     IRaftDialer dialer,

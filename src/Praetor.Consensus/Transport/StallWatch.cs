@@ -4,8 +4,9 @@ using Praetor.Consensus.Core;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Gives up a connection on which requests wait for replies and nothing moves: no reply has come, and no piece of a large message
-/// was taken, for as long as Consul waits. The time is that without progress: a large message may take longer.
+/// Gives up a connection on which requests wait for replies and nothing moves: no reply has come, and no piece of a
+/// large message was taken, for as long as Consul waits. The time is that without progress: a large message may take
+/// longer.
 /// </summary>
 internal sealed class StallWatch : IDisposable
 {
@@ -38,7 +39,9 @@ internal sealed class StallWatch : IDisposable
 
     public void Dispose() => _timer.Dispose();
 
-    /// <summary>Measures the time and does not count its calls: after a stall of the thread pool they all come at once.</summary>
+    /// <summary>
+    /// Measures the time and does not count its calls: after a stall of the thread pool they all come at once.
+    /// </summary>
     private void CheckProgress()
     {
         var progress = Volatile.Read(ref _progress);

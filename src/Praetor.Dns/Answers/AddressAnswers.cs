@@ -5,8 +5,8 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// The A records of the most frequent answer, which differ only in their address. Planning and writing a <see cref="Record"/> for each
-/// took half the instructions of an answer with 50. Used again for the next answer.
+/// The A records of the most frequent answer, which differ only in their address. Planning and writing a
+/// <see cref="Record"/> for each took half the instructions of an answer with 50. Used again for the next answer.
 /// </summary>
 internal sealed class AddressAnswers
 {

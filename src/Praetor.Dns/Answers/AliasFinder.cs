@@ -5,9 +5,9 @@ using Praetor.Dns.Recursion;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// Finds the records of host names that stand in the catalog where an address should: those in our own zones here, others by way of
-/// the recursors. A resolver that gets only the alias does not come back for them: it takes the answer as complete.
-/// Serves one answer.
+/// Finds the records of host names that stand in the catalog where an address should: those in our own zones here,
+/// others by way of the recursors. A resolver that gets only the alias does not come back for them: it takes the answer
+/// as complete. Serves one answer.
 /// </summary>
 /// <param name="zones">Our zones.</param>
 /// <param name="finder">Asks servers for what is in them.</param>
@@ -22,10 +22,12 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     // Each is a lookup. An instance with a host of its own beyond these is answered with the name alone.
     private const int HostsMax = 16;
 
-    // Aliases that lead to further aliases, for the whole answer. Without this, sixteen instances that name each other cost 4,000 lookups.
+    // Aliases that lead to further aliases, for the whole answer. Without this, sixteen instances that name each other
+    // cost 4,000 lookups.
     private const int NestedHostsMax = 16;
 
-    // More addresses of one host are in no answer over UDP, and few clients try so many. Without EDNS Consul gives five.
+    // More addresses of one host are in no answer over UDP, and few clients try so many. Without EDNS Consul gives
+    // five.
     private readonly int _addressesMax = hasEdns ? 64 : 5;
 
     // The lookups of one answer run beside each other.
@@ -45,7 +47,9 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     ) => await AddHostsAsync(await finding, question.Zone, type, [name], cancellationToken);
 
-    /// <param name="path">The names that led here, in lower case: a host among them would lead round in a circle.</param>
+    /// <param name="path">
+    /// The names that led here, in lower case: a host among them would lead round in a circle.
+    /// </param>
     private async ValueTask<Found> AddHostsAsync(
         Found found,
         Zone zone,
@@ -130,7 +134,10 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         return Plan(question, host, type, found);
     }
 
-    /// <summary>Asks for IPv4 addresses, whatever the client asks for, as Consul does. For ANY all records of the answer are kept.</summary>
+    /// <summary>
+    /// Asks for IPv4 addresses, whatever the client asks for, as Consul does. For ANY all records of the answer are
+    /// kept.
+    /// </summary>
     private async ValueTask<IReadOnlyList<Record>> RecordsElsewhereAsync(
         byte[] host,
         bool wantsAll,

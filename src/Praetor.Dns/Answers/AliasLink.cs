@@ -4,8 +4,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// The link by which the aliases of one answer are looked up. It makes one call at a time, and none after the replies have become long: any service
-/// can name others as its addresses, and each lookup fetches a whole list of instances.
+/// The link by which the aliases of one answer are looked up. It makes one call at a time, and none after the replies
+/// have become long: any service can name others as its addresses, and each lookup fetches a whole list of instances.
 /// </summary>
 internal sealed class AliasLink(IServerLink link) : IServerLink
 {

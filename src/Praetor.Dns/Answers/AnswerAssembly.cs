@@ -8,8 +8,8 @@ namespace Praetor.Dns.Answers;
 /// 2. If that is too long: without the extras that belong to no record.
 /// 3. Else as many answers, from the first, as fit with their extras.
 /// 4. If none fits, without the authority.
-/// Where step 1 has cut an answer for 512 bytes, two or more records must also fit without compression, as in Consul: some forwarders
-/// write the names in full and keep the limit.
+/// Where step 1 has cut an answer for 512 bytes, two or more records must also fit without compression, as in Consul:
+/// some forwarders write the names in full and keep the limit.
 /// </remarks>
 internal sealed class AnswerAssembly(DnsSettings settings)
 {
@@ -196,7 +196,8 @@ internal sealed class AnswerAssembly(DnsSettings settings)
             return;
         }
 
-        // Family and source prefix are the client's. The scope says for whom the answer is good: 0 is everybody (RFC 7871 section 7.2.1).
+        // Family and source prefix are the client's. The scope says for whom the answer is good: 0 is everybody (RFC
+        // 7871 section 7.2.1).
         writer.UInt16((ushort)(4 + query.ClientSubnet.Length));
         writer.UInt16(ClientSubnetOption);
         writer.UInt16((ushort)query.ClientSubnet.Length);

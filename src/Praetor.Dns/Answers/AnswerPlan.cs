@@ -43,7 +43,8 @@ internal sealed class AnswerPlan
     public ReadOnlySpan<Record> Authority => CollectionsMarshal.AsSpan(_authority);
 
     /// <summary>
-    /// What the client will ask for next, in the order of the answers it belongs to: those without the answer are useless.
+    /// What the client will ask for next, in the order of the answers it belongs to: those without the answer are
+    /// useless.
     /// </summary>
     public ReadOnlySpan<(Record Record, int Answer)> Extras => CollectionsMarshal.AsSpan(_extras);
 

@@ -3,7 +3,9 @@ using Praetor.Dns.Questions;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Plans the records of a name that stands for a service, a node or an address. For one thread at a time.</summary>
+/// <summary>
+/// Plans the records of a name that stands for a service, a node or an address. For one thread at a time.
+/// </summary>
 internal sealed class CatalogAnswers(DnsSettings settings, Random random)
 {
     private readonly ServiceAnswers _services = new(settings, random);

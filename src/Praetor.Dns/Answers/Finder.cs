@@ -19,7 +19,9 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
 
     /// <summary>Looks it up. Where the server is in the process, this is complete when it returns.</summary>
     /// <param name="lookup">What the name refers to.</param>
-    /// <param name="client">The address of the client, for prepared queries; empty if no query of this name can use it.</param>
+    /// <param name="client">
+    /// The address of the client, for prepared queries; empty if no query of this name can use it.
+    /// </param>
     /// <param name="cancellationToken">Gives up.</param>
     public ValueTask<Found> FindAsync(Lookup lookup, string client, CancellationToken cancellationToken) =>
         lookup switch
@@ -110,7 +112,9 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             : new Found(ResponseCode.NameError);
     }
 
-    /// <summary>The same where the server is one of Consul's: all nodes are looked through, as its own agents do.</summary>
+    /// <summary>
+    /// The same where the server is one of Consul's: all nodes are looked through, as its own agents do.
+    /// </summary>
     private async ValueTask<Found> SearchOwnerAsync(AddressOwnerRequest request, CancellationToken cancellationToken)
     {
         var nodes = await link.CallAsync(
@@ -144,7 +148,8 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             cancellationToken
         );
 
-        // A reply from a Consul server also has the instances with such a tagged address, which a reverse lookup ignores.
+        // A reply from a Consul server also has the instances with such a tagged address, which a reverse lookup
+        // ignores.
         return
             services.Error is null
             && services.Value.ServiceNodes?.FirstOrDefault(it => it.ServiceAddress == request.Address) is { } service
@@ -208,7 +213,9 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         return isTooOld;
     }
 
-    /// <summary>A datacenter or a thing that is not there is a name that is not there; anything else is our failure.</summary>
+    /// <summary>
+    /// A datacenter or a thing that is not there is a name that is not there; anything else is our failure.
+    /// </summary>
     private static ResponseCode CodeOf(RpcError error) =>
         error.Kind == RpcErrorKind.NotFound
         || error.Text.Contains(WellKnownErrors.NoDatacenterPath, StringComparison.Ordinal)

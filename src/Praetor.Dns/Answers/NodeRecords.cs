@@ -32,7 +32,10 @@ internal sealed class NodeRecords
 
     public Addresses Addresses { get; }
 
-    /// <summary>Whether <see cref="Addresses"/> has another default than the registered one, which <see cref="Name"/> stands for.</summary>
+    /// <summary>
+    /// Whether <see cref="Addresses"/> has another default than the registered one, which <see cref="Name"/> stands
+    /// for.
+    /// </summary>
     public bool IsTranslated { get; }
 
     /// <summary>Its meta data, each as the data of a TXT record.</summary>

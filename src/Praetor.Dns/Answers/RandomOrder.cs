@@ -2,8 +2,14 @@ using System.Runtime.CompilerServices;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>The numbers below a count in random order: the shuffle of Fisher and Yates, as far as it is needed. For one thread at a time.</summary>
-/// <remarks>It has a linear congruential generator of its own (Knuth's MMIX), since a seeded <see cref="Random"/> costs as much as a record.</remarks>
+/// <summary>
+/// The numbers below a count in random order: the shuffle of Fisher and Yates, as far as it is needed. For one thread
+/// at a time.
+/// </summary>
+/// <remarks>
+/// It has a linear congruential generator of its own (Knuth's MMIX), since a seeded <see cref="Random"/> costs as much
+/// as a record.
+/// </remarks>
 internal sealed class RandomOrder(Random seeds)
 {
     private ulong _state = (ulong)seeds.NextInt64();

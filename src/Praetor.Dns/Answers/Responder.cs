@@ -11,10 +11,12 @@ namespace Praetor.Dns.Answers;
 /// answering thread and connection has its own.
 /// </summary>
 /// <remarks>
-/// 1. <see cref="Begin"/> reads the packet and asks the server. In process the server answers at once, and so does this. An
+/// 1. <see cref="Begin"/> reads the packet and asks the server. In process the server answers at once, and so does
+///    this. An
 /// answer that names a host in our own zones is written a second time, with the records of that host.
 /// 2. Otherwise <see cref="Finish"/> makes the answer when the server's is there, from the same packet.
-/// 3. Names outside of our zones, and addresses that nothing here has, are for the recursors, whose answer is passed on.
+/// 3. Names outside of our zones, and addresses that nothing here has, are for the recursors, whose answer is passed
+///    on.
 /// </remarks>
 internal sealed class Responder(
     Zones zones,
@@ -43,7 +45,10 @@ internal sealed class Responder(
     /// <summary>The zones it answers for, and how.</summary>
     public Zones Zones => zones;
 
-    /// <summary><see cref="Begin"/> and <see cref="Finish"/> in one, for a caller that can wait. Returns the answer's length; 0 where none is given.</summary>
+    /// <summary>
+    /// <see cref="Begin"/> and <see cref="Finish"/> in one, for a caller that can wait. Returns the answer's length; 0
+    /// where none is given.
+    /// </summary>
     public async ValueTask<int> AnswerAsync(
         ReadOnlyMemory<byte> packet,
         Transport transport,
@@ -233,8 +238,12 @@ internal sealed class Responder(
         return _assembly.Write(query, _plan, limits, answer);
     }
 
-    /// <summary>What has an address. Where nothing has, the name does not exist, unless recursors were asked and had no answer.</summary>
-    /// <remarks>A part of an address fails: for NXDOMAIN a resolver would not ask for the whole addresses below it (RFC 8020).</remarks>
+    /// <summary>
+    /// What has an address. Where nothing has, the name does not exist, unless recursors were asked and had no answer.
+    /// </summary>
+    /// <remarks>
+    /// A part of an address fails: for NXDOMAIN a resolver would not ask for the whole addresses below it (RFC 8020).
+    /// </remarks>
     private void AddOwner(Question question, in Found found)
     {
         var zone = question.Zone;
@@ -285,7 +294,9 @@ internal readonly struct Beginning
     /// <summary>Its length; 0 where none is given.</summary>
     public int Length { get; }
 
-    /// <summary>What is waited for, if it is not made. It is awaited once, by the caller that started the look-up.</summary>
+    /// <summary>
+    /// What is waited for, if it is not made. It is awaited once, by the caller that started the look-up.
+    /// </summary>
     public ValueTask<Found> Finding { get; }
 
     public static Beginning Answered(int length) => new(length, default, isAnswered: true);

@@ -5,8 +5,8 @@ using Praetor.Dns.Questions;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// Plans the answer about a service: its instances in random order, or in that of a prepared query, each once. No more are looked at than
-/// can be in the answer, and one that shows that there were more. For one thread at a time.
+/// Plans the answer about a service: its instances in random order, or in that of a prepared query, each once. No more
+/// are looked at than can be in the answer, and one that shows that there were more. For one thread at a time.
 /// </summary>
 internal sealed class ServiceAnswers(DnsSettings settings, Random random)
 {
@@ -110,7 +110,9 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         }
     }
 
-    /// <summary>Whether a question is answered by an address of that type. Consul gives any of them for TXT as well.</summary>
+    /// <summary>
+    /// Whether a question is answered by an address of that type. Consul gives any of them for TXT as well.
+    /// </summary>
     public static bool IsAddressFor(RecordType asked, RecordType type) =>
         asked == type || asked is RecordType.Any or RecordType.Txt;
 

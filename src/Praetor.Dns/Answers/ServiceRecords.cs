@@ -3,15 +3,17 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>What one version of a service's instances contributes to the answers of a zone. Shared by all threads.</summary>
+/// <summary>
+/// What one version of a service's instances contributes to the answers of a zone. Shared by all threads.
+/// </summary>
 internal sealed class ServiceRecords(InstanceRecords[] instances)
 {
     /// <summary>The caller must not change the array.</summary>
     public InstanceRecords[] Instances => instances;
 
     /// <summary>
-    /// The addresses for a question of type A in the usual case, where each instance has one of its own and an answer needs
-    /// no checks. Empty otherwise.
+    /// The addresses for a question of type A in the usual case, where each instance has one of its own and an answer
+    /// needs no checks. Empty otherwise.
     /// </summary>
     public uint[] DistinctAddresses => field ??= Collect();
 

@@ -5,7 +5,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Plans answers about a zone itself: who is in charge, and for how long a missing name stays missing.</summary>
+/// <summary>
+/// Plans answers about a zone itself: who is in charge, and for how long a missing name stays missing.
+/// </summary>
 internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Random random)
 {
     // As many as Consul names.
@@ -87,7 +89,9 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
         }
     }
 
-    /// <summary>Whether a name can be that of a host (RFC 1123 section 2.1); servers with other names cannot be reached.</summary>
+    /// <summary>
+    /// Whether a name can be that of a host (RFC 1123 section 2.1); servers with other names cannot be reached.
+    /// </summary>
     private static bool IsHostLabel(string name) =>
         name.Length is > 0 and <= DnsName.LabelLengthMax
         && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');

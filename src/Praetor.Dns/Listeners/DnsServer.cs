@@ -62,7 +62,9 @@ public sealed class DnsServer : IAsyncDisposable
     }
 
     /// <summary>Answers a message that did not arrive at its sockets. From any thread.</summary>
-    /// <returns>The answer; empty if the message is no question; null if the client has too many questions open.</returns>
+    /// <returns>
+    /// The answer; empty if the message is no question; null if the client has too many questions open.
+    /// </returns>
     public ValueTask<byte[]?> AnswerAsync(
         ReadOnlyMemory<byte> message,
         bool isTcp,
@@ -73,7 +75,9 @@ public sealed class DnsServer : IAsyncDisposable
     /// <summary>Makes the next answers use other settings. The listening addresses stay. From any thread.</summary>
     public void Apply(DnsSettings settings) => _responders.Apply(settings);
 
-    /// <summary>Stops the listeners. Queries that wait for servers are not answered. May be called more than once.</summary>
+    /// <summary>
+    /// Stops the listeners. Queries that wait for servers are not answered. May be called more than once.
+    /// </summary>
     public async ValueTask StopAsync()
     {
         _stopping.Cancel();
@@ -118,7 +122,8 @@ public sealed class DnsServer : IAsyncDisposable
     private static Func<CancellationToken, Task> Blocking(UdpListener listener) =>
         stopping =>
         {
-            // The thread blocks in the socket and never runs continuations: an answer that waits for a server needs the pool.
+            // The thread blocks in the socket and never runs continuations: an answer that waits for a server needs the
+            // pool.
             SynchronizationContext.SetSynchronizationContext(null);
             listener.Run(stopping);
             return Task.CompletedTask;

@@ -3,7 +3,9 @@ using System.Net.Sockets;
 
 namespace Praetor.Dns.Listeners;
 
-/// <summary>The sockets of one address: one for TCP, and on the same port one for UDP for each answering thread.</summary>
+/// <summary>
+/// The sockets of one address: one for TCP, and on the same port one for UDP for each answering thread.
+/// </summary>
 internal sealed class DnsSockets : IDisposable
 {
     // SOL_SOCKET and SO_REUSEPORT of Linux, which .NET has no names for: many sockets share a port, and the kernel
@@ -70,7 +72,8 @@ internal sealed class DnsSockets : IDisposable
         Tcp.Bind(address);
         Tcp.Listen(BacklogMax);
 
-        // Bound before it shares its port, so that it fails where another process with SO_REUSEPORT would receive some of the queries.
+        // Bound before it shares its port, so that it fails where another process with SO_REUSEPORT would receive some
+        // of the queries.
         var first = AddUdp();
         first.Bind(Address);
         if (!OperatingSystem.IsLinux())

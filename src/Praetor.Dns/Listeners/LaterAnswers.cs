@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// The answers that wait for a server, and no more of them than there is room for: packets come faster than a server that
-/// is far away answers.
+/// The answers that wait for a server, and no more of them than there is room for: packets come faster than a server
+/// that is far away answers.
 /// </summary>
 internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
 {
@@ -57,7 +57,8 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
         }
         catch (Exception failure)
         {
-            // The boundary of a request: a client that gets no answer asks again, and the next packet is another matter.
+            // The boundary of a request: a client that gets no answer asks again, and the next packet is another
+            // matter.
             LogAnswerFailed(logger, failure);
         }
         finally

@@ -7,7 +7,10 @@ namespace Praetor.Dns.Listeners;
 /// <summary>The span of a DNS query, from its arrival until its answer is sent.</summary>
 internal static class QuerySpan
 {
-    /// <summary>Begins it; null if the query is not traced. DNS has no room for a client's trace, so each query is one of its own.</summary>
+    /// <summary>
+    /// Begins it; null if the query is not traced. DNS has no room for a client's trace, so each query is one of its
+    /// own.
+    /// </summary>
     public static Activity? Begin() => Spans.Receive("DNS", parent: null);
 
     /// <summary>Ends the span of a query, with attributes from the query and its answer.</summary>

@@ -6,7 +6,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Dns.Listeners;
 
-/// <summary>Answers messages that arrived by another protocol than DNS: dataplanes pass them on by gRPC. From any thread.</summary>
+/// <summary>
+/// Answers messages that arrived by another protocol than DNS: dataplanes pass them on by gRPC. From any thread.
+/// </summary>
 internal sealed class RelayedQueries(ResponderSource responders)
 {
     // An open query holds as much as a TCP connection, and has the same limits.

@@ -23,14 +23,16 @@ internal sealed partial class UdpListener(
     /// <summary>The largest length that a UDP header can state, in bytes.</summary>
     public const int PacketMax = 65535;
 
-    // UDP does not show that a client has given up. Resolvers do so after 2 to 10 s, so a longer lookup only adds to the load of the servers.
+    // UDP does not show that a client has given up. Resolvers do so after 2 to 10 s, so a longer lookup only adds to
+    // the load of the servers.
     private static readonly TimeSpan LookupTimeMax = TimeSpan.FromSeconds(10);
 
     // The thread's own.
     private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
     private Responder _responder = responders.Create();
 
-    // Cancels the next lookup. A query that has to wait takes it along, so queries that are answered at once allocate none.
+    // Cancels the next lookup. A query that has to wait takes it along, so queries that are answered at once allocate
+    // none.
     private CancellationTokenSource? _nextLookup;
 
     // Guards _laterAnswer, _laterWildcard and _laterResponder, which answers share that waited.

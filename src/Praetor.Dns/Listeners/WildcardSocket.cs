@@ -5,7 +5,8 @@ using System.Runtime.InteropServices;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// Receives and sends on a UDP socket that is bound to all addresses, so that an answer comes from the address that was asked:
+/// Receives and sends on a UDP socket that is bound to all addresses, so that an answer comes from the address that was
+/// asked:
 /// resolvers drop any other. .NET cannot name the source of a datagram, so this calls Linux with IP_PKTINFO of ip(7) or
 /// IPV6_PKTINFO of RFC 3542, which covers the IPv4 clients of <c>::</c> too. One thread at a time may use an instance.
 /// </summary>
@@ -76,7 +77,9 @@ internal sealed partial class WildcardSocket
         return (int)length;
     }
 
-    /// <summary>Sends from the address that was asked; false if the system refuses, as it does for a broadcast address.</summary>
+    /// <summary>
+    /// Sends from the address that was asked; false if the system refuses, as it does for a broadcast address.
+    /// </summary>
     public bool TrySend(ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)
     {
         answer.CopyTo(_packet);

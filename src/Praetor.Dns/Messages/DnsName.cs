@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Praetor.Dns.Messages;
 
-/// <summary>Names in their form on the wire: each label after its length, and a zero at the end (RFC 1035 section 3.1).</summary>
+/// <summary>
+/// Names in their form on the wire: each label after its length, and a zero at the end (RFC 1035 section 3.1).
+/// </summary>
 internal static class DnsName
 {
     /// <summary>The longest name in bytes, and the longest label.</summary>
@@ -36,7 +38,9 @@ internal static class DnsName
         return wire.Count <= LengthMax ? [.. wire] : null;
     }
 
-    /// <summary>Where the name ends, from its start and with the zero; -1 if it is cut off, too long or compressed.</summary>
+    /// <summary>
+    /// Where the name ends, from its start and with the zero; -1 if it is cut off, too long or compressed.
+    /// </summary>
     public static int Measure(ReadOnlySpan<byte> message)
     {
         var position = 0;

@@ -4,8 +4,8 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Dns.Messages;
 
 /// <summary>
-/// Writes a message into a buffer. Where the buffer ends it writes no further and says so: the caller then leaves records
-/// out.
+/// Writes a message into a buffer. Where the buffer ends it writes no further and says so: the caller then leaves
+/// records out.
 /// </summary>
 /// <param name="buffer">Where the message goes.</param>
 /// <param name="names">What names are compressed with (RFC 1035 section 4.1.4); null writes them in full.</param>
@@ -57,7 +57,10 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    /// <summary>Writes what follows a record's name: type, class, time to live, and the data with its length (RFC 1035 section 4.1.3).</summary>
+    /// <summary>
+    /// Writes what follows a record's name: type, class, time to live, and the data with its length (RFC 1035 section
+    /// 4.1.3).
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void RecordFields(RecordType type, ushort recordClass, uint ttl, ReadOnlySpan<byte> data)
     {
@@ -93,7 +96,9 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    /// <summary>Writes the name that the message asks for, which stands behind its header, or a pointer to it.</summary>
+    /// <summary>
+    /// Writes the name that the message asks for, which stands behind its header, or a pointer to it.
+    /// </summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void AskedName(ReadOnlySpan<byte> asked)
     {

@@ -1,12 +1,13 @@
 namespace Praetor.Dns.Messages;
 
 /// <summary>
-/// Where in a message which names stand, so that later ones can point to them. One message at a time; it is used again and
-/// again, so that a message costs no allocation.
+/// Where in a message which names stand, so that later ones can point to them. One message at a time; it is used again
+/// and again, so that a message costs no allocation.
 /// </summary>
 internal sealed class NameTable
 {
-    // A message of 64 KiB has at most some 2,000 different names in the first 16 KiB, beyond which none can be pointed at.
+    // A message of 64 KiB has at most some 2,000 different names in the first 16 KiB, beyond which none can be pointed
+    // at.
     private const int SlotCount = 4096;
     private const int EntriesMax = SlotCount / 2;
 
@@ -26,7 +27,9 @@ internal sealed class NameTable
         }
     }
 
-    /// <summary>Where the name stands; -1 if it does not. Letters' case counts, as it does for Consul's DNS library.</summary>
+    /// <summary>
+    /// Where the name stands; -1 if it does not. Letters' case counts, as it does for Consul's DNS library.
+    /// </summary>
     public int Find(ReadOnlySpan<byte> message, ReadOnlySpan<byte> name, uint hash)
     {
         for (var i = hash % SlotCount; _slots[i].Message == _message; i = (i + 1) % SlotCount)

@@ -18,7 +18,9 @@ internal enum QueryOutcome
     Malformed,
 }
 
-/// <summary>A packet that asks something, read without copying. Only the first question counts, and there may be only one.</summary>
+/// <summary>
+/// A packet that asks something, read without copying. Only the first question counts, and there may be only one.
+/// </summary>
 internal readonly ref struct QueryMessage
 {
     /// <summary>Every message begins with this many bytes.</summary>

@@ -5,7 +5,9 @@ namespace Praetor.Dns.Messages;
 /// <summary>The names of record types, in metrics and traces.</summary>
 internal static class RecordTypeNames
 {
-    /// <summary>The name that IANA has given it; <c>TYPE</c> and the number for rare ones (RFC 3597 section 5).</summary>
+    /// <summary>
+    /// The name that IANA has given it; <c>TYPE</c> and the number for rare ones (RFC 3597 section 5).
+    /// </summary>
     public static string Text(this RecordType type) =>
         (ushort)type switch
         {

@@ -13,7 +13,9 @@ internal static class ReplyMessage
     public static ResponseCode CodeOf(ReadOnlySpan<byte> message) =>
         (ResponseCode)(BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & CodeMask);
 
-    /// <summary>Whether a message is an answer to a question: it has its ID and repeats it, in any case of letters.</summary>
+    /// <summary>
+    /// Whether a message is an answer to a question: it has its ID and repeats it, in any case of letters.
+    /// </summary>
     /// <param name="message">What came.</param>
     /// <param name="question">A question that was read before, or that we wrote.</param>
     public static bool Answers(ReadOnlySpan<byte> message, ReadOnlySpan<byte> question)
@@ -97,7 +99,10 @@ internal static class ReplyMessage
         };
     }
 
-    /// <summary>How many bytes of a type's data come before its names, and how many names follow that may be compressed (RFC 3597 section 4).</summary>
+    /// <summary>
+    /// How many bytes of a type's data come before its names, and how many names follow that may be compressed (RFC
+    /// 3597 section 4).
+    /// </summary>
     private static (int Front, int Names) LayoutOf(RecordType type, int length) =>
         (ushort)type switch
         {

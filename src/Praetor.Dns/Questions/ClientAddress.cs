@@ -4,7 +4,9 @@ using System.Net.Sockets;
 
 namespace Praetor.Dns.Questions;
 
-/// <summary>Where a question comes from: as a resolver says of its own client (RFC 7871), or else as the packet says.</summary>
+/// <summary>
+/// Where a question comes from: as a resolver says of its own client (RFC 7871), or else as the packet says.
+/// </summary>
 internal static class ClientAddress
 {
     private const int HeadLength = 4;

@@ -26,7 +26,9 @@ internal abstract record Lookup
 
     public sealed record Node(NodeSpecificRequest Request) : Lookup;
 
-    /// <summary>The address that is written in the name; null where it is no address, which is no error to Consul.</summary>
+    /// <summary>
+    /// The address that is written in the name; null where it is no address, which is no error to Consul.
+    /// </summary>
     public sealed record Address(IPAddress? Value) : Lookup;
 
     /// <summary>The servers of the zone: for its SOA and NS records.</summary>

@@ -70,8 +70,8 @@ internal sealed class NameGrammar(DnsSettings settings)
     }
 
     /// <summary>
-    /// Where: nothing is here, one label is a datacenter, two say which they are. Virtual addresses are the same in all datacenters: there, one
-    /// label is a peer. Null is no place.
+    /// Where: nothing is here, one label is a datacenter, two say which they are. Virtual addresses are the same in all
+    /// datacenters: there, one label is a peer. Null is no place.
     /// </summary>
     private Place? ReadPlace(string kind, List<string> suffix) =>
         suffix switch
@@ -95,7 +95,10 @@ internal sealed class NameGrammar(DnsSettings settings)
         return new Lookup.Service(ServiceRequest(settings, parts[^1], string.Join('.', parts[..^1]), place));
     }
 
-    /// <summary>A name may have dots in it; as in RFC 2782 it may also be written <c>_name._protocol</c>, and any protocol finds it.</summary>
+    /// <summary>
+    /// A name may have dots in it; as in RFC 2782 it may also be written <c>_name._protocol</c>, and any protocol finds
+    /// it.
+    /// </summary>
     private Lookup.Query ReadQuery(List<string> parts, Place place) =>
         new(
             new PreparedQueryExecuteRequest

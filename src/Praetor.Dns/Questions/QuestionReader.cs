@@ -8,7 +8,8 @@ namespace Praetor.Dns.Questions;
 /// </summary>
 internal sealed class QuestionReader(Zones zones)
 {
-    // One name for each slot, the last one asked for. A client that asks for a new name each time only makes the reader parse each of them.
+    // One name for each slot, the last one asked for. A client that asks for a new name each time only makes the reader
+    // parse each of them.
     private const int SlotCount = 1024;
 
     private readonly Slot?[] _slots = new Slot?[SlotCount];

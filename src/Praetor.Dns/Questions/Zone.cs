@@ -51,8 +51,8 @@ internal sealed class Zone
         _settings.TranslateWanAddresses && node.PeerName.Length == 0 && node.Datacenter != _settings.Datacenter;
 
     /// <summary>
-    /// What instances contribute to answers. The state gives out the same objects until a part of them changes, so this is encoded once
-    /// for each change, by the first question after it.
+    /// What instances contribute to answers. The state gives out the same objects until a part of them changes, so this
+    /// is encoded once for each change, by the first question after it.
     /// </summary>
     public ServiceRecords RecordsOf(IReadOnlyList<CheckServiceNode> instances) =>
         instances is InstanceList list ? _lists.GetValue(list, _encodeList) : Encode(instances);

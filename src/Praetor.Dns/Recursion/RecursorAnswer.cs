@@ -4,8 +4,8 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Recursion;
 
 /// <summary>
-/// Passes a recursor's answer on, with its names compressed or in full as <c>disable_compression</c> says, whatever the recursor did. For
-/// one thread at a time.
+/// Passes a recursor's answer on, with its names compressed or in full as <c>disable_compression</c> says, whatever the
+/// recursor did. For one thread at a time.
 /// </summary>
 internal sealed class RecursorAnswer(DnsSettings settings)
 {
@@ -13,7 +13,9 @@ internal sealed class RecursorAnswer(DnsSettings settings)
 
     private readonly Lazy<NameTable> _names = new(LazyThreadSafetyMode.None);
 
-    /// <summary>Writes the answer; gives its length. One that cannot be read to its end is passed on as it came.</summary>
+    /// <summary>
+    /// Writes the answer; gives its length. One that cannot be read to its end is passed on as it came.
+    /// </summary>
     /// <param name="reply">A message that <see cref="ReplyMessage.Answers"/> the client's question.</param>
     /// <param name="sizeMax">The most bytes that the client takes.</param>
     /// <param name="buffer">Where it goes; at least as long as the reply.</param>

@@ -15,7 +15,9 @@ internal static class RecursorExchange
 
     /// <summary>The answer, which was sent by the server and belongs to the question.</summary>
     /// <exception cref="SocketException">The server cannot be reached.</exception>
-    /// <exception cref="IOException">The server closed the connection, or there is no room for one more socket.</exception>
+    /// <exception cref="IOException">
+    /// The server closed the connection, or there is no room for one more socket.
+    /// </exception>
     public static async ValueTask<byte[]> AskAsync(
         EndPoint server,
         ReadOnlyMemory<byte> question,

@@ -9,8 +9,9 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Dns.Recursion;
 
 /// <summary>
-/// Asks other DNS servers, the recursors, for names outside of our zones. Each question has a socket of its own, so that a slow recursor
-/// delays no other question, and a forger must guess the port besides the ID (RFC 5452). From any thread.
+/// Asks other DNS servers, the recursors, for names outside of our zones. Each question has a socket of its own, so
+/// that a slow recursor delays no other question, and a forger must guess the port besides the ID (RFC 5452). From any
+/// thread.
 /// </summary>
 internal sealed partial class Recursors(DnsSeams seams)
 {
@@ -25,8 +26,8 @@ internal sealed partial class Recursors(DnsSeams seams)
     private int _running;
 
     /// <summary>
-    /// The answer of the first recursor that has one, with the ID of the question; null if none has. An answer is also that there is no such
-    /// name. The next recursor is asked where one refuses, fails or takes too long.
+    /// The answer of the first recursor that has one, with the ID of the question; null if none has. An answer is also
+    /// that there is no such name. The next recursor is asked where one refuses, fails or takes too long.
     /// </summary>
     /// <param name="question">A whole message.</param>
     /// <param name="transport">How it is sent.</param>

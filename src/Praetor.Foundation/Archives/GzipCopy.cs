@@ -1,6 +1,9 @@
 namespace Praetor.Foundation.Archives;
 
-/// <summary>Passes a gzip file on, unchanged, from a connection that does not announce its length: only the file shows whether it is complete.</summary>
+/// <summary>
+/// Passes a gzip file on, unchanged, from a connection that does not announce its length: only the file shows whether
+/// it is complete.
+/// </summary>
 public static class GzipCopy
 {
     private const int BufferBytes = 80 * 1024;

@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Archives;
 
-/// <summary>Reads bytes that were taken from a stream already, and then the rest of the stream, which stays open.</summary>
+/// <summary>
+/// Reads bytes that were taken from a stream already, and then the rest of the stream, which stays open.
+/// </summary>
 internal sealed class PrefixedStream(ReadOnlyMemory<byte> prefix, Stream rest) : SequentialReadStream
 {
     private ReadOnlyMemory<byte> _prefix = prefix;

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Archives;
 
 /// <summary>
-/// Lends a length to a stream that has none: the tar head, which comes before the content, needs it. A content of another
-/// length is refused at its end.
+/// Lends a length to a stream that has none: the tar head, which comes before the content, needs it. A content of
+/// another length is refused at its end.
 /// </summary>
 internal sealed class SizedStream(Stream inner, long size) : Stream
 {

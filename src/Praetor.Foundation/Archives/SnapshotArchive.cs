@@ -101,7 +101,9 @@ public static class SnapshotArchive
         }
     }
 
-    /// <summary>Says what is wrong with a file that is no gzip file, in Consul's words; the framework has others.</summary>
+    /// <summary>
+    /// Says what is wrong with a file that is no gzip file, in Consul's words; the framework has others.
+    /// </summary>
     private static async Task<byte[]> ReadGzipHeaderAsync(Stream input, CancellationToken cancellationToken)
     {
         var header = new byte[GzipHeaderBytes];

@@ -3,10 +3,13 @@ using System.IO.Compression;
 namespace Praetor.Foundation.Archives;
 
 /// <summary>
-/// Unpacks a gzip file, and fails if it ends early. The framework's stream takes such an end for the end of the content, also when the
-/// checksum is missing. A complete file ends with its unpacked length (RFC 1952, 2.3.1).
+/// Unpacks a gzip file, and fails if it ends early. The framework's stream takes such an end for the end of the
+/// content, also when the checksum is missing. A complete file ends with its unpacked length (RFC 1952, 2.3.1).
 /// </summary>
-/// <remarks>Reading throws <see cref="EndOfStreamException"/> for an early end, and <see cref="InvalidDataException"/> for other damage.</remarks>
+/// <remarks>
+/// Reading throws <see cref="EndOfStreamException"/> for an early end, and <see cref="InvalidDataException"/> for other
+/// damage.
+/// </remarks>
 internal sealed class WholeGzipStream : SequentialReadStream
 {
     private readonly Packed _packed;

@@ -1,8 +1,9 @@
 namespace Praetor.Foundation.Aws;
 
 /// <summary>
-/// The names in the bearer token of <c>aws-iam</c>. The token is a JSON object with a signed request for <c>sts:GetCallerIdentity</c>; all members
-/// but the method are base64. Four headers of that request may hold a second signed request, for <c>iam:GetRole</c> or <c>iam:GetUser</c>.
+/// The names in the bearer token of <c>aws-iam</c>. The token is a JSON object with a signed request for
+/// <c>sts:GetCallerIdentity</c>; all members but the method are base64. Four headers of that request may hold a second
+/// signed request, for <c>iam:GetRole</c> or <c>iam:GetUser</c>.
 /// </summary>
 public static class AwsLoginFormat
 {

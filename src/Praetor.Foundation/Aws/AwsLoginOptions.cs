@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Aws;
 
-/// <summary>How the bearer token for an auth method of the type <c>aws-iam</c> is made. An empty text means the default.</summary>
+/// <summary>
+/// How the bearer token for an auth method of the type <c>aws-iam</c> is made. An empty text means the default.
+/// </summary>
 public sealed class AwsLoginOptions
 {
     /// <summary>Whether the token also has a signed request for the caller's role or user.</summary>

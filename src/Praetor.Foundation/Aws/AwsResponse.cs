@@ -13,7 +13,9 @@ public sealed class AwsResponse
 
     public IReadOnlyList<AwsResponse> Children => _children;
 
-    /// <summary>The document, whose one child is the root element; null unless the whole body is XML without a DTD.</summary>
+    /// <summary>
+    /// The document, whose one child is the root element; null unless the whole body is XML without a DTD.
+    /// </summary>
     public static AwsResponse? Read(byte[] body)
     {
         var open = new Stack<AwsResponse>([new AwsResponse("")]);

@@ -5,8 +5,9 @@ namespace Praetor.Foundation.Backups;
 
 /// <summary>Takes backups by a plan, for the leader and for <c>snapshot agent</c> alike.</summary>
 /// <remarks>
-/// One backup: 1. Remove what killed writers have left. 2. Stream the archive into the store. 3. Read it back and verify its checksums; if
-/// that fails, delete it. 4. Report it. 5. Delete damaged ones that failed attempts have left. 6. Only now delete the oldest ones.
+/// One backup: 1. Remove what killed writers have left. 2. Stream the archive into the store. 3. Read it back and
+/// verify its checksums; if that fails, delete it. 4. Report it. 5. Delete damaged ones that failed attempts have left.
+/// 6. Only now delete the oldest ones.
 /// </remarks>
 /// <param name="plan">When, where and how many.</param>
 /// <param name="store">The store of the plan's place.</param>
@@ -26,7 +27,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     // The name of the last backup that this job has verified.
     private string? _verified;
 
-    /// <summary>Takes a backup whenever one is due, and repeats one that has failed. The caller makes sure that only one job does so.</summary>
+    /// <summary>
+    /// Takes a backup whenever one is due, and repeats one that has failed. The caller makes sure that only one job
+    /// does so.
+    /// </summary>
     /// <param name="last">The last good backup of any job; null if there is none.</param>
     /// <param name="failuresMax">After so many failures in a row it returns; 0 for no limit.</param>
     /// <param name="cancellationToken">The usual way in which it ends.</param>
@@ -47,7 +51,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
     }
 
-    /// <summary>Takes one backup now, beside any other job; null if that has failed, after a warning to the source.</summary>
+    /// <summary>
+    /// Takes one backup now, beside any other job; null if that has failed, after a warning to the source.
+    /// </summary>
     public Task<GoodBackup?> TryBackUpAsync(CancellationToken cancellationToken) =>
         TryBackUpAsync(abandonedBefore: time.GetUtcNow() - AttemptMax, cancellationToken);
 
@@ -124,7 +130,8 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         catch (Exception unverified)
             when (unverified is IOException or SnapshotArchiveException or OperationCanceledException)
         {
-            // It would count among those that are kept, and take the place of a good one. This is done also when the term has ended.
+            // It would count among those that are kept, and take the place of a good one. This is done also when the
+            // term has ended.
             using var late = new CancellationTokenSource(DeletionMax, time);
             try
             {
@@ -154,7 +161,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             cancellationToken
         );
 
-    /// <summary>Backups with a later time than the new one stay, and do not count: they would push out all true ones.</summary>
+    /// <summary>
+    /// Backups with a later time than the new one stay, and do not count: they would push out all true ones.
+    /// </summary>
     private async Task DeleteOldestAsync(string newest, CancellationToken cancellationToken)
     {
         if (plan.Retain == 0)
@@ -183,7 +192,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
     }
 
-    /// <summary>Takes the damaged ones from the front, where attempts since the last good backup have left theirs.</summary>
+    /// <summary>
+    /// Takes the damaged ones from the front, where attempts since the last good backup have left theirs.
+    /// </summary>
     private async Task DeleteDamagedAsync(Queue<string> newestFirst, CancellationToken cancellationToken)
     {
         while (newestFirst.TryPeek(out var name) && name != _verified)
@@ -202,7 +213,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
     }
 }
 
-/// <summary>The cluster of a <see cref="BackupJob"/>: the leader itself, or an agent's HTTP API. Failures are <see cref="IOException"/>s.</summary>
+/// <summary>
+/// The cluster of a <see cref="BackupJob"/>: the leader itself, or an agent's HTTP API. Failures are
+/// <see cref="IOException"/>s.
+/// </summary>
 public interface IBackupSource
 {
     /// <summary>Writes an archive of the newest state.</summary>

@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Backups;
 
-/// <summary>The names of backups, as Consul's snapshot agent has them: <c>consul-</c>, the nanoseconds since 1970, and <c>.snap</c>.</summary>
+/// <summary>
+/// The names of backups, as Consul's snapshot agent has them: <c>consul-</c>, the nanoseconds since 1970, and
+/// <c>.snap</c>.
+/// </summary>
 public static class BackupName
 {
     private const string Prefix = "consul-";

@@ -1,6 +1,9 @@
 namespace Praetor.Foundation.Backups;
 
-/// <summary>Where backups are kept: a folder of this machine, or a prefix in a bucket of S3 or of a compatible store. Empty texts mean "not set".</summary>
+/// <summary>
+/// Where backups are kept: a folder of this machine, or a prefix in a bucket of S3 or of a compatible store. Empty
+/// texts mean "not set".
+/// </summary>
 public sealed record BackupPlace
 {
     private const string Scheme = "s3://";

@@ -5,8 +5,8 @@ using System.Text.Json.Nodes;
 namespace Praetor.Foundation.Backups;
 
 /// <summary>
-/// A backup that was read back and verified. The last one is kept as JSON in the key <see cref="Key"/>: there the next leader or snapshot agent
-/// finds when the next one is due, and servers and the console find its age.
+/// A backup that was read back and verified. The last one is kept as JSON in the key <see cref="Key"/>: there the next
+/// leader or snapshot agent finds when the next one is due, and servers and the console find its age.
 /// </summary>
 /// <param name="Address">Its path or address, as <c>snapshot restore</c> takes it.</param>
 /// <param name="Time">When it was begun.</param>
@@ -39,7 +39,8 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
         catch (Exception other)
             when (other is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
         {
-            // Any token with a right to the key can write it. The next backup then comes at once, and replaces the value.
+            // Any token with a right to the key can write it. The next backup then comes at once, and replaces the
+            // value.
             return null;
         }
     }

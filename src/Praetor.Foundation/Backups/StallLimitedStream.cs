@@ -3,7 +3,9 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Foundation.Backups;
 
-/// <summary>The content of a stored file, of which a read fails with an <see cref="IOException"/> when the store sends nothing.</summary>
+/// <summary>
+/// The content of a stored file, of which a read fails with an <see cref="IOException"/> when the store sends nothing.
+/// </summary>
 /// <param name="content">Stays its owner's.</param>
 /// <param name="time">The clock.</param>
 internal sealed class StallLimitedStream(Stream content, TimeProvider time) : SequentialReadStream

@@ -44,8 +44,8 @@ public sealed record RecordShape(IReadOnlyList<FieldShape> Fields) : ValueShape
 public sealed record FieldShape(ValueShape Value, string Name, params string[] Aliases)
 {
     /// <summary>
-    /// Whether a key means this field. Case does not count, and each name may be written with underscores between its words
-    /// (<c>mesh_gateway</c>): the files that people write do so.
+    /// Whether a key means this field. Case does not count, and each name may be written with underscores between its
+    /// words (<c>mesh_gateway</c>): the files that people write do so.
     /// </summary>
     public bool IsNamed(string key)
     {

@@ -3,7 +3,9 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Foundation.Decoding;
 
-/// <summary>Converts values without a declared type to plain ones: text, numbers, booleans, lists and sorted maps.</summary>
+/// <summary>
+/// Converts values without a declared type to plain ones: text, numbers, booleans, lists and sorted maps.
+/// </summary>
 public static class UntypedValue
 {
     /// <summary>A block of HCL, which is a list of one object, becomes that object.</summary>
@@ -33,7 +35,9 @@ public static class UntypedValue
         return map;
     }
 
-    /// <summary>The reverse of <see cref="Map"/>, for <see cref="WeakDecoder"/>. The members keep their order.</summary>
+    /// <summary>
+    /// The reverse of <see cref="Map"/>, for <see cref="WeakDecoder"/>. The members keep their order.
+    /// </summary>
     public static ObjectNode ObjectOf(IEnumerable<KeyValuePair<string, object?>> map) =>
         new(default, [.. map.Select(static pair => new ObjectEntry(pair.Key, default, NodeOf(pair.Value)))]);
 

@@ -6,9 +6,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Foundation.Decoding;
 
 /// <summary>
-/// Reads records from HCL and JSON that people write, as Consul reads configuration entries: types are converted where that is
-/// possible (<c>5</c> is the text <c>"5"</c>, <c>"true"</c> a boolean), keys may have underscores, a single value is read as a list
-/// of one, and a list of one for its element. All errors are collected.
+/// Reads records from HCL and JSON that people write, as Consul reads configuration entries: types are converted where
+/// that is possible (<c>5</c> is the text <c>"5"</c>, <c>"true"</c> a boolean), keys may have underscores, a single
+/// value is read as a list of one, and a list of one for its element. All errors are collected.
 /// </summary>
 /// <remarks>Rules and words: https://pkg.go.dev/github.com/mitchellh/mapstructure, with weakly typed input.</remarks>
 public sealed class WeakDecoder

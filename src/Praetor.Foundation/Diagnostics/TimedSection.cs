@@ -2,7 +2,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Foundation.Diagnostics;
 
-/// <summary>Records how long it existed, in seconds: <c>using (new TimedSection(duration, time)) { … }</c>. Allocates nothing.</summary>
+/// <summary>
+/// Records how long it existed, in seconds: <c>using (new TimedSection(duration, time)) { … }</c>. Allocates nothing.
+/// </summary>
 /// <param name="duration">What records it.</param>
 /// <param name="time">The clock.</param>
 public readonly struct TimedSection(Histogram<double> duration, TimeProvider time) : IDisposable

@@ -13,14 +13,18 @@ public enum ConfigPathKind
     Folder,
 }
 
-/// <summary>The files that configurations are read from. Failures are values here, since each becomes an error text.</summary>
+/// <summary>
+/// The files that configurations are read from. Failures are values here, since each becomes an error text.
+/// </summary>
 public interface IConfigFiles
 {
     /// <summary>What the path is.</summary>
     /// <param name="reason">The system's error text, lower case, such as <c>no such file or directory</c>.</param>
     ConfigPathKind Examine(string path, out string reason);
 
-    /// <summary>The full paths of the files right in a folder, in any order; folders and broken links are left out.</summary>
+    /// <summary>
+    /// The full paths of the files right in a folder, in any order; folders and broken links are left out.
+    /// </summary>
     /// <returns>Null when the folder cannot be read.</returns>
     IReadOnlyList<string>? List(string folder, out string reason);
 

@@ -5,14 +5,14 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// The comparisons of an expression while they are bound to the fields of a record, one after another. Holds the first fault, with
-/// Consul's error text.
+/// The comparisons of an expression while they are bound to the fields of a record, one after another. Holds the first
+/// fault, with Consul's error text.
 /// </summary>
 public sealed class FilterBinding
 {
     /// <summary>
-    /// The most steps that all regular expressions of a filter may have together. They run on every record, so their cost adds up. The
-    /// largest single expression that can be read fits.
+    /// The most steps that all regular expressions of a filter may have together. They run on every record, so their
+    /// cost adds up. The largest single expression that can be read fits.
     /// </summary>
     private const int PatternSizeMax = 30_000;
 
@@ -22,7 +22,9 @@ public sealed class FilterBinding
 
     internal FilterBinding(StepBudget budget) => Budget = budget;
 
-    /// <summary>Charged by the bound comparisons whose work grows with the record: searches in texts and lists.</summary>
+    /// <summary>
+    /// Charged by the bound comparisons whose work grows with the record: searches in texts and lists.
+    /// </summary>
     internal StepBudget Budget { get; }
 
     /// <summary>Ends the reading of regular expressions.</summary>
@@ -49,7 +51,9 @@ public sealed class FilterBinding
     /// <summary>Passes the selector's next name: a field, or a key of a map.</summary>
     internal string TakeName() => _comparison.Selector[_namesPassed++];
 
-    /// <summary>Whether the selector ends here and the operator, or its opposite, is one of these; notes the fault otherwise.</summary>
+    /// <summary>
+    /// Whether the selector ends here and the operator, or its opposite, is one of these; notes the fault otherwise.
+    /// </summary>
     internal bool Accepts(params ReadOnlySpan<FilterOperator> operators)
     {
         if (!IsSelected)

@@ -4,8 +4,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// A place in a filter expression, and what Consul would say is wrong with it: the faults found on the way, or else what could have
-/// continued the expression at the furthest place where anything was tried.
+/// A place in a filter expression, and what Consul would say is wrong with it: the faults found on the way, or else
+/// what could have continued the expression at the furthest place where anything was tried.
 /// </summary>
 /// <param name="text">The expression.</param>
 internal sealed class FilterCursor(string text)
@@ -62,7 +62,9 @@ internal sealed class FilterCursor(string text)
 
     public string From(int begin) => text[begin..At];
 
-    /// <summary>Notes a fault. Reading goes on, since other readings of the same text may find more; each is reported once.</summary>
+    /// <summary>
+    /// Notes a fault. Reading goes on, since other readings of the same text may find more; each is reported once.
+    /// </summary>
     /// <param name="rule">Where in the grammar it was found, by Consul's name.</param>
     /// <param name="what">What is wrong.</param>
     /// <param name="at">Where in the text.</param>
@@ -111,7 +113,9 @@ internal sealed class FilterCursor(string text)
         return all.Length == 1 ? all[0] : $"{string.Join(", ", all[..^1])} or {all[^1]}";
     }
 
-    /// <summary>The line, the column in characters, and the offset in bytes of UTF-8. A line break is column 0 of the next line.</summary>
+    /// <summary>
+    /// The line, the column in characters, and the offset in bytes of UTF-8. A line break is column 0 of the next line.
+    /// </summary>
     private string Place(int at)
     {
         var isBreak = at < text.Length && text[at] == '\n';

@@ -1,7 +1,9 @@
 namespace Praetor.Foundation.Filters;
 
 /// <summary>How a field is compared. Each operator without <c>Not</c> stands before its opposite.</summary>
-/// <remarks><c>contains</c> is <see cref="In"/> with its operands swapped, and has that name in error texts too.</remarks>
+/// <remarks>
+/// <c>contains</c> is <see cref="In"/> with its operands swapped, and has that name in error texts too.
+/// </remarks>
 internal enum FilterOperator
 {
     Equal,
@@ -22,8 +24,8 @@ internal static class FilterOperators
     public static FilterOperator Positive(this FilterOperator it) => (FilterOperator)((int)it & ~1);
 
     /// <summary>
-    /// Whether the operator matches where a map lacks the selected key. Consul's rule is not quite logical: both <c>matches</c> and
-    /// <c>not matches</c> do.
+    /// Whether the operator matches where a map lacks the selected key. Consul's rule is not quite logical: both
+    /// <c>matches</c> and <c>not matches</c> do.
     /// </summary>
     public static bool MatchesMissing(this FilterOperator it) =>
         it is not (FilterOperator.Equal or FilterOperator.In or FilterOperator.IsNotEmpty);

@@ -4,8 +4,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Reads a filter expression. Each method reads one rule of the grammar and returns null, or false, where the text does not fit it;
-/// the caller then goes back and tries the next rule.
+/// Reads a filter expression. Each method reads one rule of the grammar and returns null, or false, where the text does
+/// not fit it; the caller then goes back and tries the next rule.
 /// </summary>
 /// <remarks>
 /// <code>
@@ -16,8 +16,9 @@ namespace Praetor.Foundation.Filters;
 /// Selector   := name ( "." name | "[" ws? Text ws? "]" )*
 /// Value      := Selector | Number | Text
 /// </code>
-/// Consul's error texts say what could have stood at the furthest place that was tried, so the rules are tried in this order and all of
-/// them, although one look ahead would decide. It costs a constant factor: only selectors and values are read again.
+/// Consul's error texts say what could have stood at the furthest place that was tried, so the rules are tried in this
+/// order and all of them, although one look ahead would decide. It costs a constant factor: only selectors and values
+/// are read again.
 /// </remarks>
 internal sealed class FilterSyntax
 {

@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Filters;
 
-/// <summary>How filters compare values of a type. Praetor.Generators puts these together for the records of the model.</summary>
+/// <summary>
+/// How filters compare values of a type. Praetor.Generators puts these together for the records of the model.
+/// </summary>
 public abstract class FilterType<T>
 {
     /// <summary>Binds a comparison to values of this type.</summary>

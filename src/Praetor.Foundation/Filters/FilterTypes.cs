@@ -12,7 +12,9 @@ public static class FilterTypes
     /// <summary>A signed integer: all of Consul's have 64 bits. Durations are their nanoseconds.</summary>
     public static FilterType<long> Number { get; } = new ScalarFilterType<long>("ParseInt", GoNumber.ParseInteger);
 
-    /// <summary>An integer without sign, whose type in Consul holds no more than this; larger values are refused.</summary>
+    /// <summary>
+    /// An integer without sign, whose type in Consul holds no more than this; larger values are refused.
+    /// </summary>
     public static FilterType<ulong> UpTo(ulong max) =>
         new ScalarFilterType<ulong>(
             "ParseUint",
@@ -27,7 +29,10 @@ public static class FilterTypes
     public static FilterType<IReadOnlyDictionary<string, T>?> MapOf<T>(FilterType<T> value) =>
         new MapFilterType<T>(value);
 
-    /// <summary>A map in which a missing key is compared as the value <paramref name="missing"/>, except that it matches no pattern.</summary>
+    /// <summary>
+    /// A map in which a missing key is compared as the value <paramref name="missing"/>, except that it matches no
+    /// pattern.
+    /// </summary>
     public static FilterType<IReadOnlyDictionary<string, T>?> MapOf<T>(FilterType<T> value, T missing) =>
         new MapFilterType<T>(value, () => missing);
 

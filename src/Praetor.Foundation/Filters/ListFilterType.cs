@@ -1,7 +1,8 @@
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Lists. They can be empty or contain a value; a selector that goes on compares the elements, and matches if one of them does.
+/// Lists. They can be empty or contain a value; a selector that goes on compares the elements, and matches if one of
+/// them does.
 /// </summary>
 internal sealed class ListFilterType<T>(FilterType<T> element) : FilterType<IReadOnlyList<T>?>
 {

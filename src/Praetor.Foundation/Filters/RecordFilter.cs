@@ -5,11 +5,14 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Filters;
 
 /// <summary>
-/// Reads Consul's filter expressions, as clients send them in <c>?filter=</c>: <c>Service.Tags contains "v2" and Node.Meta.rack != r1</c>.
+/// Reads Consul's filter expressions, as clients send them in <c>?filter=</c>:
+/// <c>Service.Tags contains "v2" and Node.Meta.rack != r1</c>.
 /// </summary>
 public static class RecordFilter
 {
-    /// <summary>A filter is large above this many characters, or if its regular expressions are as much work to read.</summary>
+    /// <summary>
+    /// A filter is large above this many characters, or if its regular expressions are as much work to read.
+    /// </summary>
     public const int SmallMax = 1024;
 
     /// <summary>The error for a filter that <see cref="RecordFilter{T}.IsExhausted"/>.</summary>
@@ -19,14 +22,20 @@ public static class RecordFilter
     private static string RejectLength() =>
         SizeLimits.Reject($"the expression is longer than {SizeLimits.Requests.FilterLength} characters");
 
-    /// <summary>Why a text is no expression, whatever records it is applied to; null if it is one, or is empty.</summary>
+    /// <summary>
+    /// Why a text is no expression, whatever records it is applied to; null if it is one, or is empty.
+    /// </summary>
     public static string? FaultOfSyntax(string text) =>
         text.Length > SizeLimits.Requests.FilterLength ? RejectLength()
         : text.Length > 0 && FilterSyntax.Read(text) is (null, var fault) ? fault
         : null;
 
-    /// <summary>Reads an expression for records of a type, or says what is wrong with it. An empty one matches everything.</summary>
-    /// <remarks>Once the token is cancelled, applying the filter throws <see cref="OperationCanceledException"/>.</remarks>
+    /// <summary>
+    /// Reads an expression for records of a type, or says what is wrong with it. An empty one matches everything.
+    /// </summary>
+    /// <remarks>
+    /// Once the token is cancelled, applying the filter throws <see cref="OperationCanceledException"/>.
+    /// </remarks>
     public static bool TryRead<T>(
         string text,
         CancellationToken cancellationToken,
@@ -114,8 +123,12 @@ public static class RecordFilter
     }
 }
 
-/// <summary>A filter expression, bound to the fields of a type of record: comparing a record looks up no names.</summary>
-/// <remarks>It belongs to one request, and counts its work over all records: see <see cref="IsExhausted"/>. Not thread-safe.</remarks>
+/// <summary>
+/// A filter expression, bound to the fields of a type of record: comparing a record looks up no names.
+/// </summary>
+/// <remarks>
+/// It belongs to one request, and counts its work over all records: see <see cref="IsExhausted"/>. Not thread-safe.
+/// </remarks>
 public sealed class RecordFilter<T>
 {
     private readonly Func<T, bool>? _matches;
@@ -131,8 +144,8 @@ public sealed class RecordFilter<T>
     public bool IsLarge { get; internal init; }
 
     /// <summary>
-    /// Whether it has needed more work than <see cref="FilterBudget"/> allows. No record matches from then on, so what it has selected
-    /// must not be answered.
+    /// Whether it has needed more work than <see cref="FilterBudget"/> allows. No record matches from then on, so what
+    /// it has selected must not be answered.
     /// </summary>
     public bool IsExhausted => _budget?.Steps.IsExhausted == true;
 
@@ -140,11 +153,13 @@ public sealed class RecordFilter<T>
     public void ResetBudget() => _budget?.Reset();
 
     /// <summary>
-    /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the client has
-    /// disconnected, only after the request has given up its thread once. Without an expression it does nothing.
+    /// Await this before applying a client's filter. The HTTP port and the server port read on, and so notice that the
+    /// client has disconnected, only after the request has given up its thread once. Without an expression it does
+    /// nothing.
     /// </summary>
     /// <remarks>
-    /// Not an async method that yields: another thread can complete its task before the caller awaits it, and the caller would keep its thread.
+    /// Not an async method that yields: another thread can complete its task before the caller awaits it, and the
+    /// caller would keep its thread.
     /// </remarks>
     public ConfiguredTaskAwaitable YieldToConnectionAsync() =>
         Task.CompletedTask.ConfigureAwait(

@@ -30,7 +30,8 @@ internal sealed class TextFilterType : FilterType<string>
     }
 
     /// <summary>
-    /// The worst case, in which the part nearly matches at every position. A step is enough for eight positions, or for comparing 512 characters.
+    /// The worst case, in which the part nearly matches at every position. A step is enough for eight positions, or for
+    /// comparing 512 characters.
     /// </summary>
     private static long StepsToFind(string wanted, string text) =>
         Math.Max(0, text.Length - wanted.Length) * (64L + wanted.Length) / 512;

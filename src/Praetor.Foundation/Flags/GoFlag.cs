@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Praetor.Foundation.Flags;
 
-/// <summary>One declared flag of a <see cref="GoFlagSet"/>: its name, help, default, and what the command line said.</summary>
+/// <summary>
+/// One declared flag of a <see cref="GoFlagSet"/>: its name, help, default, and what the command line said.
+/// </summary>
 public abstract class GoFlag
 {
     private protected GoFlag(string name, string help, string kind)

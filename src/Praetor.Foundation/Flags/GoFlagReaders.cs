@@ -8,7 +8,9 @@ public enum FlagWords
     /// <summary>Those of Go's own flag types: <c>parse error</c>, <c>value out of range</c>.</summary>
     Flag,
 
-    /// <summary>Those of strconv, which Consul's own flag types pass on: <c>strconv.ParseBool: parsing "x": invalid syntax</c>.</summary>
+    /// <summary>
+    /// Those of strconv, which Consul's own flag types pass on: <c>strconv.ParseBool: parsing "x": invalid syntax</c>.
+    /// </summary>
     Strconv,
 }
 
@@ -54,7 +56,9 @@ internal static class GoFlagReaders
             return null;
         };
 
-    /// <summary>Pairs; without a separator the whole text is a name with an empty value, unless that is refused.</summary>
+    /// <summary>
+    /// Pairs; without a separator the whole text is a name with an empty value, unless that is refused.
+    /// </summary>
     public static GoFlagReader<IReadOnlyDictionary<string, string>> Map(char separator, bool valueRequired) =>
         (string text, IReadOnlyDictionary<string, string> before, out IReadOnlyDictionary<string, string> value) =>
         {

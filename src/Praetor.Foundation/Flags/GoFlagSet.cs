@@ -20,8 +20,8 @@ public enum FlagOutcome
 /// letter, since scripts depend on it: https://pkg.go.dev/flag#hdr-Command_line_flag_syntax.
 /// </summary>
 /// <remarks>
-/// <c>-flag value</c>, <c>-flag=value</c> and two dashes mean the same; a truth value takes a value only after <c>=</c>;
-/// <c>--</c> or the first argument that is no flag ends the flags.
+/// <c>-flag value</c>, <c>-flag=value</c> and two dashes mean the same; a truth value takes a value only after
+/// <c>=</c>; <c>--</c> or the first argument that is no flag ends the flags.
 /// </remarks>
 public sealed class GoFlagSet
 {
@@ -68,8 +68,12 @@ public sealed class GoFlagSet
     public GoFlag<IReadOnlyList<string>> AddList(string name, string help) =>
         Add(new GoFlag<IReadOnlyList<string>>(name, help, "value", [], GoFlagReaders.List));
 
-    /// <summary>Declares a flag that may be repeated; its value is a map of <c>name{separator}value</c> pairs.</summary>
-    /// <param name="valueRequired">Whether a text without separator is refused; it is a name with an empty value otherwise.</param>
+    /// <summary>
+    /// Declares a flag that may be repeated; its value is a map of <c>name{separator}value</c> pairs.
+    /// </summary>
+    /// <param name="valueRequired">
+    /// Whether a text without separator is refused; it is a name with an empty value otherwise.
+    /// </param>
     public GoFlag<IReadOnlyDictionary<string, string>> AddMap(
         string name,
         string help,
@@ -104,7 +108,9 @@ public sealed class GoFlagSet
             )
         );
 
-    /// <summary>Reads a command line, without the command's own name. A second call reads the flags behind an argument.</summary>
+    /// <summary>
+    /// Reads a command line, without the command's own name. A second call reads the flags behind an argument.
+    /// </summary>
     public FlagOutcome Parse(IReadOnlyList<string> line)
     {
         var next = 0;

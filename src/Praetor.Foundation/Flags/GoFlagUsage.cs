@@ -2,13 +2,17 @@ using System.Text;
 
 namespace Praetor.Foundation.Flags;
 
-/// <summary>Writes the help text of flags as Consul lays it out: name and value on a line, the wrapped sentences below.</summary>
+/// <summary>
+/// Writes the help text of flags as Consul lays it out: name and value on a line, the wrapped sentences below.
+/// </summary>
 public static class GoFlagUsage
 {
     private const int LineLengthMax = 80;
     private const string Indentation = "     ";
 
-    /// <summary>A titled block for the flags given, ordered by name. It adds each default that the flag's help does not mention.</summary>
+    /// <summary>
+    /// A titled block for the flags given, ordered by name. It adds each default that the flag's help does not mention.
+    /// </summary>
     public static string Describe(string title, IEnumerable<GoFlag> flags)
     {
         var text = new StringBuilder(title).Append("\n\n");

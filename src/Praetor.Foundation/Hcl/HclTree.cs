@@ -7,7 +7,9 @@ namespace Praetor.Foundation.Hcl;
 /// Reads HCL 1 into the neutral tree. As HashiCorp's reader does: every object becomes a list of objects, to which
 /// blocks of the same name add; <c>a "b" { }</c> is an object in an object; a text that begins with a brace is JSON.
 /// </summary>
-/// <remarks>Used for configuration files, service definitions and ACL rules. Syntax: https://github.com/hashicorp/hcl/tree/hcl1.</remarks>
+/// <remarks>
+/// Used for configuration files, service definitions and ACL rules. Syntax: https://github.com/hashicorp/hcl/tree/hcl1.
+/// </remarks>
 public static class HclTree
 {
     /// <summary>Deepest nesting: more than anyone writes, and far from the end of the stack.</summary>
@@ -238,7 +240,10 @@ public static class HclTree
             };
     }
 
-    /// <summary>The members of one object; objects and lists of one name become one list, any other later value replaces an earlier one.</summary>
+    /// <summary>
+    /// The members of one object; objects and lists of one name become one list, any other later value replaces an
+    /// earlier one.
+    /// </summary>
     private sealed class Members
     {
         private readonly Dictionary<string, int> _places = new(StringComparer.Ordinal);

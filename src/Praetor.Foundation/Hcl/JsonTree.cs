@@ -5,8 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Foundation.Hcl;
 
 /// <summary>
-/// Reads a JSON document into the neutral tree, in which configuration is decoded. Errors have Go's text (encoding/json), since
-/// Consul passes those on to users.
+/// Reads a JSON document into the neutral tree, in which configuration is decoded. Errors have Go's text
+/// (encoding/json), since Consul passes those on to users.
 /// </summary>
 public static class JsonTree
 {

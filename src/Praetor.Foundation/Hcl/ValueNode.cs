@@ -30,7 +30,10 @@ public sealed record ObjectNode(TextPosition Position, IReadOnlyList<ObjectEntry
     /// <summary>An object without members.</summary>
     public static ObjectNode Empty { get; } = new(default, []);
 
-    /// <summary>The first member of HCL that replaced a different value of its key. <see cref="Entries"/> lacks the earlier value.</summary>
+    /// <summary>
+    /// The first member of HCL that replaced a different value of its key. <see cref="Entries"/> lacks the earlier
+    /// value.
+    /// </summary>
     public ObjectEntry? FirstReplacement { get; init; }
 
     /// <inheritdoc/>
@@ -56,7 +59,9 @@ public sealed record ObjectNode(TextPosition Position, IReadOnlyList<ObjectEntry
 
 public sealed record ListNode(TextPosition Position, IReadOnlyList<ValueNode> Items) : ValueNode(Position)
 {
-    /// <summary>Whether HCL made this list of the objects or blocks of one name, rather than an author in brackets.</summary>
+    /// <summary>
+    /// Whether HCL made this list of the objects or blocks of one name, rather than an author in brackets.
+    /// </summary>
     public bool IsBlocks { get; init; }
 
     /// <inheritdoc/>
@@ -74,8 +79,12 @@ public sealed record TextNode(TextPosition Position, string Text) : ValueNode(Po
 }
 
 /// <summary>A number of HCL or JSON, which differ in whether it can be whole.</summary>
-/// <param name="Value">The number; whole numbers beyond 2^53 lose digits here and keep them in <paramref name="Whole"/>.</param>
-/// <param name="Whole">The number as HCL reads one without a fraction; null in JSON, where every number is a fraction.</param>
+/// <param name="Value">
+/// The number; whole numbers beyond 2^53 lose digits here and keep them in <paramref name="Whole"/>.
+/// </param>
+/// <param name="Whole">
+/// The number as HCL reads one without a fraction; null in JSON, where every number is a fraction.
+/// </param>
 public sealed record NumberNode(TextPosition Position, double Value, long? Whole) : ValueNode(Position)
 {
     /// <inheritdoc/>

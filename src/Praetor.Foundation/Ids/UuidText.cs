@@ -15,7 +15,9 @@ public static class UuidText
         && id.Index()
             .All(static it => it.Index is 8 or 13 or 18 or 23 ? it.Item == '-' : char.IsAsciiHexDigit(it.Item));
 
-    /// <summary>Consul's text for a look-up by something that is no ID; null if it is one. Dashes may be anywhere.</summary>
+    /// <summary>
+    /// Consul's text for a look-up by something that is no ID; null if it is one. Dashes may be anywhere.
+    /// </summary>
     /// <param name="id">What was sent.</param>
     /// <param name="kind">What is looked up: <c>acl policy</c>.</param>
     public static string? FaultOfLookup(string id, string kind)

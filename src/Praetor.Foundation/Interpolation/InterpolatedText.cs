@@ -4,12 +4,12 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Interpolation;
 
 /// <summary>
-/// Text in which <c>${...}</c> stands for the value of an expression, as in the templates of prepared queries. <c>$${</c> stands for
-/// <c>${</c> itself.
+/// Text in which <c>${...}</c> stands for the value of an expression, as in the templates of prepared queries.
+/// <c>$${</c> stands for <c>${</c> itself.
 /// </summary>
 /// <remarks>
-/// The language is HashiCorp's (HIL, https://github.com/hashicorp/hil#syntax) with texts, whole numbers and truth values; it also has
-/// fractions, lists and maps, for which templates of queries have no use.
+/// The language is HashiCorp's (HIL, https://github.com/hashicorp/hil#syntax) with texts, whole numbers and truth
+/// values; it also has fractions, lists and maps, for which templates of queries have no use.
 /// </remarks>
 public static class InterpolatedText
 {
@@ -41,7 +41,9 @@ public static class InterpolatedText
 /// <summary>What expressions may name.</summary>
 /// <param name="Variables">The value of each variable.</param>
 /// <param name="Functions">Functions of one whole number.</param>
-/// <param name="Budget">For a client's text: each operand spends its length and a constant, and the text is refused when nothing is left.</param>
+/// <param name="Budget">
+/// For a client's text: each operand spends its length and a constant, and the text is refused when nothing is left.
+/// </param>
 public sealed record InterpolationScope(
     IReadOnlyDictionary<string, string> Variables,
     IReadOnlyDictionary<string, Func<long, string>> Functions,

@@ -4,8 +4,8 @@ using System.Text;
 namespace Praetor.Foundation.Interpolation;
 
 /// <summary>
-/// Reads a text and evaluates its expressions on the way. What is wrong with a value is noted, and reading goes on, since an error of
-/// syntax further on is reported in its place.
+/// Reads a text and evaluates its expressions on the way. What is wrong with a value is noted, and reading goes on,
+/// since an error of syntax further on is reported in its place.
 /// </summary>
 internal sealed class InterpolationReader(string text, InterpolationScope scope)
 {
@@ -15,7 +15,10 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
     /// <summary>Looking for the operator behind an operand takes as long as reading so many characters.</summary>
     private const int OperandSteps = 16;
 
-    /// <summary>Operators that stand between two values, those that bind least first. An operator stands before those that begin it.</summary>
+    /// <summary>
+    /// Operators that stand between two values, those that bind least first. An operator stands before those that begin
+    /// it.
+    /// </summary>
     private static readonly string[][] Operators =
     [
         ["||"],

@@ -2,9 +2,15 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Foundation.Limits;
 
-/// <summary>The part of a <see cref="ByteBudget"/> that one buffer or request holds until it is disposed. Not thread-safe.</summary>
-/// <param name="client">Who holds the bytes, compared by value. All claims without a client count as one client.</param>
-/// <param name="bytesFree">Up to this size a claim takes nothing, so ordinary requests take no lock and never wait.</param>
+/// <summary>
+/// The part of a <see cref="ByteBudget"/> that one buffer or request holds until it is disposed. Not thread-safe.
+/// </summary>
+/// <param name="client">
+/// Who holds the bytes, compared by value. All claims without a client count as one client.
+/// </param>
+/// <param name="bytesFree">
+/// Up to this size a claim takes nothing, so ordinary requests take no lock and never wait.
+/// </param>
 public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFree) : IDisposable
 {
     private bool _isDisposed;
@@ -21,14 +27,18 @@ public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFre
 
     internal long Held { get; set; }
 
-    /// <summary>Holds this many bytes from now on. Returns false, and changes nothing, if the budget has no room.</summary>
+    /// <summary>
+    /// Holds this many bytes from now on. Returns false, and changes nothing, if the budget has no room.
+    /// </summary>
     public bool TryResize(long bytes)
     {
         var counted = Counted(bytes);
         return counted == Held || budget.TryResize(this, counted);
     }
 
-    /// <summary>Like <see cref="TryResize"/>, but waits for room, for at most <see cref="FairQueue.Timeout"/>.</summary>
+    /// <summary>
+    /// Like <see cref="TryResize"/>, but waits for room, for at most <see cref="FairQueue.Timeout"/>.
+    /// </summary>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public ValueTask<bool> ResizeAsync(long bytes, CancellationToken cancellationToken) =>
         Queue is not null && Counted(bytes) > Held && bytes <= BytesMax

@@ -6,9 +6,15 @@ namespace Praetor.Foundation.Limits;
 /// <remarks>
 /// <list type="number">
 /// <item>A claim that cannot wait, because its bytes exist already, may use the whole budget.</item>
-/// <item>A claim that can wait does so while half of the budget is in use. The client that holds least is served first.</item>
-/// <item>One claim at a time need not wait. Otherwise requests that have half arrived could all wait for each other.</item>
-/// <item>A further quarter is reserved for clients that hold little, so that one client cannot lock out the others.</item>
+/// <item>
+/// A claim that can wait does so while half of the budget is in use. The client that holds least is served first.
+/// </item>
+/// <item>
+/// One claim at a time need not wait. Otherwise requests that have half arrived could all wait for each other.
+/// </item>
+/// <item>
+/// A further quarter is reserved for clients that hold little, so that one client cannot lock out the others.
+/// </item>
 /// </list>
 /// </remarks>
 public sealed class ByteBudget(long bytesMax)

@@ -1,6 +1,9 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Counts what each client has open, such as the connections of an address, so that one client cannot take all. From any thread.</summary>
+/// <summary>
+/// Counts what each client has open, such as the connections of an address, so that one client cannot take all. From
+/// any thread.
+/// </summary>
 /// <typeparam name="TClient">What tells clients apart.</typeparam>
 /// <param name="totalMax">For all clients together.</param>
 public sealed class ClientCounts<TClient>(int totalMax = int.MaxValue)
@@ -11,7 +14,10 @@ public sealed class ClientCounts<TClient>(int totalMax = int.MaxValue)
     private readonly Dictionary<TClient, int> _counts = [];
     private int _total;
 
-    /// <summary>Counts one more, unless the total or the client's limit is reached; a limit of 0 is none. A caller that entered must <see cref="Leave"/>.</summary>
+    /// <summary>
+    /// Counts one more, unless the total or the client's limit is reached; a limit of 0 is none. A caller that entered
+    /// must <see cref="Leave"/>.
+    /// </summary>
     public bool TryEnter(TClient client, int countMax)
     {
         lock (_gate)

@@ -8,7 +8,9 @@ public enum ClientLevel
     /// <summary>Each such client has its own seats, which are enough for all processors.</summary>
     Normal,
 
-    /// <summary>Clients without a valid token under default deny. Together they use a quarter of the processors.</summary>
+    /// <summary>
+    /// Clients without a valid token under default deny. Together they use a quarter of the processors.
+    /// </summary>
     Anonymous,
 
     /// <summary>TLS handshakes. Together they use half of the processors.</summary>

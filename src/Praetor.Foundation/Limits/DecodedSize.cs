@@ -8,7 +8,8 @@ public readonly record struct DecodedSize(long Values, long Records)
     // An element of a list or map: a reference and a small object.
     private const int ValueBytes = 32;
 
-    // A record gets all its fields, and is encoded with them for the leader or the log, also if it was sent as one byte.
+    // A record gets all its fields, and is encoded with them for the leader or the log, also if it was sent as one
+    // byte.
     private const int RecordBytes = 1024;
 
     // An ordinary registration has so many, most of them lists that are null. It must stay outside of the budgets.
@@ -20,10 +21,15 @@ public readonly record struct DecodedSize(long Values, long Records)
     /// <summary>The memory that the decoded values take, without their texts.</summary>
     public long Bytes => Math.Max(Values * ValueBytes, (Records - RecordsFree) * RecordBytes);
 
-    /// <summary>The memory of a reply with its texts. A server sends all fields of a record, so half of the values are names, which are not kept.</summary>
+    /// <summary>
+    /// The memory of a reply with its texts. A server sends all fields of a record, so half of the values are names,
+    /// which are not kept.
+    /// </summary>
     public long OfReply(long length) => (sizeof(char) * length) + (Values / 2 * ValueBytes);
 
-    /// <summary>Punctuation within strings counts too. Configuration entries also take an empty list for a record.</summary>
+    /// <summary>
+    /// Punctuation within strings counts too. Configuration entries also take an empty list for a record.
+    /// </summary>
     public static DecodedSize OfJson(ReadOnlySpan<byte> json) =>
         new(
             json.CountAny(",:["u8),

@@ -4,10 +4,14 @@ using System.Net;
 
 namespace Praetor.Foundation.Limits;
 
-/// <summary>What a request does, as far as <see cref="FairQueue"/> and <see cref="MemoryPressure"/> need to know.</summary>
+/// <summary>
+/// What a request does, as far as <see cref="FairQueue"/> and <see cref="MemoryPressure"/> need to know.
+/// </summary>
 public enum RequestKind
 {
-    /// <summary>Never waits for a seat and is never shed: session renewals, check results and status requests.</summary>
+    /// <summary>
+    /// Never waits for a seat and is never shed: session renewals, check results and status requests.
+    /// </summary>
     Exempt,
 
     /// <summary>A read, which may be a blocking query that holds memory for minutes.</summary>
@@ -20,8 +24,8 @@ public enum RequestKind
     Brief,
 
     /// <summary>
-    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a seat only to begin, because
-    /// it then mostly waits for Raft. Queuing its continuations cost a tenth of the throughput.
+    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a seat only to begin,
+    /// because it then mostly waits for Raft. Queuing its continuations cost a tenth of the throughput.
     /// </summary>
     SmallWrite,
 
@@ -30,7 +34,8 @@ public enum RequestKind
 }
 
 /// <summary>
-/// Divides an agent's processors, and its memory for requests in flight, among its HTTP, RPC and gRPC clients. Thread-safe.
+/// Divides an agent's processors, and its memory for requests in flight, among its HTTP, RPC and gRPC clients.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
 /// A port finds the client of each request here, and then calls <see cref="QueueClient.AdmitAsync"/> and
@@ -60,7 +65,9 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     /// <summary>How long a request may wait for a seat or for memory. May change at any time.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>Finds the client for a token's secret and an address. Null if clients are told apart by address alone.</summary>
+    /// <summary>
+    /// Finds the client for a token's secret and an address. Null if clients are told apart by address alone.
+    /// </summary>
     public Func<string, IPAddress?, ClientId>? Identify { get; init; }
 
     /// <summary>Called for each request that had to wait for a seat, with the length of the wait.</summary>
@@ -90,7 +97,9 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     public QueueClient ClientOf(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
 
-    /// <summary>Runs a loop that works for many clients, and all tasks that it starts, in the seats of one further client.</summary>
+    /// <summary>
+    /// Runs a loop that works for many clients, and all tasks that it starts, in the seats of one further client.
+    /// </summary>
     public async Task RunLoopAsync(Func<CancellationToken, Task> loop, CancellationToken stopping)
     {
         var client = new QueueClient(new ClientId(loop, ClientLevel.Normal), this, SeatsFor(ClientLevel.Normal));
@@ -98,7 +107,9 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
         await loop(stopping);
     }
 
-    /// <summary>Halves the processor time that each client is remembered for, and forgets idle clients. Call it periodically.</summary>
+    /// <summary>
+    /// Halves the processor time that each client is remembered for, and forgets idle clients. Call it periodically.
+    /// </summary>
     public void Age()
     {
         foreach (var client in Clients)

@@ -3,10 +3,13 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Keeps encodings beside their records for as long as those are referenced, up to a sum: the encodings of all records can be many times as large
-/// as the state. From any thread.
+/// Keeps encodings beside their records for as long as those are referenced, up to a sum: the encodings of all records
+/// can be many times as large as the state. From any thread.
 /// </summary>
-/// <remarks>Nothing tells when a record is collected. So all encodings are dropped when the sum has been added, and those in use are made again.</remarks>
+/// <remarks>
+/// Nothing tells when a record is collected. So all encodings are dropped when the sum has been added, and those in use
+/// are made again.
+/// </remarks>
 /// <param name="bytesMax">The sum.</param>
 public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     where TRecord : class

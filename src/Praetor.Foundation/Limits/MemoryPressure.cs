@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>The actions that an agent takes as its heap fills. Each level includes the actions of the lower levels.</summary>
+/// <summary>
+/// The actions that an agent takes as its heap fills. Each level includes the actions of the lower levels.
+/// </summary>
 public enum PressureLevel
 {
     None,
@@ -10,8 +12,8 @@ public enum PressureLevel
 }
 
 /// <summary>
-/// Decides which requests an agent sheds when its heap is nearly full, in the manner of Envoy's overload manager. One loop
-/// calls <see cref="Update"/>, and any thread may read.
+/// Decides which requests an agent sheds when its heap is nearly full, in the manner of Envoy's overload manager. One
+/// loop calls <see cref="Update"/>, and any thread may read.
 /// </summary>
 public sealed class MemoryPressure
 {
@@ -29,7 +31,9 @@ public sealed class MemoryPressure
     // Set if no client stands out, for example if thousands of proxies each have their own token.
     private volatile bool _rejectsAllStreams;
 
-    /// <summary>The live heap as a share of the heap limit. Below <see cref="DropCachesAt"/> it may include garbage.</summary>
+    /// <summary>
+    /// The live heap as a share of the heap limit. Below <see cref="DropCachesAt"/> it may include garbage.
+    /// </summary>
     public double Share { get; private set; }
 
     public PressureLevel Level =>

@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>One client of the <see cref="FairQueue"/>: admits its requests, runs them, and records what they use. Thread-safe.</summary>
+/// <summary>
+/// One client of the <see cref="FairQueue"/>: admits its requests, runs them, and records what they use. Thread-safe.
+/// </summary>
 public sealed class QueueClient
 {
     private readonly FairQueue _queue;
@@ -18,7 +20,9 @@ public sealed class QueueClient
         _seats = seats;
     }
 
-    /// <summary>The client whose request the calling code belongs to; null outside of a request and in an exempt or small one.</summary>
+    /// <summary>
+    /// The client whose request the calling code belongs to; null outside of a request and in an exempt or small one.
+    /// </summary>
     public static QueueClient? Current => (SynchronizationContext.Current as RequestContext)?.Client;
 
     public ClientId Id { get; }
@@ -31,7 +35,9 @@ public sealed class QueueClient
     /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
     public int OpenCount => _open.Count;
 
-    /// <summary>A claim on the memory for requests in flight. Up to <paramref name="bytesFree"/> it takes nothing.</summary>
+    /// <summary>
+    /// A claim on the memory for requests in flight. Up to <paramref name="bytesFree"/> it takes nothing.
+    /// </summary>
     public BudgetClaim NewClaim(long bytesFree) =>
         new(IsAnonymous ? _queue.AnonymousMemory : _queue.Memory, Id.Name, bytesFree) { Queue = _queue };
 
@@ -47,8 +53,12 @@ public sealed class QueueClient
         return kind == RequestKind.Exempt || _seats.TryTake() ? default : WaitForSeatAsync();
     }
 
-    /// <summary>Runs an admitted request. It gives up its seat whenever it awaits, and queues for a seat to continue.</summary>
-    /// <param name="close">Aborts the request under memory pressure, from any thread; null if the request holds little.</param>
+    /// <summary>
+    /// Runs an admitted request. It gives up its seat whenever it awaits, and queues for a seat to continue.
+    /// </summary>
+    /// <param name="close">
+    /// Aborts the request under memory pressure, from any thread; null if the request holds little.
+    /// </param>
     public ValueTask RunAsync<TRequest>(
         RequestKind kind,
         TRequest request,
@@ -155,7 +165,9 @@ public sealed class QueueClient
         return reason;
     }
 
-    /// <summary>An entry in a client's list of open requests. Disposing it twice, or disposing the default, does nothing.</summary>
+    /// <summary>
+    /// An entry in a client's list of open requests. Disposing it twice, or disposing the default, does nothing.
+    /// </summary>
     public readonly struct OpenRequest(QueueClient? client, LinkedListNode<Action> entry) : IDisposable
     {
         public void Dispose()

@@ -6,7 +6,9 @@ public enum RejectionReason
     /// <summary>An object or a request exceeds one of the fixed size limits.</summary>
     SizeLimit,
 
-    /// <summary>The configuration of a proxy, or a part of it, exceeds its fixed size limit. No client receives this error.</summary>
+    /// <summary>
+    /// The configuration of a proxy, or a part of it, exceeds its fixed size limit. No client receives this error.
+    /// </summary>
     ProxySize,
 
     /// <summary>The replicated state has reached its quota.</summary>
@@ -15,14 +17,18 @@ public enum RejectionReason
     /// <summary>The request has waited too long for a processor.</summary>
     QueueTimeout,
 
-    /// <summary>The memory for requests and responses in flight has no room for the request or for its response.</summary>
+    /// <summary>
+    /// The memory for requests and responses in flight has no room for the request or for its response.
+    /// </summary>
     RequestMemory,
 
     /// <summary>The heap is nearly full.</summary>
     MemoryPressure,
 }
 
-/// <summary>Counts the requests that limits have rejected, for the metrics, the log and the status. Thread-safe.</summary>
+/// <summary>
+/// Counts the requests that limits have rejected, for the metrics, the log and the status. Thread-safe.
+/// </summary>
 /// <remarks>The counts belong to the process, like its memory. No decision depends on them.</remarks>
 public static class Rejections
 {

@@ -2,9 +2,9 @@ namespace Praetor.Foundation.Limits;
 
 /// <summary>Makes each continuation of a request queue for a seat of the request's client.</summary>
 /// <remarks>
-/// Most of a request's work comes after an await: decoding follows the arrival of the body, and a blocking query runs again
-/// after each change. With this context the handlers need no code for that. A task that outlives its request moves to the
-/// plain thread pool at its next await.
+/// Most of a request's work comes after an await: decoding follows the arrival of the body, and a blocking query runs
+/// again after each change. With this context the handlers need no code for that. A task that outlives its request
+/// moves to the plain thread pool at its next await.
 /// </remarks>
 internal sealed class RequestContext(QueueClient client) : SynchronizationContext, IDisposable
 {
@@ -36,7 +36,9 @@ internal sealed class RequestContext(QueueClient client) : SynchronizationContex
         }
     }
 
-    /// <summary>Also leaves the context, so that the port's code continues on this thread instead of being queued.</summary>
+    /// <summary>
+    /// Also leaves the context, so that the port's code continues on this thread instead of being queued.
+    /// </summary>
     public void Dispose()
     {
         _hasEnded = true;

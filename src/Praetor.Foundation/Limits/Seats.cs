@@ -1,13 +1,16 @@
 namespace Praetor.Foundation.Limits;
 
-/// <summary>Limits how many work items one client, or one level of clients, has in the thread pool at a time. Thread-safe.</summary>
+/// <summary>
+/// Limits how many work items one client, or one level of clients, has in the thread pool at a time. Thread-safe.
+/// </summary>
 /// <remarks>
-/// The pool's global queue is first in, first out, so it serves the owners of different seats in rotation. Among clients
-/// that share seats, a free seat goes to the client that has used the least processor time lately.
+/// The pool's global queue is first in, first out, so it serves the owners of different seats in rotation. Among
+/// clients that share seats, a free seat goes to the client that has used the least processor time lately.
 /// </remarks>
 internal sealed class Seats(int count)
 {
-    // New requests of one client. This is twice the streams of an RPC connection. Further requests are rejected at once.
+    // New requests of one client. This is twice the streams of an RPC connection. Further requests are rejected at
+    // once.
     private const int WaitingMax = 16_384;
 
     // Requests that have begun go first, because they hold memory and locks. Every eighth seat goes to a new request.
@@ -72,7 +75,9 @@ internal sealed class Seats(int count)
         }
     }
 
-    /// <summary>Rejects overdue requests, as each release does. Call it periodically, because all seats may be blocked for long.</summary>
+    /// <summary>
+    /// Rejects overdue requests, as each release does. Call it periodically, because all seats may be blocked for long.
+    /// </summary>
     /// <returns>Whether the client had any work waiting.</returns>
     public bool RejectOverdue(QueueClient client)
     {
@@ -130,7 +135,9 @@ internal sealed class Seats(int count)
         }
     }
 
-    /// <summary>Finds the client that is served next, and rejects the overdue requests of all clients on the way.</summary>
+    /// <summary>
+    /// Finds the client that is served next, and rejects the overdue requests of all clients on the way.
+    /// </summary>
     private KeyValuePair<QueueClient, Backlog> NextLocked()
     {
         KeyValuePair<QueueClient, Backlog> next = default;

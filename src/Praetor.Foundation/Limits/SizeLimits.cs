@@ -4,8 +4,9 @@ namespace Praetor.Foundation.Limits;
 
 /// <summary>The fixed size limits that users can meet. No value depends on memory or load.</summary>
 /// <remarks>
-/// docs/reference/limits.md is generated from the summaries of the nested classes and their constants, so write those for users.
-/// A new limit is Consul's own, or at least ten times the largest legitimate case. The name of a size in bytes ends with <c>Bytes</c>.
+/// docs/reference/limits.md is generated from the summaries of the nested classes and their constants, so write those
+/// for users. A new limit is Consul's own, or at least ten times the largest legitimate case. The name of a size in
+/// bytes ends with <c>Bytes</c>.
 /// </remarks>
 public static class SizeLimits
 {
@@ -30,7 +31,9 @@ public static class SizeLimits
         /// <summary>The body of an HTTP request, unless the endpoint has a limit of its own.</summary>
         public const int BodyBytes = 4 * MiB;
 
-        /// <summary>The estimated memory of a decoded JSON body. Each object, list or <c>null</c> counts as 1 KiB.</summary>
+        /// <summary>
+        /// The estimated memory of a decoded JSON body. Each object, list or <c>null</c> counts as 1 KiB.
+        /// </summary>
         public const int DecodedBodyBytes = 256 * MiB;
 
         /// <summary>A request from an agent to a server.</summary>
@@ -42,10 +45,14 @@ public static class SizeLimits
         /// <summary>The body of an ACL login or authorization request.</summary>
         public const int LoginBodyBytes = 256 * KiB;
 
-        /// <summary>The value of a KV entry. As in Consul, <c>limits.kv_max_value_size</c> changes this limit.</summary>
+        /// <summary>
+        /// The value of a KV entry. As in Consul, <c>limits.kv_max_value_size</c> changes this limit.
+        /// </summary>
         public const int KvValueBytes = 512 * KiB;
 
-        /// <summary>The body of a transaction. As in Consul, <c>limits.txn_max_req_len</c> changes this limit.</summary>
+        /// <summary>
+        /// The body of a transaction. As in Consul, <c>limits.txn_max_req_len</c> changes this limit.
+        /// </summary>
         public const int TxnBodyBytes = 512 * KiB;
 
         /// <summary>The operations in a transaction. Consul has the same limit.</summary>
@@ -65,15 +72,20 @@ public static class SizeLimits
     }
 
     /// <summary>
-    /// These limits apply to every token. The leader checks each write, and an agent checks the services and checks that you
-    /// register through its HTTP API. The number of instances of a service or of a node has no limit of its own.
+    /// These limits apply to every token. The leader checks each write, and an agent checks the services and checks
+    /// that you register through its HTTP API. The number of instances of a service or of a node has no limit of its
+    /// own.
     /// </summary>
     public static class Catalog
     {
-        /// <summary>The name, ID or address of a node or service, the ID of a check, and the name of a config entry.</summary>
+        /// <summary>
+        /// The name, ID or address of a node or service, the ID of a check, and the name of a config entry.
+        /// </summary>
         public const int NameBytes = KiB;
 
-        /// <summary>The metadata pairs of an agent, a service instance or a config entry. Consul has the same limit.</summary>
+        /// <summary>
+        /// The metadata pairs of an agent, a service instance or a config entry. Consul has the same limit.
+        /// </summary>
         public const int MetaPairs = 64;
 
         /// <summary>A metadata key. Consul has the same limit.</summary>
@@ -82,18 +94,20 @@ public static class SizeLimits
         /// <summary>A metadata value. Consul has the same limit.</summary>
         public const int MetaValueBytes = 512;
 
-        /// <summary>A node with its addresses and metadata. The most metadata that an agent accepts takes about 40 KiB.</summary>
+        /// <summary>
+        /// A node with its addresses and metadata. The most metadata that an agent accepts takes about 40 KiB.
+        /// </summary>
         public const int NodeBytes = 512 * KiB;
 
         /// <summary>
-        /// The service instances in one request, as they are stored. This is enough for about 10,000 upstreams. A terminating gateway
-        /// counts together with its config entry.
+        /// The service instances in one request, as they are stored. This is enough for about 10,000 upstreams. A
+        /// terminating gateway counts together with its config entry.
         /// </summary>
         public const int ServiceBytes = 4 * MiB;
 
         /// <summary>
-        /// The names and tags that health checks repeat, summed over the checks of one instance, of one node itself, or of one request.
-        /// For example, an instance with 500 bytes of names and tags can have about 10,000 checks.
+        /// The names and tags that health checks repeat, summed over the checks of one instance, of one node itself, or
+        /// of one request. For example, an instance with 500 bytes of names and tags can have about 10,000 checks.
         /// </summary>
         public const int RepeatedByChecksBytes = 8 * MiB;
 
@@ -102,8 +116,8 @@ public static class SizeLimits
     }
 
     /// <summary>
-    /// The leader checks these limits for tokens without <c>mesh:write</c>. To store a larger config entry, use a token with that
-    /// permission.
+    /// The leader checks these limits for tokens without <c>mesh:write</c>. To store a larger config entry, use a token
+    /// with that permission.
     /// </summary>
     public static class ConfigEntries
     {
@@ -113,20 +127,25 @@ public static class SizeLimits
         /// <summary>The objects in a config entry. The HTTP API applies this limit to every token.</summary>
         public const int Objects = 25_000;
 
-        /// <summary>The <c>JWT</c> and <c>Meta</c> fields of <c>service-intentions</c>, multiplied by the number of sources.</summary>
+        /// <summary>
+        /// The <c>JWT</c> and <c>Meta</c> fields of <c>service-intentions</c>, multiplied by the number of sources.
+        /// </summary>
         public const int RepeatedBySourcesBytes = 2 * MiB;
 
         /// <summary>
-        /// What <c>service-defaults</c> adds to each proxy. <c>UpstreamConfig.Defaults</c> counts again for each override, so about 400
-        /// overrides with full defaults fit.
+        /// What <c>service-defaults</c> adds to each proxy. <c>UpstreamConfig.Defaults</c> counts again for each
+        /// override, so about 400 overrides with full defaults fit.
         /// </summary>
         public const int PerProxyBytes = 256 * KiB;
 
-        /// <summary>What <c>service-defaults</c> adds to each upstream: <c>UpstreamConfig.Defaults</c> and the largest override.</summary>
+        /// <summary>
+        /// What <c>service-defaults</c> adds to each upstream: <c>UpstreamConfig.Defaults</c> and the largest override.
+        /// </summary>
         public const int PerUpstreamBytes = KiB;
 
         /// <summary>
-        /// The subsets of a resolver. A subset counts as 8 if its filter uses <c>matches</c> or has more than 1,024 characters.
+        /// The subsets of a resolver. A subset counts as 8 if its filter uses <c>matches</c> or has more than 1,024
+        /// characters.
         /// </summary>
         public const int Subsets = 128;
 
@@ -134,21 +153,21 @@ public static class SizeLimits
         public const int ChainBytes = 2 * MiB;
 
         /// <summary>
-        /// All discovery chains of a datacenter, without the first 16 KiB of each chain. This is enough for 1,000 routers with 50 routes
-        /// each.
+        /// All discovery chains of a datacenter, without the first 16 KiB of each chain. This is enough for 1,000
+        /// routers with 50 routes each.
         /// </summary>
         public const int AllChainsBytes = 32 * MiB;
     }
 
     /// <summary>
-    /// The leader checks these limits for every token. Config entries that a Consul leader has accepted are stored regardless, but
-    /// reading a chain that exceeds a limit returns an error.
+    /// The leader checks these limits for every token. Config entries that a Consul leader has accepted are stored
+    /// regardless, but reading a chain that exceeds a limit returns an error.
     /// </summary>
     public static class DiscoveryChains
     {
         /// <summary>
-        /// A compiled discovery chain. A router with 1,000 routes to different services takes about 1 MiB. Nested splitters multiply
-        /// their splits.
+        /// A compiled discovery chain. A router with 1,000 routes to different services takes about 1 MiB. Nested
+        /// splitters multiply their splits.
         /// </summary>
         public const int Bytes = 8 * MiB;
 
@@ -157,30 +176,36 @@ public static class SizeLimits
     }
 
     /// <summary>
-    /// These sizes result from many registrations and config entries, so they are checked when the configuration of a proxy is
-    /// generated. The agent reports errors of xDS in its log and in <c>/v1/praetor/proxies</c>.
+    /// These sizes result from many registrations and config entries, so they are checked when the configuration of a
+    /// proxy is generated. The agent reports errors of xDS in its log and in <c>/v1/praetor/proxies</c>.
     /// </summary>
     public static class Proxies
     {
         /// <summary>The clusters, the routes, or one list of endpoints of one upstream.</summary>
         public const int UpstreamBytes = 4 * MiB;
 
-        /// <summary>The routes of an ingress or API gateway to one service, counted for each port, match and host name.</summary>
+        /// <summary>
+        /// The routes of an ingress or API gateway to one service, counted for each port, match and host name.
+        /// </summary>
         public const int GatewayRouteBytes = 8 * MiB;
 
-        /// <summary>All clusters, listeners and routes of one proxy. This is enough for more than 5,000 typical services.</summary>
+        /// <summary>
+        /// All clusters, listeners and routes of one proxy. This is enough for more than 5,000 typical services.
+        /// </summary>
         public const int ConfigurationBytes = 128 * MiB;
 
         /// <summary>The settings that config entries add to all upstreams of one proxy.</summary>
         public const int CentralUpstreamBytes = 4 * MiB;
 
-        /// <summary>The settings that config entries add to all proxies in one response with <c>?merge-central-config</c>.</summary>
+        /// <summary>
+        /// The settings that config entries add to all proxies in one response with <c>?merge-central-config</c>.
+        /// </summary>
         public const int CentralResponseBytes = 8 * MiB;
     }
 
     /// <summary>
-    /// These limits apply to what one peered cluster sends. The leader rejects a resource that exceeds a limit and keeps its
-    /// previous version. <c>praetor peering read</c> shows the error.
+    /// These limits apply to what one peered cluster sends. The leader rejects a resource that exceeds a limit and
+    /// keeps its previous version. <c>praetor peering read</c> shows the error.
     /// </summary>
     public static class Peers
     {
@@ -193,7 +218,9 @@ public static class SizeLimits
         /// <summary>The instances of one service.</summary>
         public const int InstancesOfService = 50_000;
 
-        /// <summary>The instances on one node. The node of a mesh gateway has one instance for each exported service.</summary>
+        /// <summary>
+        /// The instances on one node. The node of a mesh gateway has one instance for each exported service.
+        /// </summary>
         public const int InstancesOfNode = 10_000;
 
         /// <summary>The checks of one instance. Consul merges the checks of an exported instance into one.</summary>
@@ -211,7 +238,9 @@ public static class SizeLimits
         /// <summary>The addresses of the servers or mesh gateways.</summary>
         public const int Addresses = 1024;
 
-        /// <summary>All imported instances, which is about 150,000 of typical size. The state quota can limit imports earlier.</summary>
+        /// <summary>
+        /// All imported instances, which is about 150,000 of typical size. The state quota can limit imports earlier.
+        /// </summary>
         public const int StoredBytes = 256 * MiB;
     }
 }

@@ -1,8 +1,9 @@
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Limits the work of one search or filter. A step is one instruction of a regular expression at one character, 10 to 20 ns. Steps are
-/// counted instead of time, so that the outcome does not depend on the machine or its load. Not thread-safe.
+/// Limits the work of one search or filter. A step is one instruction of a regular expression at one character, 10 to
+/// 20 ns. Steps are counted instead of time, so that the outcome does not depend on the machine or its load. Not
+/// thread-safe.
 /// </summary>
 /// <param name="steps">How many may be spent.</param>
 /// <param name="cancellationToken">Ends the work earlier.</param>

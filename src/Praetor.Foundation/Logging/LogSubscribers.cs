@@ -2,7 +2,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Foundation.Logging;
 
-/// <summary>The clients that read the agent's log while it runs. Each has a level of its own. From any thread.</summary>
+/// <summary>
+/// The clients that read the agent's log while it runs. Each has a level of its own. From any thread.
+/// </summary>
 public sealed class LogSubscribers
 {
     // Guards changes of _all.

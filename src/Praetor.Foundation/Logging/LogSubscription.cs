@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Foundation.Logging;
 
 /// <summary>
-/// The lines that one client reads from the agent's log while it runs. The log never waits for the client: lines that it does not read in
-/// time are dropped and counted.
+/// The lines that one client reads from the agent's log while it runs. The log never waits for the client: lines that
+/// it does not read in time are dropped and counted.
 /// </summary>
 /// <param name="levelMin">The lowest level that the client wants.</param>
 /// <param name="asJson">Whether the lines are JSON objects.</param>

@@ -22,7 +22,9 @@ public static class SyslogFacility
         "FTP",
     ];
 
-    /// <summary>The number of a facility by its name, in any case: <c>DAEMON</c>, <c>LOCAL0</c>; null if there is none.</summary>
+    /// <summary>
+    /// The number of a facility by its name, in any case: <c>DAEMON</c>, <c>LOCAL0</c>; null if there is none.
+    /// </summary>
     public static int? NumberOf(string name)
     {
         var upper = name.ToUpperInvariant();

@@ -6,8 +6,8 @@ namespace Praetor.Foundation.Loops;
 
 /// <summary>
 /// Owns the long-lived loops of a node. An unexpected exception in a loop ends the process: an agent that continues
-/// without one of its loops does more harm than one that is restarted. A disk failure ends it too, and is logged as that. Work for
-/// one connection, packet or request does not belong here, or a peer could end the process.
+/// without one of its loops does more harm than one that is restarted. A disk failure ends it too, and is logged as
+/// that. Work for one connection, packet or request does not belong here, or a peer could end the process.
 /// </summary>
 /// <param name="logger">Receives the exception.</param>
 /// <param name="onFailure">
@@ -20,7 +20,9 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
     private readonly List<Task> _running = [];
 
     /// <summary>Starts a loop on the current scheduler and keeps its task.</summary>
-    /// <remarks>It yields once instead of using Task.Run, so that the same line stays inside a simulated world.</remarks>
+    /// <remarks>
+    /// It yields once instead of using Task.Run, so that the same line stays inside a simulated world.
+    /// </remarks>
     public void Run(string name, Func<CancellationToken, Task> work, CancellationToken stopping)
     {
         var task = ObserveAsync(name, work, stopping);
@@ -31,7 +33,10 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
         }
     }
 
-    /// <summary>Starts a loop on a thread of its own. Tasks that the loop starts continue on that thread, and must end before the loop does.</summary>
+    /// <summary>
+    /// Starts a loop on a thread of its own. Tasks that the loop starts continue on that thread, and must end before
+    /// the loop does.
+    /// </summary>
     public void Run(
         string name,
         ILoopThreads threads,
@@ -75,7 +80,9 @@ public sealed partial class Background(ILogger<Background> logger, Action<string
         }
     }
 
-    /// <summary>A failure of the disk is not a bug: the operator needs to know what to repair, and no stack trace.</summary>
+    /// <summary>
+    /// A failure of the disk is not a bug: the operator needs to know what to repair, and no stack trace.
+    /// </summary>
     private void LogFailure(string name, Exception failure)
     {
         switch (failure)

@@ -1,6 +1,9 @@
 namespace Praetor.Foundation.Loops;
 
-/// <summary>How long to pause before the next attempt: exponentially longer with each failure in a row. Pure; the caller counts the failures.</summary>
+/// <summary>
+/// How long to pause before the next attempt: exponentially longer with each failure in a row. Pure; the caller counts
+/// the failures.
+/// </summary>
 /// <param name="First">The first pause.</param>
 /// <param name="Max">No pause is longer, with or without jitter.</param>
 public sealed record Backoff(TimeSpan First, TimeSpan Max)
@@ -11,7 +14,9 @@ public sealed record Backoff(TimeSpan First, TimeSpan Max)
     /// <summary>After this many failures the next attempt still follows at once.</summary>
     public int ImmediateRetries { get; init; }
 
-    /// <summary>The exact pause, for attempts that only one process makes, such as the leader. Zero if nothing has failed.</summary>
+    /// <summary>
+    /// The exact pause, for attempts that only one process makes, such as the leader. Zero if nothing has failed.
+    /// </summary>
     public TimeSpan After(int failures) =>
         failures <= ImmediateRetries
             ? TimeSpan.Zero
@@ -19,6 +24,8 @@ public sealed record Backoff(TimeSpan First, TimeSpan Max)
                 (long)Math.Min(First.Ticks * Math.Pow(Growth, failures - ImmediateRetries - 1), Max.Ticks)
             );
 
-    /// <summary>The pause less up to a third, for attempts that many agents or requests make after the same fault.</summary>
+    /// <summary>
+    /// The pause less up to a third, for attempts that many agents or requests make after the same fault.
+    /// </summary>
     public TimeSpan After(int failures, Jitter jitter) => jitter.TakeFrom(After(failures));
 }

@@ -4,9 +4,9 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Foundation.Loops;
 
 /// <summary>
-/// Tasks that others begin at any time and one loop owns: it runs them until they end or the loop stops. An unexpected exception in one of
-/// them is logged and ends only that task: each works for a request, and no client may end the process. A task must clean up in a
-/// <c>finally</c>, so that the next request begins another.
+/// Tasks that others begin at any time and one loop owns: it runs them until they end or the loop stops. An unexpected
+/// exception in one of them is logged and ends only that task: each works for a request, and no client may end the
+/// process. A task must clean up in a <c>finally</c>, so that the next request begins another.
 /// </summary>
 public sealed partial class ChildTasks(ILogger logger)
 {

@@ -11,10 +11,14 @@ public interface ILoopThreads
     /// the loop does; its continuations never run on the loop's thread.
     /// </summary>
     /// <param name="name">The thread's name, for people with a debugger.</param>
-    /// <param name="work">The loop; it may block its thread, where it owns one, in calls to the disk or a socket.</param>
+    /// <param name="work">
+    /// The loop; it may block its thread, where it owns one, in calls to the disk or a socket.
+    /// </param>
     /// <param name="stopping">Handed to the loop.</param>
     Task RunAsync(string name, Func<CancellationToken, Task> work, CancellationToken stopping);
 
-    /// <summary>Creates the one timer of the calling loop, which <see cref="RunAsync"/> must have started. It is not set yet.</summary>
+    /// <summary>
+    /// Creates the one timer of the calling loop, which <see cref="RunAsync"/> must have started. It is not set yet.
+    /// </summary>
     ILoopTimer CreateTimer(Action callback);
 }

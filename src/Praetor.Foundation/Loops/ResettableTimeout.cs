@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Loops;
 
 /// <summary>
-/// Cancels an operation that takes too long. <see cref="Restart"/> gives it more time, so that one that is slow and makes progress is not
-/// cancelled.
+/// Cancels an operation that takes too long. <see cref="Restart"/> gives it more time, so that one that is slow and
+/// makes progress is not cancelled.
 /// </summary>
 public sealed class ResettableTimeout : IDisposable
 {

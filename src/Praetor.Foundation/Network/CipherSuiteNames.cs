@@ -3,7 +3,10 @@ using System.Text;
 
 namespace Praetor.Foundation.Network;
 
-/// <summary>The cipher suites of TLS 1.2 as OpenSSL and Envoy name them: <c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c> is <c>ECDHE-RSA-AES128-SHA</c>.</summary>
+/// <summary>
+/// The cipher suites of TLS 1.2 as OpenSSL and Envoy name them: <c>TLS_ECDHE_RSA_WITH_AES_128_CBC_SHA</c> is
+/// <c>ECDHE-RSA-AES128-SHA</c>.
+/// </summary>
 public static class CipherSuiteNames
 {
     /// <summary>From the standard name, which configuration entries have.</summary>

@@ -4,14 +4,16 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Foundation.Network;
 
 /// <summary>
-/// Refuses connections before the process runs out of file descriptors, which the Raft log, snapshots and checks need too.
-/// From any thread.
+/// Refuses connections before the process runs out of file descriptors, which the Raft log, snapshots and checks need
+/// too. From any thread.
 /// </summary>
 /// <remarks>
-/// The system gives each new connection the lowest free descriptor. One with a high number therefore means that all below are
-/// in use; and where none above a bound is kept, those above it stay free for files.
+/// The system gives each new connection the lowest free descriptor. One with a high number therefore means that all
+/// below are in use; and where none above a bound is kept, those above it stay free for files.
 /// </remarks>
-/// <param name="openFilesMax">How many descriptors the process may have; null where the system has no such limit.</param>
+/// <param name="openFilesMax">
+/// How many descriptors the process may have; null where the system has no such limit.
+/// </param>
 /// <param name="time">For the rate of the log line.</param>
 /// <param name="logger">Receives a line when connections are refused.</param>
 public sealed partial class DescriptorLimit(int? openFilesMax, TimeProvider time, ILogger<DescriptorLimit> logger)

@@ -4,9 +4,9 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Network;
 
 /// <summary>
-/// Bounds the cost of one incoming TLS handshake. OpenSSL and .NET each build a chain from the client's certificates before
-/// Praetor can validate them, and an attacker can make that take a second. So a handshake has a size limit, and it holds a
-/// seat of the <see cref="FairQueue"/> from the end of each read until the next read. Not thread-safe.
+/// Bounds the cost of one incoming TLS handshake. OpenSSL and .NET each build a chain from the client's certificates
+/// before Praetor can validate them, and an attacker can make that take a second. So a handshake has a size limit, and
+/// it holds a seat of the <see cref="FairQueue"/> from the end of each read until the next read. Not thread-safe.
 /// </summary>
 /// <remarks>SslStream ignores the synchronization context, so a handshake cannot run as a request does.</remarks>
 /// <param name="address">The client's address; null on a Unix socket.</param>

@@ -10,7 +10,10 @@ public static class HostPort
         (host.Contains(':', StringComparison.Ordinal) ? $"[{host}]:" : $"{host}:")
         + port.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>Splits at the last colon, so an IPv6 address needs no brackets. The host is returned without them, and is not checked further.</summary>
+    /// <summary>
+    /// Splits at the last colon, so an IPv6 address needs no brackets. The host is returned without them, and is not
+    /// checked further.
+    /// </summary>
     /// <returns>False without a host, or without a port from 1 to 65535.</returns>
     public static bool TrySplit(string text, out string host, out ushort port)
     {

@@ -9,7 +9,9 @@ public interface IHostNetwork
     string HostName { get; }
 
     /// <summary>Every address of every interface, in the operating system's order.</summary>
-    /// <exception cref="System.Net.NetworkInformation.NetworkInformationException">The system refuses to list them.</exception>
+    /// <exception cref="System.Net.NetworkInformation.NetworkInformationException">
+    /// The system refuses to list them.
+    /// </exception>
     IReadOnlyList<InterfaceAddress> Addresses();
 }
 

@@ -6,6 +6,8 @@ namespace Praetor.Foundation.Network;
 public interface INameResolver
 {
     /// <summary>All addresses of a name, in the resolver's order.</summary>
-    /// <exception cref="TransportException">The name does not exist, or no DNS server answers; the text is Go's.</exception>
+    /// <exception cref="TransportException">
+    /// The name does not exist, or no DNS server answers; the text is Go's.
+    /// </exception>
     ValueTask<IReadOnlyList<IPAddress>> ResolveAsync(string host, CancellationToken cancellationToken);
 }

@@ -3,8 +3,8 @@ using System.Net;
 namespace Praetor.Foundation.Network;
 
 /// <summary>
-/// A node's way to others: packets, which may be lost, doubled or come late, and streams, all at one address. The real one
-/// is two sockets on the same port; the simulated one is a network in memory.
+/// A node's way to others: packets, which may be lost, doubled or come late, and streams, all at one address. The real
+/// one is two sockets on the same port; the simulated one is a network in memory.
 /// </summary>
 public interface ITransport : IAsyncDisposable
 {
@@ -16,14 +16,18 @@ public interface ITransport : IAsyncDisposable
     /// <param name="cancellationToken">Ends the wait.</param>
     ValueTask<ReceivedPacket> ReceiveAsync(Memory<byte> buffer, CancellationToken cancellationToken);
 
-    /// <summary>Sends a packet without waiting. False if it was certainly not sent; true does not mean that it arrived.</summary>
+    /// <summary>
+    /// Sends a packet without waiting. False if it was certainly not sent; true does not mean that it arrived.
+    /// </summary>
     bool TrySend(ReadOnlySpan<byte> packet, IPEndPoint destination);
 
     /// <summary>Waits for a stream that another opens. One caller at a time.</summary>
     ValueTask<ITransportConnection> AcceptAsync(CancellationToken cancellationToken);
 
     /// <summary>Opens a stream to another.</summary>
-    /// <exception cref="TransportException">It cannot be opened; the text is Go's, which clients are used to.</exception>
+    /// <exception cref="TransportException">
+    /// It cannot be opened; the text is Go's, which clients are used to.
+    /// </exception>
     ValueTask<ITransportConnection> DialAsync(IPEndPoint destination, CancellationToken cancellationToken);
 }
 

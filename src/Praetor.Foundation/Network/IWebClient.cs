@@ -4,8 +4,9 @@ namespace Praetor.Foundation.Network;
 public interface IWebClient
 {
     /// <summary>
-    /// Sends a request once and reads the whole answer, whatever its status. The time and the size of the answer are limited. A redirect is
-    /// followed only for a GET without headers, so credentials reach no other place than the one named.
+    /// Sends a request once and reads the whole answer, whatever its status. The time and the size of the answer are
+    /// limited. A redirect is followed only for a GET without headers, so credentials reach no other place than the one
+    /// named.
     /// </summary>
     /// <exception cref="IOException">There is no answer within the limits.</exception>
     Task<WebReply> SendAsync(WebCall request, CancellationToken cancellationToken);
@@ -27,7 +28,9 @@ public sealed record WebCall(Uri Url)
     /// <summary>Whether the server's certificate is not verified, where the operator has asked for that.</summary>
     public bool TrustsAnyServer { get; init; }
 
-    /// <summary>The name that the server's certificate must have, which is also sent as its host; empty for the host of the URL.</summary>
+    /// <summary>
+    /// The name that the server's certificate must have, which is also sent as its host; empty for the host of the URL.
+    /// </summary>
     public string ServerName { get; init; } = "";
 
     /// <summary>What is shown to a server that asks for a certificate, in PEM; null for nothing.</summary>

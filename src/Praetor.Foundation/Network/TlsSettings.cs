@@ -42,13 +42,17 @@ public sealed record TlsProtocolSettings
         : '3';
 #pragma warning restore SYSLIB0039, CA5397
 
-    /// <summary>The suites that are used up to TLS 1.2; empty for the library's choice. Those of TLS 1.3 cannot be chosen.</summary>
+    /// <summary>
+    /// The suites that are used up to TLS 1.2; empty for the library's choice. Those of TLS 1.3 cannot be chosen.
+    /// </summary>
     public IReadOnlyList<TlsCipherSuite> CipherSuites { get; init; } = [];
 
     /// <summary>Whether clients must use TLS and have a trusted certificate.</summary>
     public bool VerifiesIncoming { get; init; }
 
-    /// <summary>Whether connections that the agent opens must use TLS, and the server's certificate be trusted.</summary>
+    /// <summary>
+    /// Whether connections that the agent opens must use TLS, and the server's certificate be trusted.
+    /// </summary>
     public bool VerifiesOutgoing { get; init; }
 
     /// <summary>Whether servers must have a certificate for the name of all servers of their datacenter.</summary>
@@ -60,7 +64,9 @@ public sealed record TlsProtocolSettings
     /// <summary>Whether peers' certificates can be verified.</summary>
     public bool HasCACertificates => CAFile.Length > 0 || CADirectory.Length > 0;
 
-    /// <summary>Whether a file has a certificate to show. A server accepts no connection with TLS without one.</summary>
+    /// <summary>
+    /// Whether a file has a certificate to show. A server accepts no connection with TLS without one.
+    /// </summary>
     public bool HasCertificate => CertificateFile.Length > 0;
 }
 

@@ -16,7 +16,8 @@ public static class ShellCommand
         }
 
         var line = string.Join(' ', command);
-        // cmd does not read the escapes of an argument list. With /S it removes the outer quotes and leaves the line as it is.
+        // cmd does not read the escapes of an argument list. With /S it removes the outer quotes and leaves the line as
+        // it is.
         return OperatingSystem.IsWindows()
             ? new ProcessStartInfo("cmd", $"/S /C \"{line}\"")
             : new ProcessStartInfo("/bin/sh", ["-c", line]);

@@ -16,7 +16,9 @@ public enum CertificateRole
     Leaf,
 }
 
-/// <summary>The serial number of a certificate, and the time in which it is valid. Fractions of a second are dropped.</summary>
+/// <summary>
+/// The serial number of a certificate, and the time in which it is valid. Fractions of a second are dropped.
+/// </summary>
 /// <param name="Serial">The low 64 bits, if the number has more.</param>
 /// <param name="NotBefore">The first moment of its validity.</param>
 /// <param name="NotAfter">The last moment of its validity.</param>

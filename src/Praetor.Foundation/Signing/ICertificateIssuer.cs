@@ -3,13 +3,18 @@ using System.Security.Cryptography;
 namespace Praetor.Foundation.Signing;
 
 /// <summary>
-/// Makes and reads keys, signing requests and certificates, all as PEM text. It decides nothing: its callers choose names, numbers and times.
-/// A seam, because keys and signatures need entropy and milliseconds. From any thread.
+/// Makes and reads keys, signing requests and certificates, all as PEM text. It decides nothing: its callers choose
+/// names, numbers and times. A seam, because keys and signatures need entropy and milliseconds. From any thread.
 /// </summary>
-/// <remarks>Every method throws <see cref="CryptographicException"/> for input that it cannot use. The message never quotes a key.</remarks>
+/// <remarks>
+/// Every method throws <see cref="CryptographicException"/> for input that it cannot use. The message never quotes a
+/// key.
+/// </remarks>
 public interface ICertificateIssuer
 {
-    /// <summary>A new private key: <c>ec</c> with 224, 256, 384 or 521 bits, or <c>rsa</c> with 2,048 or 4,096.</summary>
+    /// <summary>
+    /// A new private key: <c>ec</c> with 224, 256, 384 or 521 bits, or <c>rsa</c> with 2,048 or 4,096.
+    /// </summary>
     string NewKey(string type, int bits);
 
     /// <summary>The public half of a private key.</summary>
@@ -18,7 +23,10 @@ public interface ICertificateIssuer
     /// <summary>A request to sign the public half of a key for these names.</summary>
     string NewRequest(string privateKey, SubjectNames names);
 
-    /// <summary>The key and the alternative names of a request. Its own signature is not checked, and nothing else of it is read.</summary>
+    /// <summary>
+    /// The key and the alternative names of a request. Its own signature is not checked, and nothing else of it is
+    /// read.
+    /// </summary>
     SigningRequest RequestOf(string request);
 
     /// <summary>What the first certificate of a text says.</summary>

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Storage;
 
 /// <summary>
-/// The file system under one root folder, as far as a durable log and its snapshots need it. Real in Platform, simulated
-/// in the test kit; both pass the same contract suite.
+/// The file system under one root folder, as far as a durable log and its snapshots need it. Real in Platform,
+/// simulated in the test kit; both pass the same contract suite.
 /// </summary>
 /// <remarks>
 /// <para>Paths are relative to the root, with '/' between names; the root itself is the empty string.</para>
@@ -23,33 +23,46 @@ public interface IDisk
     /// <summary>Where the root is, for error texts and logs.</summary>
     string Description { get; }
 
-    /// <summary>Makes a folder and those above it, open to the owner only (0700). Existing folders are left alone.</summary>
+    /// <summary>
+    /// Makes a folder and those above it, open to the owner only (0700). Existing folders are left alone.
+    /// </summary>
     void CreateDirectory(string path);
 
     /// <summary>Whether there is a file (not a folder) of that name.</summary>
     bool FileExists(string path);
 
-    /// <summary>The names (not paths) in a folder, files and folders alike, in ordinal order; empty if it is not there.</summary>
+    /// <summary>
+    /// The names (not paths) in a folder, files and folders alike, in ordinal order; empty if it is not there.
+    /// </summary>
     IReadOnlyList<string> List(string path);
 
     /// <summary>
-    /// Opens a file to append to and to read from, and makes it (0600) where it does not exist. Its name is durable only
-    /// after <see cref="SyncDirectory"/>.
+    /// Opens a file to append to and to read from, and makes it (0600) where it does not exist. Its name is durable
+    /// only after <see cref="SyncDirectory"/>.
     /// </summary>
     IDiskFile OpenAppend(string path);
 
     /// <summary>Opens an existing file to read from.</summary>
-    /// <exception cref="StorageException">Among others: there is no such file (<see cref="StorageException.IsMissing"/>).</exception>
+    /// <exception cref="StorageException">
+    /// Among others: there is no such file (<see cref="StorageException.IsMissing"/>).
+    /// </exception>
     IDiskFile OpenRead(string path);
 
-    /// <summary>Removes a file. Readers that have it open can continue to read. A missing file is not an error.</summary>
+    /// <summary>
+    /// Removes a file. Readers that have it open can continue to read. A missing file is not an error.
+    /// </summary>
     void Delete(string path);
 
     /// <summary>Removes a folder with all that is in it. A missing folder is not an error.</summary>
     void DeleteDirectory(string path);
 
-    /// <summary>Gives a file or folder another name, in one step that a crash cannot halve; an existing target file is replaced.</summary>
-    /// <remarks>Close the target, and the files of a folder, first: Windows refuses otherwise (<see cref="StorageException.IsInUse"/>).</remarks>
+    /// <summary>
+    /// Gives a file or folder another name, in one step that a crash cannot halve; an existing target file is replaced.
+    /// </summary>
+    /// <remarks>
+    /// Close the target, and the files of a folder, first: Windows refuses otherwise
+    /// (<see cref="StorageException.IsInUse"/>).
+    /// </remarks>
     void Rename(string source, string destination);
 
     /// <summary>Makes the creations, renames and removals in a folder durable.</summary>
@@ -82,8 +95,9 @@ public interface IDiskFile : IDisposable
     void Append(ReadOnlySpan<byte> bytes);
 
     /// <summary>
-    /// Writes zeros behind the end, up to a length, as far as there is space. Later appends replace them, so their syncs need not change the
-    /// file's size or allocate blocks. <see cref="Length"/> stays; when the file is opened again, the remaining zeros may count as its content.
+    /// Writes zeros behind the end, up to a length, as far as there is space. Later appends replace them, so their
+    /// syncs need not change the file's size or allocate blocks. <see cref="Length"/> stays; when the file is opened
+    /// again, the remaining zeros may count as its content.
     /// </summary>
     /// <exception cref="StorageException">The disk is broken.</exception>
     void Reserve(long length);
@@ -91,10 +105,15 @@ public interface IDiskFile : IDisposable
     /// <summary>Reads at an offset; returns fewer bytes than asked for only at the end of the file.</summary>
     int ReadAt(long offset, Span<byte> buffer);
 
-    /// <summary>Cuts the file to a length not above its own. Durable with the next sync, undone or done after a crash before it.</summary>
+    /// <summary>
+    /// Cuts the file to a length not above its own. Durable with the next sync, undone or done after a crash before it.
+    /// </summary>
     void Truncate(long length);
 
-    /// <summary>A hint that a sync follows: the disk may begin to write, while the caller appends to other files. Promises nothing.</summary>
+    /// <summary>
+    /// A hint that a sync follows: the disk may begin to write, while the caller appends to other files. Promises
+    /// nothing.
+    /// </summary>
     void StartWriteBack() { }
 
     /// <summary>
@@ -102,7 +121,8 @@ public interface IDiskFile : IDisposable
     /// caller; the simulated one may take virtual time.
     /// </summary>
     /// <exception cref="StorageException">
-    /// It failed. The operating system may have dropped the bytes and forgotten that it did: never retry, stop the process.
+    /// It failed. The operating system may have dropped the bytes and forgotten that it did: never retry, stop the
+    /// process.
     /// </exception>
     ValueTask SyncAsync();
 }

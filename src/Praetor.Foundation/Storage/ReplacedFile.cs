@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Storage;
 
-/// <summary>Small files that are replaced whole, so that a crash leaves the old or the new content and never a mix.</summary>
+/// <summary>
+/// Small files that are replaced whole, so that a crash leaves the old or the new content and never a mix.
+/// </summary>
 public static class ReplacedFile
 {
     public const string TemporarySuffix = ".tmp";
@@ -31,7 +33,9 @@ public static class ReplacedFile
         }
     }
 
-    /// <summary>Writes the new content beside the file. It is durable when this completes; renaming it puts it in place.</summary>
+    /// <summary>
+    /// Writes the new content beside the file. It is durable when this completes; renaming it puts it in place.
+    /// </summary>
     /// <returns>The temporary file's path.</returns>
     public static async ValueTask<string> PrepareAsync(IDisk disk, string path, ReadOnlyMemory<byte> content)
     {

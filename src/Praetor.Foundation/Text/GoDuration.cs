@@ -32,7 +32,9 @@ public readonly record struct GoDuration(long Nanoseconds) : IComparable<GoDurat
     /// <summary>The nearest span towards zero: a span counts in 100 ns.</summary>
     public TimeSpan ToTimeSpan() => new(Nanoseconds / TimeSpan.NanosecondsPerTick);
 
-    /// <summary>The span for a timer: at most 49 days, since the timers of .NET refuse more than 2^32 milliseconds.</summary>
+    /// <summary>
+    /// The span for a timer: at most 49 days, since the timers of .NET refuse more than 2^32 milliseconds.
+    /// </summary>
     public TimeSpan ToTimeout() => new(Math.Min(ToTimeSpan().Ticks, 49 * TimeSpan.TicksPerDay));
 
     /// <inheritdoc/>

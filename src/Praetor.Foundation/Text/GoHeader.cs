@@ -1,11 +1,14 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>Sends a header with several values as Go does: a line for each. .NET's HTTP client would join them with commas.</summary>
+/// <summary>
+/// Sends a header with several values as Go does: a line for each. .NET's HTTP client would join them with commas.
+/// </summary>
 public static class GoHeader
 {
     /// <summary>
-    /// The values as one that holds the further lines; empty for none. For <c>TryAddWithoutValidation</c> and HTTP/1.1 only, where the client
-    /// writes a value as it is. Line breaks within a value become spaces, so that a value cannot add a line of its own.
+    /// The values as one that holds the further lines; empty for none. For <c>TryAddWithoutValidation</c> and HTTP/1.1
+    /// only, where the client writes a value as it is. Line breaks within a value become spaces, so that a value cannot
+    /// add a line of its own.
     /// </summary>
     /// <param name="name">The header's name.</param>
     /// <param name="values">Of <c>Host</c> and <c>User-Agent</c> only the first is sent.</param>

@@ -37,7 +37,9 @@ public static class GoNumber
         return fault == GoNumberFault.None ? Signed(magnitude, negative, out value) : fault;
     }
 
-    /// <summary>Reads an integer with an optional sign and base prefix (<c>0x</c>, <c>0o</c>, <c>0</c>, <c>0b</c>).</summary>
+    /// <summary>
+    /// Reads an integer with an optional sign and base prefix (<c>0x</c>, <c>0o</c>, <c>0</c>, <c>0b</c>).
+    /// </summary>
     public static GoNumberFault ParseInteger(string text, out long value)
     {
         value = 0;
@@ -92,7 +94,9 @@ public static class GoNumber
         return double.IsInfinity(value) ? GoNumberFault.Range : GoNumberFault.None;
     }
 
-    /// <summary>The error text of the strconv function named, for example <c>strconv.Atoi: parsing "x": invalid syntax</c>.</summary>
+    /// <summary>
+    /// The error text of the strconv function named, for example <c>strconv.Atoi: parsing "x": invalid syntax</c>.
+    /// </summary>
     public static string Describe(string function, string text, GoNumberFault fault) =>
         $"strconv.{function}: parsing {GoQuote.Quote(text)}: {(fault == GoNumberFault.Range ? "value out of range" : "invalid syntax")}";
 

@@ -3,7 +3,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>A regular expression as people send it: in Go's syntax, refused with Go's error text, with Go's meaning.</summary>
+/// <summary>
+/// A regular expression as people send it: in Go's syntax, refused with Go's error text, with Go's meaning.
+/// </summary>
 /// <remarks>
 /// It is searched for without backtracking, as Go does, so that the time grows with the text alone. What needs
 /// backtracking (references to groups, looking around) Go refuses too.
@@ -23,7 +25,9 @@ public sealed class GoPattern
     /// <summary>The name of each group, from group 1 on; empty for a group without one.</summary>
     public IReadOnlyList<string> GroupNames => _program.GroupNames;
 
-    /// <summary>What it cost to read, at most <see cref="Re2Cursor.WorkMax"/>. It holds about ten bytes of memory for each unit.</summary>
+    /// <summary>
+    /// What it cost to read, at most <see cref="Re2Cursor.WorkMax"/>. It holds about ten bytes of memory for each unit.
+    /// </summary>
     public int Work => _program.Work;
 
     /// <summary>The expression, or why it is none.</summary>
@@ -42,18 +46,21 @@ public sealed class GoPattern
     /// <summary>Whether the expression is found anywhere in a text that is short, or the operator's own.</summary>
     public bool IsMatch(string text) => IsMatch(text, new StepBudget(long.MaxValue, CancellationToken.None));
 
-    /// <summary>The same for a client's text, for which a large expression could take a minute; false if the budget ends first.</summary>
+    /// <summary>
+    /// The same for a client's text, for which a large expression could take a minute; false if the budget ends first.
+    /// </summary>
     public bool IsMatch(string text, StepBudget budget) => _program.IsMatch(text, budget);
 
     /// <summary>
-    /// The text of the first match and of its groups, empty for those that took no part; null if the expression is not found.
+    /// The text of the first match and of its groups, empty for those that took no part; null if the expression is not
+    /// found.
     /// </summary>
     public IReadOnlyList<string>? Groups(string text) =>
         Matches(text, CancellationToken.None).FirstOrDefault()?.Select(group => text[group ?? ..0]).ToArray();
 
     /// <summary>
-    /// The matches that do not overlap, as Go's <c>FindAll</c>: an empty one directly behind another is left out. Each has the range of the
-    /// whole match and then those of its groups, null for a group that took no part.
+    /// The matches that do not overlap, as Go's <c>FindAll</c>: an empty one directly behind another is left out. Each
+    /// has the range of the whole match and then those of its groups, null for a group that took no part.
     /// </summary>
     /// <exception cref="OperationCanceledException">The token is cancelled.</exception>
     public IEnumerable<IReadOnlyList<Range?>> Matches(string text, CancellationToken cancellationToken)

@@ -9,16 +9,19 @@ namespace Praetor.Foundation.Text;
 /// </summary>
 public static class GoQuote
 {
-    // Far more than a person reads. A caller chooses most texts that errors quote, and an escape has up to ten characters.
+    // Far more than a person reads. A caller chooses most texts that errors quote, and an escape has up to ten
+    // characters.
     private const int ShownLengthMax = 4096;
 
     /// <summary>
-    /// For errors and log lines: the text in double quotes, with what cannot be printed escaped. A long one is cut, and three dots follow the
-    /// quotes. Use <see cref="QuoteWhole"/> for what a program will read.
+    /// For errors and log lines: the text in double quotes, with what cannot be printed escaped. A long one is cut, and
+    /// three dots follow the quotes. Use <see cref="QuoteWhole"/> for what a program will read.
     /// </summary>
     public static string Quote(string text) => Quote(text, '"', isAscii: false, ShownLengthMax);
 
-    /// <summary>The same for a key. Bytes that are no UTF-8 become U+FFFD, and those that are not shown are not decoded.</summary>
+    /// <summary>
+    /// The same for a key. Bytes that are no UTF-8 become U+FFFD, and those that are not shown are not decoded.
+    /// </summary>
     public static string Quote(ReadOnlySpan<byte> key)
     {
         var quoted = Quote(Encoding.UTF8.GetString(key[..Math.Min(key.Length, ShownLengthMax)]));

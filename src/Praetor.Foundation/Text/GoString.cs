@@ -5,8 +5,8 @@ using System.Text.Unicode;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Go's strings, which are any bytes, in .NET's strings. UTF-8 is decoded, and each other byte becomes a lone surrogate from U+DC80 to
-/// U+DCFF, as in Python's PEP 383. So a binary value passes through a template unchanged.
+/// Go's strings, which are any bytes, in .NET's strings. UTF-8 is decoded, and each other byte becomes a lone surrogate
+/// from U+DC80 to U+DCFF, as in Python's PEP 383. So a binary value passes through a template unchanged.
 /// </summary>
 public static class GoString
 {
@@ -31,7 +31,9 @@ public static class GoString
         return text.ToString();
     }
 
-    /// <summary>The text in UTF-8, with its escaped bytes as they were. Any other lone surrogate becomes U+FFFD.</summary>
+    /// <summary>
+    /// The text in UTF-8, with its escaped bytes as they were. Any other lone surrogate becomes U+FFFD.
+    /// </summary>
     public static byte[] ToBytes(ReadOnlySpan<char> text)
     {
         // A lone surrogate is counted as the three bytes of U+FFFD.

@@ -4,12 +4,12 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// The one way in which names are compared without regard to case: of nodes, services, checks, tags, peers, queries and the IDs of records.
-/// It is Go's <c>strings.ToLower</c> in Consul 1.16, by which Consul's state store finds records.
+/// The one way in which names are compared without regard to case: of nodes, services, checks, tags, peers, queries and
+/// the IDs of records. It is Go's <c>strings.ToLower</c> in Consul 1.16, by which Consul's state store finds records.
 /// </summary>
 /// <remarks>
-/// <c>OrdinalIgnoreCase</c> compares upper case, and so takes the Kelvin sign (U+212A) and <c>k</c> for different. Rights that compared so
-/// would protect another record than the one that the state changes.
+/// <c>OrdinalIgnoreCase</c> compares upper case, and so takes the Kelvin sign (U+212A) and <c>k</c> for different.
+/// Rights that compared so would protect another record than the one that the state changes.
 /// </remarks>
 public static class NameCase
 {
@@ -41,8 +41,8 @@ public static class NameCase
     }
 
     /// <summary>
-    /// Whether two spellings of one name are also equal under Unicode's simple case folding. Only the capital I with a dot (U+0130) makes a
-    /// difference: its lower case is <c>i</c>, but it folds to no other letter.
+    /// Whether two spellings of one name are also equal under Unicode's simple case folding. Only the capital I with a
+    /// dot (U+0130) makes a difference: its lower case is <c>i</c>, but it folds to no other letter.
     /// </summary>
     public static bool SameWhenFolded(string left, string right) =>
         Same(left, right) && left.Zip(right).All(static it => (it.First == '\u0130') == (it.Second == '\u0130'));
@@ -61,7 +61,8 @@ public static class NameCase
         {
             // .NET leaves the capital I with a dot as it is.
             0x130 => new Rune('i'),
-            // Capitals that are newer than Unicode 13, which Consul 1.16 has. All servers of a group must find the same record.
+            // Capitals that are newer than Unicode 13, which Consul 1.16 has. All servers of a group must find the same
+            // record.
             0x1c89 or 0x2c2f or 0xa7c0 or (>= 0xa7cb and <= 0xa7dc) => rune,
             (>= 0x10570 and <= 0x10595) or (>= 0x10d50 and <= 0x10d65) => rune,
             _ => Rune.ToLowerInvariant(rune),

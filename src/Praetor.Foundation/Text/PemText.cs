@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Text;
 
-/// <summary>Bounds PEM from a caller. The framework searches the rest of the text again for each block that has no end.</summary>
+/// <summary>
+/// Bounds PEM from a caller. The framework searches the rest of the text again for each block that has no end.
+/// </summary>
 public static class PemText
 {
     // Far more than a chain has.

@@ -4,8 +4,8 @@ namespace Praetor.Foundation.Text;
 internal static class Re2Class
 {
     /// <summary>
-    /// How many ranges a class collects before they are merged, or twice as many as it has then: so memory grows with what
-    /// is meant, not with what is written. All letters are some 700.
+    /// How many ranges a class collects before they are merged, or twice as many as it has then: so memory grows with
+    /// what is meant, not with what is written. All letters are some 700.
     /// </summary>
     private const int LooseMin = 4096;
 

@@ -3,12 +3,14 @@ using System.Text;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>A place in an expression of RE2's, and the first fault found on the way there, with Go's error text.</summary>
+/// <summary>
+/// A place in an expression of RE2's, and the first fault found on the way there, with Go's error text.
+/// </summary>
 internal sealed class Re2Cursor(string text)
 {
     /// <summary>
-    /// What reading an expression may cost, in ranges of characters and steps that are made or copied: some milliseconds, and a megabyte.
-    /// All letters in both cases cost 4,000. Go has such a limit too, a far higher one.
+    /// What reading an expression may cost, in ranges of characters and steps that are made or copied: some
+    /// milliseconds, and a megabyte. All letters in both cases cost 4,000. Go has such a limit too, a far higher one.
     /// </summary>
     public const int WorkMax = 100_000;
 
@@ -39,7 +41,9 @@ internal sealed class Re2Cursor(string text)
         return stands;
     }
 
-    /// <summary>The character here, which is passed. Half of one stands for what cannot be decoded, as in any JSON.</summary>
+    /// <summary>
+    /// The character here, which is passed. Half of one stands for what cannot be decoded, as in any JSON.
+    /// </summary>
     public int Take()
     {
         var rune = Rune.TryGetRuneAt(text, At, out var whole) ? whole : Rune.ReplacementChar;

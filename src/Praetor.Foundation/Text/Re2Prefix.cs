@@ -18,7 +18,9 @@ internal enum Re2Modes
 /// </summary>
 internal static class Re2Prefix
 {
-    /// <summary>The modes from here on, and whether a group begins, in which they hold; one with a name has a number too.</summary>
+    /// <summary>
+    /// The modes from here on, and whether a group begins, in which they hold; one with a name has a number too.
+    /// </summary>
     public static (Re2Modes Modes, bool Opens, string? Name) Read(Re2Cursor cursor, Re2Modes modes)
     {
         if (LengthOfNamed(cursor) is { } length)

@@ -26,8 +26,8 @@ internal enum Re2Step
 }
 
 /// <summary>
-/// A step; where it leads is said relative to itself, so that a part of a program can be moved and copied. It leads to the
-/// next one if nothing else is said. A mark has a number: 2n where group n begins, and 2n + 1 where it ends.
+/// A step; where it leads is said relative to itself, so that a part of a program can be moved and copied. It leads to
+/// the next one if nothing else is said. A mark has a number: 2n where group n begins, and 2n + 1 where it ends.
 /// </summary>
 internal readonly record struct Re2Instruction(
     Re2Step Step,
@@ -38,12 +38,12 @@ internal readonly record struct Re2Instruction(
 );
 
 /// <summary>
-/// An expression as a program that is run over a text in all ways at once: at every character each step is taken once at
-/// most. So the time is the length of the text times that of the program, whatever they are.
+/// An expression as a program that is run over a text in all ways at once: at every character each step is taken once
+/// at most. So the time is the length of the text times that of the program, whatever they are.
 /// </summary>
 /// <remarks>
-/// The idea is Thompson's, in the form of https://swtch.com/~rsc/regexp/regexp2.html. <see cref="IsMatch"/> only asks whether there
-/// is a match, so its ways need no order and no memory; <see cref="Re2Search"/> has both.
+/// The idea is Thompson's, in the form of https://swtch.com/~rsc/regexp/regexp2.html. <see cref="IsMatch"/> only asks
+/// whether there is a match, so its ways need no order and no memory; <see cref="Re2Search"/> has both.
 /// </remarks>
 /// <param name="instructions">The steps.</param>
 /// <param name="groups">The name of each group of the expression, empty if it has none.</param>

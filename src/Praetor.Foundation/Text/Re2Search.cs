@@ -3,13 +3,13 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Finds the first match in a text and what its groups stand for. Of several matches that begin at the same place it prefers the one
-/// that a search with backtracking would find first, as Go does.
+/// Finds the first match in a text and what its groups stand for. Of several matches that begin at the same place it
+/// prefers the one that a search with backtracking would find first, as Go does.
 /// </summary>
 /// <remarks>
-/// The ways through the program are kept in the order of preference, and each place is reached once at every character: by the preferred
-/// way. https://swtch.com/~rsc/regexp/regexp2.html calls this Pike's implementation. A way's marks are a list that ends in the newest, so
-/// that noting one costs the same however many groups there are.
+/// The ways through the program are kept in the order of preference, and each place is reached once at every character:
+/// by the preferred way. https://swtch.com/~rsc/regexp/regexp2.html calls this Pike's implementation. A way's marks are
+/// a list that ends in the newest, so that noting one costs the same however many groups there are.
 /// </remarks>
 internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
 {
@@ -18,7 +18,9 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
     private readonly List<Way> _waiting = [];
     private List<Way> _arrived = [];
 
-    /// <summary>Where the first match from a position on stands, and its groups; null if there is none, or the budget ends.</summary>
+    /// <summary>
+    /// Where the first match from a position on stands, and its groups; null if there is none, or the budget ends.
+    /// </summary>
     public Range?[]? Find(string text, int start, StepBudget budget)
     {
         var cursor = new Re2Cursor(text) { At = start };
@@ -63,7 +65,9 @@ internal sealed class Re2Search(Re2Instruction[] instructions, int groups)
 
     private bool Takes(int place, int rune) => instructions[place].Set?.Contains(rune) == true;
 
-    /// <summary>Takes all steps that take no character; the way that came to the end of the program, if one did.</summary>
+    /// <summary>
+    /// Takes all steps that take no character; the way that came to the end of the program, if one did.
+    /// </summary>
     private Way? Follow(Way begin, int at, int before, int after)
     {
         _open.Clear();

@@ -1,13 +1,14 @@
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Reads an expression in RE2's syntax (https://github.com/google/re2/wiki/Syntax), and says with Go's error text what is wrong with
-/// it.
+/// Reads an expression in RE2's syntax (https://github.com/google/re2/wiki/Syntax), and says with Go's error text what
+/// is wrong with it.
 /// </summary>
 /// <remarks>
 /// It makes a program of its own. .NET's engine without backtracking was tried before, with the expression turned into
-/// .NET's syntax, and cannot do it: it knows the boundaries of words in Unicode only and characters of 16 bits only, spelling
-/// those out makes it take hundreds of milliseconds to read <c>\pL</c>, and brings its own bound several times nearer.
+/// .NET's syntax, and cannot do it: it knows the boundaries of words in Unicode only and characters of 16 bits only,
+/// spelling those out makes it take hundreds of milliseconds to read <c>\pL</c>, and brings its own bound several times
+/// nearer.
 /// </remarks>
 internal sealed class Re2Syntax
 {
@@ -18,8 +19,8 @@ internal sealed class Re2Syntax
     private const int DepthMax = 1000;
 
     /// <summary>
-    /// Parts of an expression with its repetitions written out. Go allows some millions; people write dozens, and running
-    /// ten thousand over a name takes milliseconds.
+    /// Parts of an expression with its repetitions written out. Go allows some millions; people write dozens, and
+    /// running ten thousand over a name takes milliseconds.
     /// </summary>
     private const int SizeMax = 10_000;
 

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// Writes a <see cref="Re2Program"/> in the order in which an expression is read. What is repeated or chosen between is the
-/// end of what is written so far, from a given place.
+/// Writes a <see cref="Re2Program"/> in the order in which an expression is read. What is repeated or chosen between is
+/// the end of what is written so far, from a given place.
 /// </summary>
 internal sealed class Re2Writer
 {
@@ -16,7 +16,9 @@ internal sealed class Re2Writer
 
     public void Mark(int number) => _written.Add(new(Re2Step.Mark, Mark: number));
 
-    /// <summary>Makes what is written from there one choice of several; where the jump is that leads behind all of them.</summary>
+    /// <summary>
+    /// Makes what is written from there one choice of several; where the jump is that leads behind all of them.
+    /// </summary>
     public int EndChoice(int from)
     {
         var length = Length - from;
@@ -34,7 +36,9 @@ internal sealed class Re2Writer
         }
     }
 
-    /// <summary>Repeats what is written from there; without end if there is no most. A lazy repetition prefers to end.</summary>
+    /// <summary>
+    /// Repeats what is written from there; without end if there is no most. A lazy repetition prefers to end.
+    /// </summary>
     public void Repeat(int from, int min, int? max, bool isLazy)
     {
         var part = _written[from..];

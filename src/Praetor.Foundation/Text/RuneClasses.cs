@@ -4,8 +4,8 @@ using System.Text;
 namespace Praetor.Foundation.Text;
 
 /// <summary>
-/// The sets of characters that have a name in RE2's syntax: https://github.com/google/re2/wiki/Syntax; and which letters
-/// are the same but for their case.
+/// The sets of characters that have a name in RE2's syntax: https://github.com/google/re2/wiki/Syntax; and which
+/// letters are the same but for their case.
 /// </summary>
 internal static class RuneClasses
 {
@@ -50,7 +50,9 @@ internal static class RuneClasses
             _ => null,
         };
 
-    /// <summary>The set that stands as <c>\p{name}</c>: a category, or a group of them; null if there is none.</summary>
+    /// <summary>
+    /// The set that stands as <c>\p{name}</c>: a category, or a group of them; null if there is none.
+    /// </summary>
     public static RuneSet? OfUnicode(string name) => Categories.Value.GetValueOrDefault(name);
 
     /// <summary>The set with every letter in all its cases.</summary>

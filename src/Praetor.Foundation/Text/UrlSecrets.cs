@@ -2,7 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Foundation.Text;
 
-/// <summary>The parts of the URLs in a text that often hold credentials: the user with its password, and the query.</summary>
+/// <summary>
+/// The parts of the URLs in a text that often hold credentials: the user with its password, and the query.
+/// </summary>
 public static partial class UrlSecrets
 {
     // Up to the last @ before the path: a password may have one too.

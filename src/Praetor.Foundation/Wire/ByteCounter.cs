@@ -2,7 +2,9 @@ using System.Buffers;
 
 namespace Praetor.Foundation.Wire;
 
-/// <summary>An output that counts what is written and keeps nothing: for the length that a value has when it is encoded.</summary>
+/// <summary>
+/// An output that counts what is written and keeps nothing: for the length that a value has when it is encoded.
+/// </summary>
 public sealed class ByteCounter : IBufferWriter<byte>
 {
     private byte[] _scratch = new byte[128];

@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Wire;
 
-/// <summary>Compares lists, maps and untyped trees by what they hold; null and empty differ, as they do in Go.</summary>
+/// <summary>
+/// Compares lists, maps and untyped trees by what they hold; null and empty differ, as they do in Go.
+/// </summary>
 public static class ContentEquality
 {
     /// <summary>Whether two lists hold the same elements in the same order.</summary>

@@ -4,7 +4,9 @@ using System.Buffers.Text;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>Standard base64 with padding, with Go's error texts.</summary>
-/// <remarks>https://pkg.go.dev/encoding/base64#StdEncoding: line breaks are skipped, other white space is an error.</remarks>
+/// <remarks>
+/// https://pkg.go.dev/encoding/base64#StdEncoding: line breaks are skipped, other white space is an error.
+/// </remarks>
 public static class GoBase64
 {
     /// <summary>Decodes base64 as Go's JSON does for a byte slice.</summary>
@@ -23,7 +25,9 @@ public static class GoBase64
         return DecodeSlowly(text);
     }
 
-    /// <summary>Finds the first error, or accepts what only .NET refuses: unused bits in the last character that are not zero.</summary>
+    /// <summary>
+    /// Finds the first error, or accepts what only .NET refuses: unused bits in the last character that are not zero.
+    /// </summary>
     private static byte[] DecodeSlowly(ReadOnlySpan<byte> text)
     {
         var decoded = new List<byte>();

@@ -3,8 +3,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Checks JSON's grammar before anything is decoded, as Go does, and reports errors in Go's words, which users of Consul see;
-/// .NET's reader has others. Bodies and configuration files both go through it.
+/// Checks JSON's grammar before anything is decoded, as Go does, and reports errors in Go's words, which users of
+/// Consul see; .NET's reader has others. Bodies and configuration files both go through it.
 /// </summary>
 /// <remarks>Grammar: RFC 8259. Words: https://pkg.go.dev/encoding/json#SyntaxError.</remarks>
 public ref struct GoJsonGrammar

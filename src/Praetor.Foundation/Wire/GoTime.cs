@@ -34,7 +34,9 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
         return new GoTime(ticks / TimeSpan.TicksPerSecond, (int)nanoseconds, Utc);
     }
 
-    /// <summary>The moment in UTC, down to 100 ns; the nearest one where .NET's years 1 to 9999 do not hold it.</summary>
+    /// <summary>
+    /// The moment in UTC, down to 100 ns; the nearest one where .NET's years 1 to 9999 do not hold it.
+    /// </summary>
     public DateTimeOffset ToDateTimeOffset()
     {
         if (Seconds < 0)
@@ -80,7 +82,9 @@ public readonly record struct GoTime(long Seconds, int Nanoseconds, short Offset
         return true;
     }
 
-    /// <summary>RFC 3339 with as many decimals as there are, as Go's JSON has it: <c>2026-12-17T08:03:14.10261292Z</c>.</summary>
+    /// <summary>
+    /// RFC 3339 with as many decimals as there are, as Go's JSON has it: <c>2026-12-17T08:03:14.10261292Z</c>.
+    /// </summary>
     public override string ToString()
     {
         var isUtc = OffsetMinutes == Utc;

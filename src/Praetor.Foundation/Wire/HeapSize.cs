@@ -1,6 +1,9 @@
 namespace Praetor.Foundation.Wire;
 
-/// <summary>Estimates the bytes that values take in the managed heap of a 64-bit process. Quotas count by it, through the <c>HeapBytes</c> of records.</summary>
+/// <summary>
+/// Estimates the bytes that values take in the managed heap of a 64-bit process. Quotas count by it, through the
+/// <c>HeapBytes</c> of records.
+/// </summary>
 public static class HeapSize
 {
     private const long WordBytes = 8;

@@ -15,8 +15,8 @@ public interface IJsonRecord<TSelf>
     void WriteJson(Utf8JsonWriter writer);
 
     /// <summary>
-    /// Reads the object at the reader's current token; leaves the reader on its last token. As in Go, the object is read into a
-    /// record that exists: members that the object does not have keep their values.
+    /// Reads the object at the reader's current token; leaves the reader on its last token. As in Go, the object is
+    /// read into a record that exists: members that the object does not have keep their values.
     /// </summary>
     /// <param name="reader">Stands on the value's first token.</param>
     /// <param name="defaults">What to read into; it is not changed. Null for an empty record.</param>

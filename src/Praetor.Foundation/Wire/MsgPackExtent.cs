@@ -5,8 +5,9 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Finds where a msgpack value ends whose last bytes have perhaps not arrived: streams of msgpack values have no frames. It
-/// continues where it stopped, so that a peer that sends one byte at a time costs no more than one that sends all at once.
+/// Finds where a msgpack value ends whose last bytes have perhaps not arrived: streams of msgpack values have no
+/// frames. It continues where it stopped, so that a peer that sends one byte at a time costs no more than one that
+/// sends all at once.
 /// </summary>
 public struct MsgPackExtent()
 {
@@ -20,7 +21,8 @@ public struct MsgPackExtent()
 
     private long _at;
 
-    // Counted, not recursive; each value takes at least a byte, so the values still to come bound the length from below.
+    // Counted, not recursive; each value takes at least a byte, so the values still to come bound the length from
+    // below.
     private long _left = 1;
     private long _values;
     private long _records;
@@ -29,10 +31,13 @@ public struct MsgPackExtent()
     public readonly DecodedSize Decoded => new(_values, _records);
 
     /// <summary>
-    /// The value's length if it is all there; otherwise more than is there: at least what the parts seen so far need. More than
-    /// <paramref name="bytesMax"/> if the value is longer than that: the caller refuses it and must not ask again.
+    /// The value's length if it is all there; otherwise more than is there: at least what the parts seen so far need.
+    /// More than <paramref name="bytesMax"/> if the value is longer than that: the caller refuses it and must not ask
+    /// again.
     /// </summary>
-    /// <param name="bytes">The value's first bytes, those of the last call among them; perhaps also what follows the value.</param>
+    /// <param name="bytes">
+    /// The value's first bytes, those of the last call among them; perhaps also what follows the value.
+    /// </param>
     /// <param name="bytesMax">The longest value that the caller accepts.</param>
     /// <exception cref="WireFormatException">The bytes are no msgpack value.</exception>
     public long Measure(ReadOnlySpan<byte> bytes, int bytesMax)

@@ -22,21 +22,24 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     public const int RequestDepthMax = 64;
 
     /// <summary>
-    /// How deep log entries, snapshots and replies may nest, which a leader of Consul may have written: 1,000 levels of free
-    /// configuration, and the records around it. The codecs recurse, and the costliest, that of gRPC, takes almost 1 MiB of stack for this
-    /// many levels in an optimized build. Threads have 1.5 MiB on Windows and with musl.
+    /// How deep log entries, snapshots and replies may nest, which a leader of Consul may have written: 1,000 levels of
+    /// free configuration, and the records around it. The codecs recurse, and the costliest, that of gRPC, takes almost
+    /// 1 MiB of stack for this many levels in an optimized build. Threads have 1.5 MiB on Windows and with musl.
     /// </summary>
     public const int StoredDepthMax = 1024;
 
     private readonly ReadOnlySpan<byte> _source = source;
     private int _depth;
 
-    /// <summary>How deep maps and arrays may nest. Pass it on to read msgpack that is wrapped in a raw string.</summary>
+    /// <summary>
+    /// How deep maps and arrays may nest. Pass it on to read msgpack that is wrapped in a raw string.
+    /// </summary>
     public int DepthMax { get; } = depthMax;
 
     /// <summary>
-    /// By how many more bytes the texts may grow when they are encoded again, since U+FFFD takes three bytes for one that is no UTF-8. A text
-    /// that would exceed it gets question marks instead. Null for no limit, which costs no counting.
+    /// By how many more bytes the texts may grow when they are encoded again, since U+FFFD takes three bytes for one
+    /// that is no UTF-8. A text that would exceed it gets question marks instead. Null for no limit, which costs no
+    /// counting.
     /// </summary>
     public int? GrowthLeft { get; set; }
 
@@ -159,8 +162,9 @@ public ref struct MsgPackReader(ReadOnlySpan<byte> source, int depthMax = MsgPac
     }
 
     /// <summary>
-    /// Reads a field that is an <c>int</c> of 64 bits in Go, such as a port. A value beyond 32 bits becomes the nearest one within them: Consul
-    /// stores any number that a client sends, and a log entry that cannot be read would stop this server.
+    /// Reads a field that is an <c>int</c> of 64 bits in Go, such as a port. A value beyond 32 bits becomes the nearest
+    /// one within them: Consul stores any number that a client sends, and a log entry that cannot be read would stop
+    /// this server.
     /// </summary>
     public int ReadClampedInt32() => int.CreateSaturating(ReadInt64());
 

@@ -10,7 +10,10 @@ namespace Praetor.Foundation.Wire;
 /// str8), integers take their smallest form with non-negative ones unsigned. What is written is in the output at
 /// once; there is nothing to flush.
 /// </summary>
-/// <remarks>Format: https://github.com/msgpack/msgpack/blob/master/spec-old.md; of the newer one, spec.md beside it, only what says so.</remarks>
+/// <remarks>
+/// Format: https://github.com/msgpack/msgpack/blob/master/spec-old.md; of the newer one, spec.md beside it, only what
+/// says so.
+/// </remarks>
 public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
 {
     private const int FixRawMax = 31;
@@ -115,7 +118,9 @@ public readonly ref struct MsgPackWriter(IBufferWriter<byte> output)
         output.Advance(header + length);
     }
 
-    /// <summary>Appends text as the newer specification has it, which keeps it apart from bytes: user events are so.</summary>
+    /// <summary>
+    /// Appends text as the newer specification has it, which keeps it apart from bytes: user events are so.
+    /// </summary>
     public void WriteNewText(string value)
     {
         var length = Encoding.UTF8.GetByteCount(value);

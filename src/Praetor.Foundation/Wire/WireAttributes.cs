@@ -9,7 +9,9 @@ public sealed class WireRecordAttribute : Attribute;
 [AttributeUsage(AttributeTargets.Class, Inherited = false)]
 public sealed class JsonRecordAttribute : Attribute
 {
-    /// <summary>Go's name of the type, with package, as it stands in error texts; otherwise <c>structs.NAME</c>.</summary>
+    /// <summary>
+    /// Go's name of the type, with package, as it stands in error texts; otherwise <c>structs.NAME</c>.
+    /// </summary>
     public string? GoType { get; set; }
 
     /// <summary>
@@ -31,7 +33,9 @@ public sealed class WireFieldAttribute : Attribute
     /// <summary>Whether the key is left out while the value is Go's zero value.</summary>
     public bool OmitEmpty { get; set; }
 
-    /// <summary>A class in the record's namespace whose static <c>Write</c> and <c>Read</c> replace the generated code.</summary>
+    /// <summary>
+    /// A class in the record's namespace whose static <c>Write</c> and <c>Read</c> replace the generated code.
+    /// </summary>
     public string? Codec { get; set; }
 
     /// <summary>Whether the property has no msgpack form.</summary>
@@ -55,7 +59,8 @@ public sealed class JsonFieldAttribute : Attribute
     public bool Ignore { get; set; }
 
     /// <summary>
-    /// Whether the members of the property's record stand among the containing record's own, as Go's embedded structs do.
+    /// Whether the members of the property's record stand among the containing record's own, as Go's embedded structs
+    /// do.
     /// </summary>
     public bool Inline { get; set; }
 

@@ -1,7 +1,8 @@
 namespace Praetor.Foundation.Wire;
 
 /// <summary>
-/// Bytes that came from a disk or a peer are not the message they should be. The code that reads from the connection or the file catches it:
+/// Bytes that came from a disk or a peer are not the message they should be. The code that reads from the connection or
+/// the file catches it:
 /// a connection is closed, a file is refused by name.
 /// </summary>
 /// <param name="offset">Where, in bytes from the start of the message.</param>

@@ -3,11 +3,11 @@ using Praetor.Foundation.Coordinates;
 namespace Praetor.Gossip.Coordinates;
 
 /// <summary>
-/// Computes this node's network coordinate (Vivaldi, Dabek and others 2004, with height; adjustment after Lee and others, "On suitability
-/// of Euclidean embedding for host-based network coordinate systems"; filtering and gravity after Ledlie and others,
-/// "Network coordinates in the wild"). For each round trip: 1. take the median of the peer's last three; 2. move along the
-/// force between the places; 3. adjust by what is still wrong; 4. drift towards the origin, so that the pool does not
-/// wander; 5. reset if a number is out of bounds.
+/// Computes this node's network coordinate (Vivaldi, Dabek and others 2004, with height; adjustment after Lee and
+/// others, "On suitability of Euclidean embedding for host-based network coordinate systems"; filtering and gravity
+/// after Ledlie and others, "Network coordinates in the wild"). For each round trip: 1. take the median of the peer's
+/// last three; 2. move along the force between the places; 3. adjust by what is still wrong; 4. drift towards the
+/// origin, so that the pool does not wander; 5. reset if a number is out of bounds.
 /// </summary>
 internal sealed class CoordinateClient(Random random)
 {
@@ -30,7 +30,9 @@ internal sealed class CoordinateClient(Random random)
     /// <summary>How often the coordinate was reset because a number was out of bounds.</summary>
     public int Resets { get; private set; }
 
-    /// <summary>Updates the coordinate by a measured round trip; false if that or the peer's coordinate is invalid.</summary>
+    /// <summary>
+    /// Updates the coordinate by a measured round trip; false if that or the peer's coordinate is invalid.
+    /// </summary>
     public bool Update(string peer, Coordinate other, TimeSpan roundTrip)
     {
         if (!other.IsValid || roundTrip < TimeSpan.Zero || roundTrip > RoundTripMax)
@@ -110,7 +112,9 @@ internal sealed class CoordinateClient(Random random)
         return at with { Vector = vector, Height = height };
     }
 
-    /// <summary>The unit vector from one to another, and how far it is; a random one with length zero if they coincide.</summary>
+    /// <summary>
+    /// The unit vector from one to another, and how far it is; a random one with length zero if they coincide.
+    /// </summary>
     private (double[] Unit, double Length) Direction(double[] from, double[] to)
     {
         var unit = new double[VivaldiPlace.Dimensions];

@@ -1,8 +1,9 @@
 namespace Praetor.Gossip.Encryption;
 
 /// <summary>
-/// The keys of a pool. The first is the primary key, which encrypts; all of them decrypt. An immutable list is swapped as a whole, so
-/// that the loops of packets and streams read it while a rotation changes it; one loop makes the changes.
+/// The keys of a pool. The first is the primary key, which encrypts; all of them decrypt. An immutable list is swapped
+/// as a whole, so that the loops of packets and streams read it while a rotation changes it; one loop makes the
+/// changes.
 /// </summary>
 public sealed class Keyring
 {

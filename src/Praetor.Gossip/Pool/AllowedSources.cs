@@ -2,7 +2,9 @@ using System.Net;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>The networks members may come from (<c>serf_lan_allowed_cidrs</c> and <c>serf_wan_allowed_cidrs</c>).</summary>
+/// <summary>
+/// The networks members may come from (<c>serf_lan_allowed_cidrs</c> and <c>serf_wan_allowed_cidrs</c>).
+/// </summary>
 internal static class AllowedSources
 {
     /// <summary>Whether an address is in one of the networks; always true if the list is empty.</summary>

@@ -11,8 +11,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// A member of a gossip pool on a real or simulated network: owns the core, the sockets, the snapshot and their loops. First
-/// <see cref="Run"/>; the other members may be called from any thread until the loops stop; calls in progress are cancelled then.
+/// A member of a gossip pool on a real or simulated network: owns the core, the sockets, the snapshot and their loops.
+/// First <see cref="Run"/>; the other members may be called from any thread until the loops stop; calls in progress are
+/// cancelled then.
 /// </summary>
 public sealed class GossipPool : IAsyncDisposable
 {
@@ -67,26 +68,33 @@ public sealed class GossipPool : IAsyncDisposable
     public string? PrimaryKey => _options.Layers.Keyring is { } keys ? Convert.ToBase64String(keys.Primary) : null;
 
     /// <summary>
-    /// Events in order, for one reader, which must not wait. Changes of members are also in <see cref="View"/>, so a reader that
-    /// compares the view with its own state misses nothing when events are dropped.
+    /// Events in order, for one reader, which must not wait. Changes of members are also in <see cref="View"/>, so a
+    /// reader that compares the view with its own state misses nothing when events are dropped.
     /// </summary>
     public ChannelReader<SerfEvent> Events => _loop.Events;
 
-    /// <summary>Has the pool reach some members through tunnels instead of at their addresses. Before <see cref="Run"/>.</summary>
+    /// <summary>
+    /// Has the pool reach some members through tunnels instead of at their addresses. Before <see cref="Run"/>.
+    /// </summary>
     public void UseTunnels(IPoolTunnels tunnels) => _paths.Use(tunnels);
 
-    /// <summary>Takes the packets that another member sends through a tunnel, until that ends. The caller has authenticated the member.</summary>
+    /// <summary>
+    /// Takes the packets that another member sends through a tunnel, until that ends. The caller has authenticated the
+    /// member.
+    /// </summary>
     /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
     public Task ServePacketsAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
         _packets.ServeAsync(tunnel, new IPEndPoint(from, 0), stopping);
 
-    /// <summary>Answers a stream that another member has opened through a tunnel. The caller has authenticated the member.</summary>
+    /// <summary>
+    /// Answers a stream that another member has opened through a tunnel. The caller has authenticated the member.
+    /// </summary>
     public Task ServeStreamAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
         _streams.ServeAsync(new TunnelConnection(tunnel, new IPEndPoint(from, 0)), stopping);
 
     /// <summary>
-    /// Starts the loops; they run until stopping. Call <see cref="LeaveAsync"/> before stopping, or the other members see a
-    /// failure.
+    /// Starts the loops; they run until stopping. Call <see cref="LeaveAsync"/> before stopping, or the other members
+    /// see a failure.
     /// </summary>
     public void Run(Background background, CancellationToken stopping)
     {
@@ -174,7 +182,9 @@ public sealed class GossipPool : IAsyncDisposable
         CancellationToken cancellationToken
     ) => RequestAsync(new SerfInput.FireEvent(name, payload, coalesces), cancellationToken);
 
-    /// <summary>Changes the tags of this member. Returns Serf's error text if they are too large, otherwise null.</summary>
+    /// <summary>
+    /// Changes the tags of this member. Returns Serf's error text if they are too large, otherwise null.
+    /// </summary>
     public ValueTask<string?> SetTagsAsync(
         IReadOnlyDictionary<string, string> tags,
         CancellationToken cancellationToken
@@ -191,7 +201,9 @@ public sealed class GossipPool : IAsyncDisposable
     public ValueTask<string?> RespondAsync(QueryTicket ticket, byte[]? payload, CancellationToken cancellationToken) =>
         RequestAsync(new SerfInput.Response(ticket, payload), cancellationToken);
 
-    /// <summary>Changes or lists the gossip keys of all members, and waits until all have answered or the query times out.</summary>
+    /// <summary>
+    /// Changes or lists the gossip keys of all members, and waits until all have answered or the query times out.
+    /// </summary>
     /// <param name="operation">What to do.</param>
     /// <param name="key">The key; empty to list keys.</param>
     /// <param name="relayFactor">Through how many other members each answer is also relayed.</param>

@@ -7,8 +7,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// An address to join as operators write it: a host name or an IP address, optionally with a port, optionally after the node's name
-/// and a slash.
+/// An address to join as operators write it: a host name or an IP address, optionally with a port, optionally after the
+/// node's name and a slash.
 /// </summary>
 internal static class JoinAddress
 {

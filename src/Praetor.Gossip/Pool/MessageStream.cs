@@ -16,13 +16,14 @@ internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddr
 {
     private const int FirstBytes = 4 * 1024;
 
-    // Pings, joins and the state of some hundred members pass when strangers hold all of the budget. 64 MiB for all streams that are accepted.
+    // Pings, joins and the state of some hundred members pass when strangers hold all of the budget. 64 MiB for all
+    // streams that are accepted.
     private const int FreeBytes = 64 * 1024;
 
     /// <summary>
-    /// Pings and their answers are smaller than this, encrypted or not, and do not wait for a slot behind large push/pulls. A
-    /// message of this size decompresses to 26 kB at most: each LZW code stands for at most one byte more than the codes before
-    /// it.
+    /// Pings and their answers are smaller than this, encrypted or not, and do not wait for a slot behind large
+    /// push/pulls. A message of this size decompresses to 26 kB at most: each LZW code stands for at most one byte more
+    /// than the codes before it.
     /// </summary>
     private const int SmallBytes = 256;
 

@@ -42,7 +42,9 @@ internal sealed partial class PacketLoop(
         }
     }
 
-    /// <summary>Takes the packets of one tunnel until it ends or is idle. Beside <see cref="RunAsync"/> and other tunnels.</summary>
+    /// <summary>
+    /// Takes the packets of one tunnel until it ends or is idle. Beside <see cref="RunAsync"/> and other tunnels.
+    /// </summary>
     /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
     public async Task ServeAsync(Stream tunnel, IPEndPoint from, CancellationToken stopping)
     {

@@ -8,7 +8,9 @@ namespace Praetor.Gossip.Pool;
 /// </summary>
 internal sealed class PoolInbox
 {
-    /// <summary>memberlist's bound on messages that wait for its handler. The loop takes a packet in some ten microseconds.</summary>
+    /// <summary>
+    /// memberlist's bound on messages that wait for its handler. The loop takes a packet in some ten microseconds.
+    /// </summary>
     private const int WaitingMax = 1024;
 
     private readonly Channel<PoolInput> _channel = Channel.CreateBounded<PoolInput>(

@@ -4,7 +4,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>An input of the pool's loop. The loop completes each waiting sender, or cancels it when the loop ends.</summary>
+/// <summary>
+/// An input of the pool's loop. The loop completes each waiting sender, or cancels it when the loop ends.
+/// </summary>
 internal abstract record PoolInput
 {
     /// <summary>The loop has ended: cancels the sender's wait.</summary>
@@ -19,7 +21,9 @@ internal abstract record PoolInput
     /// <summary>An input of memberlist's protocol without a waiting sender.</summary>
     internal sealed record Swim(SwimInput Input) : PoolInput;
 
-    /// <summary>A message on a stream that another node opened. Completes with the answer to send, or null for none.</summary>
+    /// <summary>
+    /// A message on a stream that another node opened. Completes with the answer to send, or null for none.
+    /// </summary>
     internal sealed record StreamMessage(SwimMessage Message, TaskCompletionSource<byte[]?> Response) : PoolInput
     {
         public override void Cancel() => Response.TrySetCanceled();

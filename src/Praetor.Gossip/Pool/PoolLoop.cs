@@ -9,16 +9,19 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Owns the core. For each input it steps the core and performs the effects in this order: 1. the new view is published, so that those who
-/// hear of a change find it there; 2. packets go out, and streams are opened; 3. waiting callers are completed; 4. lines go to the snapshot, and
-/// events to their reader; 5. changed keys are written to disk, and only then, in another step, does the core answer the query that changed them.
+/// Owns the core. For each input it steps the core and performs the effects in this order: 1. the new view is
+/// published, so that those who hear of a change find it there; 2. packets go out, and streams are opened; 3. waiting
+/// callers are completed; 4. lines go to the snapshot, and events to their reader; 5. changed keys are written to disk,
+/// and only then, in another step, does the core answer the query that changed them.
 /// </summary>
 internal sealed partial class PoolLoop
 {
     /// <summary>How many inputs are processed before the time is read again; a full inbox takes eight rounds.</summary>
     private const int BatchMax = 128;
 
-    /// <summary>Events that the reader has not taken yet. The reader never waits, so a full queue means that its loop is stuck.</summary>
+    /// <summary>
+    /// Events that the reader has not taken yet. The reader never waits, so a full queue means that its loop is stuck.
+    /// </summary>
     private const int EventsMax = 4096;
 
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);

@@ -8,7 +8,8 @@ namespace Praetor.Gossip.Pool;
 /// <summary>The metrics of a pool. From any thread.</summary>
 internal sealed class PoolMetrics : IDisposable
 {
-    // Operators choose the names of events, so that each could be new. Those that come later are in the sum of all events.
+    // Operators choose the names of events, so that each could be new. Those that come later are in the sum of all
+    // events.
     private const int EventNamesMax = 100;
 
     private readonly Meter _meter;

@@ -10,8 +10,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// The pool's streams: accepts those that other nodes open, opens those that the core requests, and owns their tasks. A failure
-/// ends only its own stream.
+/// The pool's streams: accepts those that other nodes open, opens those that the core requests, and owns their tasks. A
+/// failure ends only its own stream.
 /// </summary>
 internal sealed partial class PoolStreams(
     PoolOptions options,
@@ -23,17 +23,23 @@ internal sealed partial class PoolStreams(
 )
 {
     /// <summary>
-    /// memberlist's limit of push/pulls at the same time. Above it a push/pull is not answered, and the other node retries.
+    /// memberlist's limit of push/pulls at the same time. Above it a push/pull is not answered, and the other node
+    /// retries.
     /// </summary>
     private const int RespondingMax = 128;
 
-    /// <summary>Of all addresses: streams that wait for a slot or for their end also count. One address may have <see cref="RespondingMax"/>.</summary>
+    /// <summary>
+    /// Of all addresses: streams that wait for a slot or for their end also count. One address may have
+    /// <see cref="RespondingMax"/>.
+    /// </summary>
     private const int StreamsMax = 1024;
 
     /// <summary>How many messages are decompressed at once: as many as a small machine has processors.</summary>
     private const int DecompressionsMax = 2;
 
-    /// <summary>For all messages that are still arriving: one of the largest possible, or thousands of usual ones.</summary>
+    /// <summary>
+    /// For all messages that are still arriving: one of the largest possible, or thousands of usual ones.
+    /// </summary>
     private static readonly long ArrivingBytesMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 8);
 
     // A peer with a wrong key is logged once an interval, not once for each of its streams.
@@ -42,7 +48,8 @@ internal sealed partial class PoolStreams(
     private readonly ChildTasks _dials = new(logger);
     private readonly ByteBudget _ofAccepted = new(ArrivingBytesMax);
 
-    // Apart, so that this member can synchronize its state while strangers hold the other budget: they need no key to send bytes.
+    // Apart, so that this member can synchronize its state while strangers hold the other budget: they need no key to
+    // send bytes.
     private readonly ByteBudget _ofDialed = new(ArrivingBytesMax);
     private readonly ClientCounts<IPAddress> _places = new(StreamsMax);
     private readonly AsyncSlots _slots = new(DecompressionsMax);
@@ -85,7 +92,10 @@ internal sealed partial class PoolStreams(
         }
     }
 
-    /// <summary>Answers a stream that came through a tunnel. Its address is that of the tunnel's last hop, and so need not be an allowed one.</summary>
+    /// <summary>
+    /// Answers a stream that came through a tunnel. Its address is that of the tunnel's last hop, and so need not be an
+    /// allowed one.
+    /// </summary>
     public Task ServeAsync(ITransportConnection stream, CancellationToken stopping)
     {
         if (!TryTakePlace(stream.RemoteAddress.Address))
@@ -98,7 +108,9 @@ internal sealed partial class PoolStreams(
         return RespondAsync(stream, stopping);
     }
 
-    /// <summary>Runs the streams of <see cref="Open"/> until stopping, so that they do not delay the thread of the pool's loop.</summary>
+    /// <summary>
+    /// Runs the streams of <see cref="Open"/> until stopping, so that they do not delay the thread of the pool's loop.
+    /// </summary>
     public Task DialAsync(CancellationToken stopping) => _dials.RunAsync(stopping);
 
     /// <summary>Opens a stream for the core, and gives the core its outcome. Called by the pool's loop.</summary>

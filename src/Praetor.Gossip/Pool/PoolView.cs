@@ -12,7 +12,9 @@ public sealed record PoolView
 
     internal PoolView(PoolMembers members) => _members = members;
 
-    /// <summary>The members, those that left or failed and are not forgotten among them, in the order of names.</summary>
+    /// <summary>
+    /// The members, those that left or failed and are not forgotten among them, in the order of names.
+    /// </summary>
     public ImmutableArray<SerfMember> Members => _members.All;
 
     /// <summary>This member's network coordinate; null if coordinates are disabled.</summary>
@@ -24,10 +26,16 @@ public sealed record PoolView
     /// <summary>The names of the members that did not answer a probe and are not declared failed yet, sorted.</summary>
     public required IReadOnlyCollection<string> Suspects { get; init; }
 
-    /// <summary>Whether the pool seems to know this member's name at another address: that of a second machine, or its own before a restart.</summary>
+    /// <summary>
+    /// Whether the pool seems to know this member's name at another address: that of a second machine, or its own
+    /// before a restart.
+    /// </summary>
     public required bool IsNameTaken { get; init; }
 
-    /// <summary>For each living member whose name was claimed by a second address, the last such address. Its agent may have exited since.</summary>
+    /// <summary>
+    /// For each living member whose name was claimed by a second address, the last such address. Its agent may have
+    /// exited since.
+    /// </summary>
     public required ImmutableSortedDictionary<string, GossipAddress> SecondAddresses { get; init; }
 
     /// <summary>Numbers about the pool.</summary>

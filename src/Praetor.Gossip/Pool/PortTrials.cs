@@ -6,8 +6,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Tries the ports of other members for an operator, from the pool's own address. The failure detector cannot tell: it hides a closed port
-/// behind indirect pings and pings over TCP. No result changes the state of a member. From any thread.
+/// Tries the ports of other members for an operator, from the pool's own address. The failure detector cannot tell: it
+/// hides a closed port behind indirect pings and pings over TCP. No result changes the state of a member. From any
+/// thread.
 /// </summary>
 public sealed class PortTrials
 {
@@ -75,7 +76,10 @@ public sealed class PortTrials
         }
     }
 
-    /// <summary>Given the task itself, <c>Task.WhenAny</c> would continue on the thread pool, which the simulator does not control.</summary>
+    /// <summary>
+    /// Given the task itself, <c>Task.WhenAny</c> would continue on the thread pool, which the simulator does not
+    /// control.
+    /// </summary>
     private static async Task InContextAsync(Task task) => await task;
 
     /// <summary>Looks for the acks of trials among the messages of a packet.</summary>

@@ -5,8 +5,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// The measurements of the gossip protocol that memberlist and Serf have too, under their names: probes, push/pulls, queues and coordinates. From
-/// any thread.
+/// The measurements of the gossip protocol that memberlist and Serf have too, under their names: probes, push/pulls,
+/// queues and coordinates. From any thread.
 /// </summary>
 internal sealed class ProtocolMetrics
 {

@@ -4,8 +4,8 @@ using Praetor.Gossip.Serf;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Checks every 30 seconds how many messages wait to be broadcast, and warns once when there are too many: the pool then has
-/// more to send than its packets can carry.
+/// Checks every 30 seconds how many messages wait to be broadcast, and warns once when there are too many: the pool
+/// then has more to send than its packets can carry.
 /// </summary>
 internal sealed partial class QueueWatch(SerfCore core, string pool, ProtocolMetrics metrics, ILogger logger)
 {

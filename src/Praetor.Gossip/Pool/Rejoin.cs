@@ -7,8 +7,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members. A member that had another address,
-/// and finds it vacant, says so in a tag. It looks only once: a copy that starts beside its original must not succeed it at a later restart.
+/// Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members. A member
+/// that had another address, and finds it vacant, says so in a tag. It looks only once: a copy that starts beside its
+/// original must not succeed it at a later restart.
 /// </summary>
 internal sealed partial class Rejoin(
     GossipPool pool,
@@ -18,7 +19,8 @@ internal sealed partial class Rejoin(
     ILogger logger
 )
 {
-    // An address at which nothing answers takes the whole timeout of a stream, so further attempts begin beside it: as many as a large group has servers.
+    // An address at which nothing answers takes the whole timeout of a stream, so further attempts begin beside it: as
+    // many as a large group has servers.
     private const int AtOnceMax = 5;
     private static readonly TimeSpan Stagger = TimeSpan.FromMilliseconds(500);
 

@@ -7,7 +7,8 @@ using Praetor.Gossip.Serf;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Writes the snapshot beside the pool's loop, which must not wait for a disk. A disk that fails costs rejoining, not the pool.
+/// Writes the snapshot beside the pool's loop, which must not wait for a disk. A disk that fails costs rejoining, not
+/// the pool.
 /// </summary>
 internal sealed partial class SnapshotLoop(
     string pool,

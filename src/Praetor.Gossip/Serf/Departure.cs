@@ -3,9 +3,9 @@ using Praetor.Gossip.Swim;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// How a member leaves: 1. it broadcasts Serf's leave intent, so that others do not take it for failed; 2. it broadcasts
-/// memberlist's dead message about itself; 3. it keeps answering for a while, until the messages have spread. Each step has a
-/// timeout.
+/// How a member leaves: 1. it broadcasts Serf's leave intent, so that others do not take it for failed; 2. it
+/// broadcasts memberlist's dead message about itself; 3. it keeps answering for a while, until the messages have
+/// spread. Each step has a timeout.
 /// </summary>
 internal sealed class Departure(SerfCore core)
 {

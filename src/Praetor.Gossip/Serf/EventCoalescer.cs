@@ -2,8 +2,8 @@ namespace Praetor.Gossip.Serf;
 
 /// <summary>
 /// Delays events for a while, so that their reader gets the outcome of a burst and not each step of it: of a member's
-/// changes the last, of events that coalesce the last of each name. Delayed events are released when nothing new has come for the
-/// quiet time, or at the latest at the end of the period. Serf's agents do this; Consul's do not.
+/// changes the last, of events that coalesce the last of each name. Delayed events are released when nothing new has
+/// come for the quiet time, or at the latest at the end of the period. Serf's agents do this; Consul's do not.
 /// </summary>
 /// <param name="period">The longest delay of an event; zero disables coalescing.</param>
 /// <param name="quiet">How long nothing new must have come; at most the period.</param>

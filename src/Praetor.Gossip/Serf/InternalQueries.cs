@@ -71,7 +71,8 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
         }
         else
         {
-            // Answered when the keys are on disk: an operator who rotates keys must not rely on a key that a restart would lose.
+            // Answered when the keys are on disk: an operator who rotates keys must not rely on a key that a restart
+            // would lose.
             core.Effects.Events.Add(new SerfEvent.KeysChanged(ticket));
         }
     }

@@ -6,8 +6,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// The members and their states. memberlist detects which nodes are alive; intents, ordered by a Lamport clock, show whether
-/// the others left or failed.
+/// The members and their states. memberlist detects which nodes are alive; intents, ordered by a Lamport clock, show
+/// whether the others left or failed.
 /// </summary>
 internal sealed class MemberList(SerfCore core)
 {
@@ -117,7 +117,8 @@ internal sealed class MemberList(SerfCore core)
             return Remember(leave.Node, new Intent(leave.Time, IsLeave: true, core.Now));
         }
 
-        // Each push/pull raises the time of a member that has left, so a new request to prune it can have an earlier time.
+        // Each push/pull raises the time of a member that has left, so a new request to prune it can have an earlier
+        // time.
         if (leave.Time <= entry.StatusTime && !(leave.Prune && entry.Status == MemberStatus.Left))
         {
             return false;
@@ -171,7 +172,10 @@ internal sealed class MemberList(SerfCore core)
         return true;
     }
 
-    /// <summary>Removes members that left or failed long ago, and old intents. Members that have not left after all are alive again.</summary>
+    /// <summary>
+    /// Removes members that left or failed long ago, and old intents. Members that have not left after all are alive
+    /// again.
+    /// </summary>
     public void Reap()
     {
         foreach (var entry in All)
@@ -190,7 +194,8 @@ internal sealed class MemberList(SerfCore core)
             }
             else if (entry.Status == MemberStatus.Leaving && gone > LeavingMax && Responds(entry))
             {
-                // The intent was not its own: it was forced out during a partition, and its refutation was lost or had the same time.
+                // The intent was not its own: it was forced out during a partition, and its refutation was lost or had
+                // the same time.
                 Keep(entry with { Status = MemberStatus.Alive, IsPruned = false });
             }
         }

@@ -2,7 +2,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>The vote on a name that two members use: the member that most others know by it keeps it, the other must stop.</summary>
+/// <summary>
+/// The vote on a name that two members use: the member that most others know by it keeps it, the other must stop.
+/// </summary>
 internal sealed class NameVote
 {
     private int _responses;

@@ -4,8 +4,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Queries to all or some members. A query spreads by gossip; acknowledgements and answers are sent directly to its sender, and also
-/// relayed by other members if it requests that.
+/// Queries to all or some members. A query spreads by gossip; acknowledgements and answers are sent directly to its
+/// sender, and also relayed by other members if it requests that.
 /// </summary>
 internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 {

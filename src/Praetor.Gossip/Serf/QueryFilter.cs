@@ -5,8 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Selects the members that a query is for: by name, or by a regular expression for the value of a tag. Expressions are matched without
-/// backtracking, so that none takes long.
+/// Selects the members that a query is for: by name, or by a regular expression for the value of a tag. Expressions are
+/// matched without backtracking, so that none takes long.
 /// </summary>
 internal static class QueryFilter
 {
@@ -54,7 +54,9 @@ internal static class QueryFilter
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>Whether all filters of a query match a member. None does if those for tags are longer in sum than a valid query.</summary>
+    /// <summary>
+    /// Whether all filters of a query match a member. None does if those for tags are longer in sum than a valid query.
+    /// </summary>
     public static bool AllFit(IReadOnlyList<byte[]> filters, string name, IReadOnlyDictionary<string, string> tags) =>
         filters.Sum(static filter => filter is [Tag, ..] ? filter.Length : 0) <= ExpressionLengthMax
         && filters.All(filter => Fits(filter, name, tags));

@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Remembers the events or queries of the last 512 times of a Lamport clock, so that each is processed once, however often gossip delivers
-/// it. Anything older than the ring counts as seen.
+/// Remembers the events or queries of the last 512 times of a Lamport clock, so that each is processed once, however
+/// often gossip delivers it. Anything older than the ring counts as seen.
 /// </summary>
 /// <typeparam name="T">The event or query.</typeparam>
 /// <param name="bytesOf">What a thing takes.</param>
@@ -11,12 +11,14 @@ internal sealed class RecentRing<T>(Func<T, int> bytesOf)
     /// <summary>Serf's, and the length of the list in its push/pulls.</summary>
     public const int Size = 512;
 
-    /// <summary>How many different ones may have the same time: each node may create one. Further ones count as seen.</summary>
+    /// <summary>
+    /// How many different ones may have the same time: each node may create one. Further ones count as seen.
+    /// </summary>
     public const int SameTimeMax = 256;
 
     /// <summary>
-    /// What all things may take: thirty times as much as events of Serf's usual bound in every place, and little enough for the
-    /// push/pulls that carry it. While it is full, new ones count as seen.
+    /// What all things may take: thirty times as much as events of Serf's usual bound in every place, and little enough
+    /// for the push/pulls that carry it. While it is full, new ones count as seen.
     /// </summary>
     public const int BytesMax = 8 * 1024 * 1024;
 

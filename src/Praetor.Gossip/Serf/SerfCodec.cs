@@ -5,7 +5,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>Serf's messages to bytes: a kind and a msgpack map, keys in byte order. <see cref="SerfReader"/> is the way back.</summary>
+/// <summary>
+/// Serf's messages to bytes: a kind and a msgpack map, keys in byte order. <see cref="SerfReader"/> is the way back.
+/// </summary>
 internal static class SerfCodec
 {
     public static byte[] Encode(SerfMessage message)

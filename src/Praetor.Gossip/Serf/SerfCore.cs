@@ -8,15 +8,15 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Serf: members with tags, events, queries and network coordinates, on top of <see cref="SwimCore"/>, which it owns. No
-/// clock, lock, await or I/O: input in, effects out. The parts share this object and its step.
+/// Serf: members with tags, events, queries and network coordinates, on top of <see cref="SwimCore"/>, which it owns.
+/// No clock, lock, await or I/O: input in, effects out. The parts share this object and its step.
 /// </summary>
 internal sealed class SerfCore
 {
     /// <summary>
-    /// Events and queries are sent at least as often as in a pool of this size. With Serf's own figure, one member of thirty
-    /// misses one broadcast in 3,000, and gets it with the next push/pull. Intents use Serf's figure, because a leave waits
-    /// until its intent was sent.
+    /// Events and queries are sent at least as often as in a pool of this size. With Serf's own figure, one member of
+    /// thirty misses one broadcast in 3,000, and gets it with the next push/pull. Intents use Serf's figure, because a
+    /// leave waits until its intent was sent.
     /// </summary>
     private const int EventNodesMin = 100;
 
@@ -262,8 +262,8 @@ internal sealed class SerfCore
     }
 
     /// <summary>
-    /// Tries to reconnect to one failed member. The probability grows with the share of failed members, so that not all members
-    /// try at once.
+    /// Tries to reconnect to one failed member. The probability grows with the share of failed members, so that not all
+    /// members try at once.
     /// </summary>
     private void Reconnect()
     {

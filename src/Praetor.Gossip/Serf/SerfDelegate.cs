@@ -6,12 +6,16 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>What Serf adds to memberlist: its messages, its state in push/pulls, its coordinates in answers to pings.</summary>
+/// <summary>
+/// What Serf adds to memberlist: its messages, its state in push/pulls, its coordinates in answers to pings.
+/// </summary>
 /// <param name="core">The core that owns it.</param>
 /// <param name="queues">The broadcast queues, the most urgent first.</param>
 internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISwimDelegate
 {
-    /// <summary>The tag with the address that a member had before its restart, if it found that address vacant.</summary>
+    /// <summary>
+    /// The tag with the address that a member had before its restart, if it found that address vacant.
+    /// </summary>
     public const string MovedFromTag = "praetor_moved_from";
 
     /// <summary>The version of what follows in the answer to a ping.</summary>
@@ -29,7 +33,8 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
 
     public bool Admits(SwimMember member)
     {
-        // memberlist removes dead nodes after half a minute, Serf keeps members for days: so memberlist's limit is not enough here.
+        // memberlist removes dead nodes after half a minute, Serf keeps members for days: so memberlist's limit is not
+        // enough here.
         if (core.Members.Count >= core.Options.MembersMax && core.Members.Find(member.Name) is null)
         {
             core.Effects.Swim.Notices.Add(new SwimNotice(SwimNoticeKind.TooManyNodes, member.Name));
@@ -209,7 +214,8 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
             var isNew = !left.Contains(name) && core.Members.Intend(new SerfMessage.Join(time, name));
             if (isNew && name == core.Options.Name && !core.IsLeaving)
             {
-                // An intent about this member that it never sent. A push/pull does not say whether it was a leave, so it is refuted like one.
+                // An intent about this member that it never sent. A push/pull does not say whether it was a leave, so
+                // it is refuted like one.
                 core.BroadcastJoin(core.Clock.Time);
             }
         }

@@ -24,10 +24,14 @@ public sealed record SerfOptions
     /// <summary>The ring that key queries change; null if the pool is not encrypted.</summary>
     public Keyring? Keyring { get; init; }
 
-    /// <summary>How long a leave waits at most until its broadcasts were sent. It broadcasts twice, so the limit applies twice.</summary>
+    /// <summary>
+    /// How long a leave waits at most until its broadcasts were sent. It broadcasts twice, so the limit applies twice.
+    /// </summary>
     public TimeSpan BroadcastTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How long a leaving member still answers, so that no member suspects it while the broadcasts spread.</summary>
+    /// <summary>
+    /// How long a leaving member still answers, so that no member suspects it while the broadcasts spread.
+    /// </summary>
     public TimeSpan LeavePropagateDelay { get; init; } = TimeSpan.FromSeconds(3);
 
     public TimeSpan ReapInterval { get; init; } = TimeSpan.FromSeconds(15);
@@ -56,13 +60,17 @@ public sealed record SerfOptions
 
     public int QueryResponseBytesMax { get; init; } = 1024;
 
-    /// <summary>How long events are delayed at most, to report only the outcome of a burst; zero disables that.</summary>
+    /// <summary>
+    /// How long events are delayed at most, to report only the outcome of a burst; zero disables that.
+    /// </summary>
     public TimeSpan CoalescePeriod { get; init; }
 
     /// <summary>How long no new event must arrive before delayed events are released; at most the period.</summary>
     public TimeSpan QuiescentPeriod { get; init; }
 
-    /// <summary>Whether a member stops when a majority knows another member by its name. Consul disables this.</summary>
+    /// <summary>
+    /// Whether a member stops when a majority knows another member by its name. Consul disables this.
+    /// </summary>
     public bool ResolvesNameConflicts { get; init; } = true;
 
     /// <summary>Whether network coordinates are computed.</summary>
@@ -71,7 +79,10 @@ public sealed record SerfOptions
     /// <summary>Whether a member may join; null: all may.</summary>
     public Func<SerfMember, bool>? Admits { get; init; }
 
-    /// <summary>What only one living member may have, whatever its name; null for a member without one. A second member with it is not admitted.</summary>
+    /// <summary>
+    /// What only one living member may have, whatever its name; null for a member without one. A second member with it
+    /// is not admitted.
+    /// </summary>
     public Func<SerfMember, string?>? IdOf { get; init; }
 
     /// <summary>Why members must not be joined; null for never.</summary>

@@ -4,9 +4,9 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Serf's snapshot on a disk: lines are appended, and the caller compacts the file when there are too many. It is read at the start,
-/// to rejoin and to restore the clocks. A crash may lose the last lines, which costs a rejoin address or an event seen twice; so
-/// nothing waits for the disk.
+/// Serf's snapshot on a disk: lines are appended, and the caller compacts the file when there are too many. It is read
+/// at the start, to rejoin and to restore the clocks. A crash may lose the last lines, which costs a rejoin address or
+/// an event seen twice; so nothing waits for the disk.
 /// </summary>
 /// <remarks>One caller at a time. A line without its end, after a crash, is left out.</remarks>
 internal sealed class SnapshotFile : IDisposable

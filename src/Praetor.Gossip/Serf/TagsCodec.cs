@@ -4,7 +4,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>A member's tags as memberlist's meta: 255 and a msgpack map. Meta without 255 is the role, from old nodes.</summary>
+/// <summary>
+/// A member's tags as memberlist's meta: 255 and a msgpack map. Meta without 255 is the role, from old nodes.
+/// </summary>
 internal static class TagsCodec
 {
     private const byte Magic = 255;

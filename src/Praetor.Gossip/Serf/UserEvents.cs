@@ -71,7 +71,9 @@ internal sealed class UserEvents(SerfCore core, BroadcastQueue queue)
         }
     }
 
-    /// <summary>Events arrived with a push/pull. They are not rebroadcast, because other members get them by push/pull too.</summary>
+    /// <summary>
+    /// Events arrived with a push/pull. They are not rebroadcast, because other members get them by push/pull too.
+    /// </summary>
     public void Merge(IReadOnlyList<EventBucket?> buckets)
     {
         foreach (var bucket in buckets.OfType<EventBucket>())

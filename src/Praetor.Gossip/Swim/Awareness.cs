@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Lifeguard's local health score of this node (section 4.1): 0 is healthy. Each sign that this node itself is slow adds
-/// to the score, and a slow node waits longer before it suspects others.
+/// Lifeguard's local health score of this node (section 4.1): 0 is healthy. Each sign that this node itself is slow
+/// adds to the score, and a slow node waits longer before it suspects others.
 /// </summary>
 internal sealed class Awareness(int multiplierMax)
 {

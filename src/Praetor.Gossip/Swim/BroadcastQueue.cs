@@ -6,7 +6,8 @@ namespace Praetor.Gossip.Swim;
 /// </summary>
 /// <param name="retransmitLimit">How often a message is sent; called whenever messages are taken.</param>
 /// <param name="depthMax">
-/// How many may wait; called whenever one is added. Above it, those sent most often are dropped, the smallest of them first.
+/// How many may wait; called whenever one is added. Above it, those sent most often are dropped, the smallest of them
+/// first.
 /// </param>
 internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthMax)
 {
@@ -73,8 +74,8 @@ internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthM
     }
 
     /// <summary>
-    /// The first that fits; null for none. All messages that were sent equally often and are too large are skipped in one step,
-    /// so that filling a packet does not visit each of thousands of waiting messages.
+    /// The first that fits; null for none. All messages that were sent equally often and are too large are skipped in
+    /// one step, so that filling a packet does not visit each of thousands of waiting messages.
     /// </summary>
     private Broadcast? LargestUpTo(int length)
     {

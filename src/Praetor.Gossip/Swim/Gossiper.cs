@@ -3,8 +3,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Sends broadcasts to a few random nodes at each interval, and along with whatever else is sent. While nothing waits to be sent it has
-/// no deadline, so that an idle agent sleeps.
+/// Sends broadcasts to a few random nodes at each interval, and along with whatever else is sent. While nothing waits
+/// to be sent it has no deadline, so that an idle agent sleeps.
 /// </summary>
 internal sealed class Gossiper
 {
@@ -26,8 +26,8 @@ internal sealed class Gossiper
     }
 
     /// <summary>
-    /// When it sends next. A broadcast added outside of a step, by the application, ends the pause with a tick at once, which only finds
-    /// the time to send.
+    /// When it sends next. A broadcast added outside of a step, by the application, ends the pause with a tick at once,
+    /// which only finds the time to send.
     /// </summary>
     public TimeSpan NextDeadline =>
         _next == TimeSpan.MaxValue || !HasWork() ? TimeSpan.MaxValue
@@ -38,8 +38,8 @@ internal sealed class Gossiper
     {
         if (_isIdle && _core.Now >= _next)
         {
-            // Continues in the phase of before the pause. If the first broadcast were sent at once, all nodes of a pool would rebroadcast
-            // an event within milliseconds, and their packets would collide.
+            // Continues in the phase of before the pause. If the first broadcast were sent at once, all nodes of a pool
+            // would rebroadcast an event within milliseconds, and their packets would collide.
             var interval = _core.Profile.GossipInterval;
             _next += interval * (Math.Floor((_core.Now - _next) / interval) + 1);
         }
@@ -88,7 +88,10 @@ internal sealed class Gossiper
             _ => false,
         };
 
-    /// <summary>Whether a broadcast waits, and there is a node to send it to: a server alone keeps its own for the first that joins.</summary>
+    /// <summary>
+    /// Whether a broadcast waits, and there is a node to send it to: a server alone keeps its own for the first that
+    /// joins.
+    /// </summary>
     private bool HasWork() =>
         (_core.Broadcasts.Count > 0 || _core.Application.HasBroadcasts) && _core.Table.Nodes.Exists(IsToldOf);
 

@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// The application on top of a <see cref="SwimCore"/>: Serf, or nothing in tests. Called in the middle of a step, on the
-/// core's own thread; it must not call the core back.
+/// The application on top of a <see cref="SwimCore"/>: Serf, or nothing in tests. Called in the middle of a step, on
+/// the core's own thread; it must not call the core back.
 /// </summary>
 internal interface ISwimDelegate
 {
@@ -49,6 +49,8 @@ internal interface ISwimDelegate
     /// <summary>A node uses the name of another node that is alive.</summary>
     void Conflicted(SwimMember existing, SwimMember other);
 
-    /// <summary>Whether a node has the ID of the one whose name it claims, and says that it found that one's address vacant.</summary>
+    /// <summary>
+    /// Whether a node has the ID of the one whose name it claims, and says that it found that one's address vacant.
+    /// </summary>
     bool IsSuccessor(SwimMember claimant, SwimMember of);
 }

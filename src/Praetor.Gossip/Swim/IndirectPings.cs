@@ -2,7 +2,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Swim;
 
-/// <summary>Pings nodes on behalf of others, and forwards the answer. Sends a nack if that was requested and the ping timed out.</summary>
+/// <summary>
+/// Pings nodes on behalf of others, and forwards the answer. Sends a nack if that was requested and the ping timed out.
+/// </summary>
 internal sealed class IndirectPings(SwimCore core)
 {
     /// <summary>Far more than other members request within a probe's timeout; more are ignored.</summary>

@@ -4,9 +4,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Applies claims about nodes: alive, suspect, dead (SWIM, section 4.2). A claim counts if its incarnation is not older than what
-/// is known. Only the node itself increases its incarnation, to refute claims about itself. Every claim that changes something is
-/// broadcast.
+/// Applies claims about nodes: alive, suspect, dead (SWIM, section 4.2). A claim counts if its incarnation is not older
+/// than what is known. Only the node itself increases its incarnation, to refute claims about itself. Every claim that
+/// changes something is broadcast.
 /// </summary>
 internal sealed class MemberClaims(SwimCore core)
 {
@@ -83,7 +83,9 @@ internal sealed class MemberClaims(SwimCore core)
         }
     }
 
-    /// <summary>Gives the name of a node to its successor, because nothing accepts a connection at the old address.</summary>
+    /// <summary>
+    /// Gives the name of a node to its successor, because nothing accepts a connection at the old address.
+    /// </summary>
     public void CompleteMove(string name, GossipAddress old)
     {
         if (core.Table.Find(name) is not { Move: { } claim } node || node.Address != old)
@@ -246,14 +248,18 @@ internal sealed class MemberClaims(SwimCore core)
             && core.Now - node.ChangedAt > core.Profile.DeadNodeReclaimTime
         );
 
-    /// <summary>A name is claimed for a second address: a move, or a conflict. See "A member at a new address" in docs/internals/gossip.md.</summary>
+    /// <summary>
+    /// A name is claimed for a second address: a move, or a conflict. See "A member at a new address" in
+    /// docs/internals/gossip.md.
+    /// </summary>
     private void Contest(SwimNode node, SwimMember claimed, SwimMessage.Alive claim)
     {
         var (known, isSelf) = (node.ToMember(), core.IsSelf(node));
         core.IsNameTaken |= isSelf;
         if (core.Application.IsSuccessor(known, of: claimed))
         {
-            // The successor's incarnation must be the higher one, or late suspicions of the old address would count against it.
+            // The successor's incarnation must be the higher one, or late suspicions of the old address would count
+            // against it.
             if (isSelf)
             {
                 CheckOwn(claim);
@@ -349,7 +355,8 @@ internal sealed class MemberClaims(SwimCore core)
 
     private void Refute(uint accused, string message, string accuser)
     {
-        // An incarnation at the end of its range cannot be exceeded. Only a hostile peer sends one, and it could do worse.
+        // An incarnation at the end of its range cannot be exceeded. Only a hostile peer sends one, and it could do
+        // worse.
         _incarnation = Math.Max(_incarnation, accused) is var highest and < uint.MaxValue ? highest + 1 : uint.MaxValue;
         var self = core.Self with { Incarnation = _incarnation };
         core.Table.Replace(self);

@@ -8,7 +8,8 @@ namespace Praetor.Gossip.Swim;
 /// </summary>
 /// <remarks>
 /// What is known is kept in persistent collections: a reader may hold <see cref="Nodes"/> for as long as it likes, and
-/// tables that know the same take the memory of one, without which a simulation of 10,000 tables would not fit a machine.
+/// tables that know the same take the memory of one, without which a simulation of 10,000 tables would not fit a
+/// machine.
 /// </remarks>
 internal sealed class MemberTable(string self, Random random)
 {
@@ -42,7 +43,9 @@ internal sealed class MemberTable(string self, Random random)
     /// <summary>Replaces the record of a known node.</summary>
     public void Replace(SwimNode node) => _nodes = _nodes.SetItem(_places[node.Name], node);
 
-    /// <summary>Removes nodes that have been dead for longer than a time, except this node, and shuffles the others.</summary>
+    /// <summary>
+    /// Removes nodes that have been dead for longer than a time, except this node, and shuffles the others.
+    /// </summary>
     public void StartRound(TimeSpan now, TimeSpan goneFor)
     {
         for (var place = _nodes.Count - 1; place >= 0; place--)

@@ -3,9 +3,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Probes one node after another. 1. A ping. 2. If it is not answered in time, other nodes are asked to ping it, and it is
-/// pinged over a stream. 3. If there is no answer at the end of the interval, which is longer the higher this node's health score is,
-/// the node is suspect (SWIM, section 3.1; Lifeguard, section 4.1).
+/// Probes one node after another. 1. A ping. 2. If it is not answered in time, other nodes are asked to ping it, and it
+/// is pinged over a stream. 3. If there is no answer at the end of the interval, which is longer the higher this node's
+/// health score is, the node is suspect (SWIM, section 3.1; Lifeguard, section 4.1).
 /// </summary>
 internal sealed class Prober
 {
@@ -181,11 +181,13 @@ internal sealed class Prober
             return;
         }
 
-        // Without helpers that send nacks it is unknown whether this node or the target is at fault: the score rises by one.
+        // Without helpers that send nacks it is unknown whether this node or the target is at fault: the score rises by
+        // one.
         _core.Awareness.Apply(probe.NacksExpected > 0 ? Math.Max(0, probe.NacksExpected - probe.Nacks) : 1);
         _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.Suspected, probe.Node.Name));
 
-        // The current record, with the newest incarnation: an alive message in the meantime does not replace the missing answer.
+        // The current record, with the newest incarnation: an alive message in the meantime does not replace the
+        // missing answer.
         var node = _core.Table.Find(probe.Node.Name) ?? probe.Node;
         _core.Claims.Suspect(new SwimMessage.Suspect(node.Incarnation, node.Name, _core.Options.Name));
     }

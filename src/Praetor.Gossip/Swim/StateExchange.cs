@@ -8,7 +8,9 @@ namespace Praetor.Gossip.Swim;
 /// </summary>
 internal sealed class StateExchange
 {
-    /// <summary>memberlist's limit of push/pulls at once. Above it a join is refused, and a periodic push/pull is skipped.</summary>
+    /// <summary>
+    /// memberlist's limit of push/pulls at once. Above it a join is refused, and a periodic push/pull is skipped.
+    /// </summary>
     private const int UnderWayMax = 128;
 
     private readonly SwimCore _core;

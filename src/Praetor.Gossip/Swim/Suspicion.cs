@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// A node's time to refute (Lifeguard, section 4.2): long while one node alone suspects it, shorter with every other that
-/// confirms, so that one slow accuser does little harm.
+/// A node's time to refute (Lifeguard, section 4.2): long while one node alone suspects it, shorter with every other
+/// that confirms, so that one slow accuser does little harm.
 /// </summary>
 internal sealed class Suspicion
 {

@@ -5,11 +5,15 @@ namespace Praetor.Gossip.Swim;
 
 /// <summary>
 /// memberlist (SWIM, Das and others 2002; Lifeguard, Dadgar and others 2017): failure detection and membership
-/// without a central node. No clock, lock, await or I/O: input in, effects out. The parts share this object and its step.
+/// without a central node. No clock, lock, await or I/O: input in, effects out. The parts share this object and its
+/// step.
 /// </summary>
 internal sealed class SwimCore
 {
-    /// <summary>A step that is later than this follows a stall of the process: half the probe timeout of a LAN, far above the jitter of timers.</summary>
+    /// <summary>
+    /// A step that is later than this follows a stall of the process: half the probe timeout of a LAN, far above the
+    /// jitter of timers.
+    /// </summary>
     private static readonly TimeSpan LateMax = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Long enough for TCP to repeat a lost SYN, which it does after a second.</summary>
@@ -77,8 +81,8 @@ internal sealed class SwimCore
     public bool IsLeaving { get; private set; }
 
     /// <summary>
-    /// Whether the pool knows this node's name at another address: it has heard of such a node, and was not probed since. The node that had the name
-    /// first hears of the second one too, but is probed about once in an interval.
+    /// Whether the pool knows this node's name at another address: it has heard of such a node, and was not probed
+    /// since. The node that had the name first hears of the second one too, but is probed about once in an interval.
     /// </summary>
     public bool IsNameTaken { get; set; }
 
@@ -160,7 +164,10 @@ internal sealed class SwimCore
     public void PingOverStream(SwimNode node, uint sequence, TimeSpan timeout) =>
         _exchange.Ping(node, sequence, timeout, checksMove: false);
 
-    /// <summary>Dials the address that a node is said to have left. If that fails, <see cref="MemberClaims.CompleteMove"/> follows.</summary>
+    /// <summary>
+    /// Dials the address that a node is said to have left. If that fails, <see cref="MemberClaims.CompleteMove"/>
+    /// follows.
+    /// </summary>
     public void CheckMove(SwimNode node) => _exchange.Ping(node, NextSequence(), MoveCheckTimeout, checksMove: true);
 
     /// <summary>A node answered a ping, over a packet or a stream.</summary>

@@ -2,7 +2,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Swim;
 
-/// <summary>What the driver must do after a step. Reused between steps; order within a list matters, between them not.</summary>
+/// <summary>
+/// What the driver must do after a step. Reused between steps; order within a list matters, between them not.
+/// </summary>
 internal sealed class SwimEffects
 {
     /// <summary>Packets to send. One that cannot be sent counts as lost on the network.</summary>
@@ -73,7 +75,10 @@ internal enum SwimNoticeKind
     /// <summary>A suspicion has timed out in this node; the detail has the number of confirmations.</summary>
     DeclaredDead,
 
-    /// <summary>This node refuted a claim about itself. The node is the accuser, empty if unknown; the detail is the kind of message.</summary>
+    /// <summary>
+    /// This node refuted a claim about itself. The node is the accuser, empty if unknown; the detail is the kind of
+    /// message.
+    /// </summary>
     Refuted,
 
     /// <summary>A node answers streams but not packets: a firewall may drop UDP.</summary>

@@ -1,9 +1,13 @@
 namespace Praetor.Gossip.Swim;
 
-/// <summary>How SWIM's and Lifeguard's times and counts grow with the pool. Pure; the papers' and memberlist's figures.</summary>
+/// <summary>
+/// How SWIM's and Lifeguard's times and counts grow with the pool. Pure; the papers' and memberlist's figures.
+/// </summary>
 internal static class SwimFormulas
 {
-    /// <summary>Up to that many nodes the push/pull interval is as configured; each doubling adds it once more.</summary>
+    /// <summary>
+    /// Up to that many nodes the push/pull interval is as configured; each doubling adds it once more.
+    /// </summary>
     private const int PushPullScaleFrom = 32;
 
     /// <summary>How often a broadcast is sent in a pool of that many nodes.</summary>

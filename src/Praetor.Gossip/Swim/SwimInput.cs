@@ -25,7 +25,10 @@ internal abstract record SwimInput
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
     internal sealed record StreamFailed(long Stream, string Reason) : SwimInput
     {
-        /// <summary>Whether the address was vacant or silent; false after a local error. The kernel also accepts a connection for a process that is stalled.</summary>
+        /// <summary>
+        /// Whether the address was vacant or silent; false after a local error. The kernel also accepts a connection
+        /// for a process that is stalled.
+        /// </summary>
         public bool IsDialFailure { get; init; }
     }
 
@@ -38,7 +41,9 @@ internal abstract record SwimInput
         public string Node { get; init; } = "";
     }
 
-    /// <summary>Leave the pool. <see cref="SwimCore.HasLeft"/> is true when the leave message was sent often enough.</summary>
+    /// <summary>
+    /// Leave the pool. <see cref="SwimCore.HasLeft"/> is true when the leave message was sent often enough.
+    /// </summary>
     internal sealed record Leave : SwimInput;
 
     /// <summary>Change the meta of this node.</summary>

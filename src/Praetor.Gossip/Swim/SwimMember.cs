@@ -11,7 +11,8 @@ internal sealed record SwimMember(string Name, GossipAddress Address, NodeState 
 }
 
 /// <summary>
-/// What the core knows of a node. Another takes its place when that changes, so that tables which know the same share it.
+/// What the core knows of a node. Another takes its place when that changes, so that tables which know the same share
+/// it.
 /// </summary>
 internal sealed record SwimNode(string Name)
 {
@@ -28,7 +29,10 @@ internal sealed record SwimNode(string Name)
     /// <summary>Since when it is in its state.</summary>
     public TimeSpan ChangedAt { get; init; }
 
-    /// <summary>The claim of a successor at another address. It stays after a check that found this node present, so that none follows.</summary>
+    /// <summary>
+    /// The claim of a successor at another address. It stays after a check that found this node present, so that none
+    /// follows.
+    /// </summary>
     public SwimMessage.Alive? Move { get; init; }
 
     public bool IsGone => State is NodeState.Dead or NodeState.Left;

@@ -1,9 +1,9 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Intervals, timeouts and multipliers of a pool, with memberlist's names and defaults. Consul's gossip_lan and gossip_wan set
-/// <see cref="GossipNodes"/>, <see cref="GossipInterval"/>, <see cref="ProbeInterval"/>, <see cref="ProbeTimeout"/>,
-/// <see cref="SuspicionMultiplier"/> and <see cref="RetransmitMultiplier"/>.
+/// Intervals, timeouts and multipliers of a pool, with memberlist's names and defaults. Consul's gossip_lan and
+/// gossip_wan set <see cref="GossipNodes"/>, <see cref="GossipInterval"/>, <see cref="ProbeInterval"/>,
+/// <see cref="ProbeTimeout"/>, <see cref="SuspicionMultiplier"/> and <see cref="RetransmitMultiplier"/>.
 /// </summary>
 public sealed record SwimProfile
 {
@@ -16,7 +16,9 @@ public sealed record SwimProfile
     /// <summary>Scales how often a broadcast is sent; see <see cref="SwimFormulas.RetransmitLimit"/>.</summary>
     public int RetransmitMultiplier { get; init; } = 4;
 
-    /// <summary>Scales how long a suspected node has to refute; see <see cref="SwimFormulas.SuspicionTimeout"/>.</summary>
+    /// <summary>
+    /// Scales how long a suspected node has to refute; see <see cref="SwimFormulas.SuspicionTimeout"/>.
+    /// </summary>
     public int SuspicionMultiplier { get; init; } = 4;
 
     /// <summary>How many times longer a suspicion lasts that no other node confirms. 1 disables that.</summary>

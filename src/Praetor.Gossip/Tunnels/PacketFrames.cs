@@ -41,7 +41,10 @@ internal static class PacketFrames
             : throw new IOException("the connection ended within a gossip packet");
     }
 
-    /// <summary>False at the end of the tunnel. The framework's own method would continue on the thread pool, which the simulator does not control.</summary>
+    /// <summary>
+    /// False at the end of the tunnel. The framework's own method would continue on the thread pool, which the
+    /// simulator does not control.
+    /// </summary>
     private static async ValueTask<bool> TryFillAsync(
         Stream tunnel,
         Memory<byte> rest,

@@ -6,8 +6,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Gossip.Tunnels;
 
 /// <summary>
-/// Sends packets through one tunnel for each member. The first packet opens it; it is closed when it is idle, and forgotten when it breaks, with
-/// the packets that wait for it: the protocol expects packets to be lost.
+/// Sends packets through one tunnel for each member. The first packet opens it; it is closed when it is idle, and
+/// forgotten when it breaks, with the packets that wait for it: the protocol expects packets to be lost.
 /// </summary>
 internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, TimeProvider time, ILogger logger)
 {
@@ -47,7 +47,10 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
         }
     }
 
-    /// <summary>Makes a later packet open a new tunnel. A gateway that hangs keeps the old one open, and its kernel acknowledges each byte.</summary>
+    /// <summary>
+    /// Makes a later packet open a new tunnel. A gateway that hangs keeps the old one open, and its kernel acknowledges
+    /// each byte.
+    /// </summary>
     /// <returns>False if the member has no tunnel.</returns>
     public bool TryClose(string node)
     {
@@ -66,7 +69,8 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
             await using var tunnel = await tunnels.DialForPacketsAsync(node, idle.Token);
             using var ended = CancellationTokenSource.CreateLinkedTokenSource(idle.Token);
 
-            // The other side sends nothing. The read ends when it closes the tunnel; a write would notice that only after losing a packet.
+            // The other side sends nothing. The read ends when it closes the tunnel; a write would notice that only
+            // after losing a packet.
             Task[] both =
             [
                 SendAsync(tunnel, frames, idle, ended.Token),

@@ -23,8 +23,8 @@ internal enum GossipFault
 }
 
 /// <summary>
-/// Bytes from a peer that are refused. The boundary catches it: a packet is dropped, a stream is closed, and the fault is
-/// counted.
+/// Bytes from a peer that are refused. The boundary catches it: a packet is dropped, a stream is closed, and the fault
+/// is counted.
 /// </summary>
 /// <param name="fault">What to count it as.</param>
 /// <param name="message">What is wrong, for people.</param>

@@ -1,6 +1,8 @@
 namespace Praetor.Gossip.Wire;
 
-/// <summary>Bounds on what is read from peers; what is over one is refused as <see cref="GossipFault.TooLarge"/>.</summary>
+/// <summary>
+/// Bounds on what is read from peers; what is over one is refused as <see cref="GossipFault.TooLarge"/>.
+/// </summary>
 internal static class GossipLimits
 {
     /// <summary>A datagram: the most that UDP carries.</summary>
@@ -16,8 +18,8 @@ internal static class GossipLimits
     public const int StreamBytesMax = 20 * 1024 * 1024;
 
     /// <summary>
-    /// The largest decompressed size of a stream's message: a push/pull of 10,000 nodes is some 4 MB, and recent events are up
-    /// to 8.
+    /// The largest decompressed size of a stream's message: a push/pull of 10,000 nodes is some 4 MB, and recent events
+    /// are up to 8.
     /// </summary>
     public const int StreamInflatedMax = 24 * 1024 * 1024;
 

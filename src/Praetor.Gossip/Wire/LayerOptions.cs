@@ -2,7 +2,10 @@ using Praetor.Gossip.Encryption;
 
 namespace Praetor.Gossip.Wire;
 
-/// <summary>The layers around a pool's messages: label, compression, encryption. All its nodes must have the same label and keys.</summary>
+/// <summary>
+/// The layers around a pool's messages: label, compression, encryption. All its nodes must have the same label and
+/// keys.
+/// </summary>
 public sealed record LayerOptions
 {
     /// <summary>Keeps pools apart that share a network: at most 255 bytes; empty for none. Consul sets none.</summary>
@@ -14,7 +17,9 @@ public sealed record LayerOptions
     /// <summary>The keys; null if the pool is not encrypted.</summary>
     public Keyring? Keyring { get; init; }
 
-    /// <summary>Whether unencrypted messages are refused. False only while encryption is being enabled in a running pool.</summary>
+    /// <summary>
+    /// Whether unencrypted messages are refused. False only while encryption is being enabled in a running pool.
+    /// </summary>
     public bool VerifiesIncoming { get; init; } = true;
 
     /// <summary>Whether what we send is encrypted.</summary>

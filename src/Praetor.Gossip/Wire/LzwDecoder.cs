@@ -18,7 +18,9 @@ internal static class LzwDecoder
     /// <summary>Decompresses LZW, up to a limit on the size of the result.</summary>
     /// <param name="source">A whole stream, from its first code to its end code.</param>
     /// <param name="bytesMax">The largest decompressed size. It is measured before memory is allocated.</param>
-    /// <exception cref="GossipFormatException">The stream is malformed, has no end code, or decompresses to more.</exception>
+    /// <exception cref="GossipFormatException">
+    /// The stream is malformed, has no end code, or decompresses to more.
+    /// </exception>
     public static byte[] Decode(ReadOnlySpan<byte> source, int bytesMax)
     {
         Span<ushort> prefixes = stackalloc ushort[CodesMax];
@@ -93,8 +95,12 @@ internal static class LzwDecoder
 
     /// <summary>A code as it is used.</summary>
     /// <param name="Code">Whose text comes.</param>
-    /// <param name="IsNew">Whether the first byte of that text comes once more behind it: the code was defined by its own use.</param>
-    /// <param name="Defines">The code that is defined by it; none for the first after a start, and when all are.</param>
+    /// <param name="IsNew">
+    /// Whether the first byte of that text comes once more behind it: the code was defined by its own use.
+    /// </param>
+    /// <param name="Defines">
+    /// The code that is defined by it; none for the first after a start, and when all are.
+    /// </param>
     /// <param name="Prefix">Whose text that begins with; its last byte is the first that comes now.</param>
     private readonly record struct LzwCode(int Code, bool IsNew, int Defines, int Prefix);
 

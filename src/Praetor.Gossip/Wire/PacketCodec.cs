@@ -7,8 +7,9 @@ using Praetor.Gossip.Encryption;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The layers around a packet's messages, outermost first: label, encryption, checksum, compression, compound. They come
-/// in this order and each at most once; memberlist's nodes send no other, so a packet cannot decompress without end.
+/// The layers around a packet's messages, outermost first: label, encryption, checksum, compression, compound. They
+/// come in this order and each at most once; memberlist's nodes send no other, so a packet cannot decompress without
+/// end.
 /// </summary>
 /// <remarks>Keeps buffers between calls: one caller at a time.</remarks>
 internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)

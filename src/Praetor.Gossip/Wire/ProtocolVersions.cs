@@ -3,8 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The versions that a node supports: of memberlist's protocol and of the application's on top of it, each as a range and the
-/// one in use.
+/// The versions that a node supports: of memberlist's protocol and of the application's on top of it, each as a range
+/// and the one in use.
 /// </summary>
 public readonly record struct ProtocolVersions
 {

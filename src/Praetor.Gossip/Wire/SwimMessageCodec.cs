@@ -31,7 +31,9 @@ internal static class SwimMessageCodec
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>The approximate size of the message, so that the buffer of a large push/pull is not copied while it grows.</summary>
+    /// <summary>
+    /// The approximate size of the message, so that the buffer of a large push/pull is not copied while it grows.
+    /// </summary>
     private static int SizeHint(SwimMessage message)
     {
         const int Usual = 128;

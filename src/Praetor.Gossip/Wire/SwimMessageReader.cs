@@ -4,7 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The reading half of <see cref="SwimMessageCodec"/>, which turns its <see cref="WireFormatException"/>s into refusals.
+/// The reading half of <see cref="SwimMessageCodec"/>, which turns its <see cref="WireFormatException"/>s into
+/// refusals.
 /// </summary>
 internal static class SwimMessageReader
 {

@@ -4,7 +4,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Gossip.Wire;
 
-/// <summary>The writing half of <see cref="SwimMessageCodec"/>. Keys stand in byte order, as Go's encoder has them.</summary>
+/// <summary>
+/// The writing half of <see cref="SwimMessageCodec"/>. Keys stand in byte order, as Go's encoder has them.
+/// </summary>
 internal static class SwimMessageWriter
 {
     /// <summary>Appends the kind and the map of any message but user messages and push/pulls.</summary>

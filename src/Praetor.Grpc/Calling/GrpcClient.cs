@@ -11,7 +11,9 @@ using Praetor.Rpc.Pool;
 
 namespace Praetor.Grpc.Calling;
 
-/// <summary>Calls the gRPC services of other servers. A connection that breaks is a status, as gRPC has it. From any thread.</summary>
+/// <summary>
+/// Calls the gRPC services of other servers. A connection that breaks is a status, as gRPC has it. From any thread.
+/// </summary>
 /// <param name="dialer">Opens the connections.</param>
 /// <param name="keepAlive">After how much silence a connection with calls is checked.</param>
 /// <param name="keepAliveTimeout">How long the answer to that may take.</param>

@@ -12,7 +12,10 @@ using Praetor.Links;
 
 namespace Praetor.Grpc.Calling;
 
-/// <summary>One connection to a server of a peer, which the first call opens. It shows no certificate: the peering's secrets say who calls.</summary>
+/// <summary>
+/// One connection to a server of a peer, which the first call opens. It shows no certificate: the peering's secrets say
+/// who calls.
+/// </summary>
 internal sealed class PeerChannel : IDisposable
 {
     // As between servers.

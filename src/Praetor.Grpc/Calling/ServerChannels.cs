@@ -10,16 +10,16 @@ using Praetor.Rpc.Port;
 namespace Praetor.Grpc.Calling;
 
 /// <summary>
-/// The library's channels to the port of servers. Each server has one HTTP/2 connection, which the dialer opens for the first call and which is
-/// closed when it was idle for two minutes. From any thread.
+/// The library's channels to the port of servers. Each server has one HTTP/2 connection, which the dialer opens for the
+/// first call and which is closed when it was idle for two minutes. From any thread.
 /// </summary>
 internal sealed class ServerChannels : IDisposable
 {
     // A snapshot is sent instance by instance; only a change of very many at once is large.
     private const int MessageLengthMax = 64 * 1024 * 1024;
 
-    // More than the servers of a large federation. Then all are forgotten, so that those of servers that are gone do not add up. A channel
-    // owns no connection, and its calls go on.
+    // More than the servers of a large federation. Then all are forgotten, so that those of servers that are gone do
+    // not add up. A channel owns no connection, and its calls go on.
     private const int ChannelsMax = 1024;
 
     private static readonly HttpRequestOptionsKey<ServerAddress> ServerKey = new("server");
@@ -50,7 +50,9 @@ internal sealed class ServerChannels : IDisposable
 #pragma warning restore RS0030
     }
 
-    /// <summary>Whether a call failed because no connection could be opened, so that the server has received nothing.</summary>
+    /// <summary>
+    /// Whether a call failed because no connection could be opened, so that the server has received nothing.
+    /// </summary>
     public static bool WasNotSent(RpcException failed) =>
         failed.Status.DebugException?.InnerException is UnreachableException;
 
@@ -71,7 +73,9 @@ internal sealed class ServerChannels : IDisposable
         _metrics.Dispose();
     }
 
-    /// <summary>With a client instead of a handler, the library neither opens sockets of its own nor balances.</summary>
+    /// <summary>
+    /// With a client instead of a handler, the library neither opens sockets of its own nor balances.
+    /// </summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
             $"http://{CAOf(server)}",
@@ -86,7 +90,10 @@ internal sealed class ServerChannels : IDisposable
             }
         );
 
-    /// <summary>The HTTP client has one connection for each authority, and datacenters behind gateways may use the same addresses.</summary>
+    /// <summary>
+    /// The HTTP client has one connection for each authority, and datacenters behind gateways may use the same
+    /// addresses.
+    /// </summary>
     private string CAOf(ServerAddress server) =>
         _dialer.Gateways?.LeadsTo(server.Datacenter) == true
             ? $"behind-gateway-{Interlocked.Increment(ref _lastBehindGateway)}"
@@ -117,7 +124,9 @@ internal sealed class ServerChannels : IDisposable
     /// <summary>No connection could be opened, so that nothing was sent.</summary>
     private sealed class UnreachableException(IOException cause) : IOException(cause.Message, cause);
 
-    /// <summary>Counts each call, and names its server: the dialer needs the datacenter and the TLS setting beside the address.</summary>
+    /// <summary>
+    /// Counts each call, and names its server: the dialer needs the datacenter and the TLS setting beside the address.
+    /// </summary>
     private sealed class ServerHandler(ServerAddress server, GrpcMetrics metrics, HttpMessageHandler connections)
         : DelegatingHandler(connections)
     {

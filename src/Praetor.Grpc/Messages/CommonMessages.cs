@@ -7,7 +7,9 @@ using Common = Praetor.Model.Protos;
 
 namespace Praetor.Grpc.Messages;
 
-/// <summary>Converts the messages that several others contain. A list or map without elements becomes null, as in Go.</summary>
+/// <summary>
+/// Converts the messages that several others contain. A list or map without elements becomes null, as in Go.
+/// </summary>
 internal static class CommonMessages
 {
     private const long NanosecondsPerSecond = 1_000_000_000;

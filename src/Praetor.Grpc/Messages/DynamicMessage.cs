@@ -8,8 +8,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// Free-form values as the bytes of a <c>google.protobuf.Struct</c>. It has one type of numbers: whole numbers come back as fractions. They
-/// are encoded apart from the message around them, because the library's limit of 100 nested messages is only 33 nested maps.
+/// Free-form values as the bytes of a <c>google.protobuf.Struct</c>. It has one type of numbers: whole numbers come
+/// back as fractions. They are encoded apart from the message around them, because the library's limit of 100 nested
+/// messages is only 33 nested maps.
 /// </summary>
 internal static class DynamicMessage
 {
@@ -19,7 +20,8 @@ internal static class DynamicMessage
     // A Struct, the entry of its map, and a Value.
     private const int MessagesPerMap = 3;
 
-    // The library measures a nested message again at each level above it. So a stored map is encoded once, not for each subscriber.
+    // The library measures a nested message again at each level above it. So a stored map is encoded once, not for each
+    // subscriber.
     private static readonly KeptEncodings<IReadOnlyDictionary<string, object?>, ByteString> Encoded = new();
 
     /// <summary>The bytes of a map that never changes; empty for none.</summary>
@@ -29,7 +31,9 @@ internal static class DynamicMessage
             : ByteString.Empty;
 
     /// <summary>The map; null if it is empty.</summary>
-    /// <exception cref="InvalidProtocolBufferException">The bytes are no such message, or are nested too deeply.</exception>
+    /// <exception cref="InvalidProtocolBufferException">
+    /// The bytes are no such message, or are nested too deeply.
+    /// </exception>
     public static IReadOnlyDictionary<string, object?>? ToMap(ByteString bytes)
     {
         if (bytes.IsEmpty)

@@ -8,8 +8,8 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// Converts a stored configuration entry from msgpack to Consul's protobuf message <c>ConfigEntry</c>, by <see cref="EntrySchema"/>. Fields that
-/// Consul 1.16 does not have are left out.
+/// Converts a stored configuration entry from msgpack to Consul's protobuf message <c>ConfigEntry</c>, by
+/// <see cref="EntrySchema"/>. Fields that Consul 1.16 does not have are left out.
 /// </summary>
 internal static class EntryMessage
 {

@@ -9,8 +9,9 @@ using Praetor.Model.Protos;
 namespace Praetor.Grpc.Messages;
 
 /// <summary>
-/// Encodes and decodes the resources of a peering's stream. All but the trust bundle are messages with one repeated field, number 1. They are
-/// decoded an element at a time, with limits: two bytes of an empty element take hundreds in memory.
+/// Encodes and decodes the resources of a peering's stream. All but the trust bundle are messages with one repeated
+/// field, number 1. They are decoded an element at a time, with limits: two bytes of an empty element take hundreds in
+/// memory.
 /// </summary>
 internal static class PeerResources
 {
@@ -80,7 +81,10 @@ internal static class PeerResources
         return message;
     }
 
-    /// <summary>The configuration of a proxy and the definition of a check mean nothing in another cluster, and are not decoded further.</summary>
+    /// <summary>
+    /// The configuration of a proxy and the definition of a check mean nothing in another cluster, and are not decoded
+    /// further.
+    /// </summary>
     private static CheckServiceNode InstanceOf(ByteString bytes)
     {
         var message = InstanceParser.ParseFrom(AtMost(bytes, SizeLimits.Peers.InstanceBytes, "an instance"));

@@ -81,7 +81,9 @@ internal static class SubscriptionMessages
         };
 
     /// <summary>Null if the event is of a kind that this version does not know.</summary>
-    /// <exception cref="InvalidProtocolBufferException">The free-form configuration of a proxy is malformed.</exception>
+    /// <exception cref="InvalidProtocolBufferException">
+    /// The free-form configuration of a proxy is malformed.
+    /// </exception>
     public static SubscriptionEvent? ToRecord(this Protos.Event message) =>
         message switch
         {

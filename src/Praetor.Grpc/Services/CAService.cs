@@ -8,7 +8,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>Gives dataplanes the roots of the mesh, and signs their leaves. Servers of Consul forward such a request to the leader with it.</summary>
+/// <summary>
+/// Gives dataplanes the roots of the mesh, and signs their leaves. Servers of Consul forward such a request to the
+/// leader with it.
+/// </summary>
 internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
     : ConnectCAService.ConnectCAServiceBase,
         IGrpcService

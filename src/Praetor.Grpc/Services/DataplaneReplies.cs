@@ -24,7 +24,9 @@ internal static class DataplaneReplies
         }
     }
 
-    /// <summary>After ResourceExhausted a client tries another server, and after Unavailable the same one again.</summary>
+    /// <summary>
+    /// After ResourceExhausted a client tries another server, and after Unavailable the same one again.
+    /// </summary>
     public static RpcException ExceptionOf(RpcError error)
     {
         var text = error.Text.Replace(WellKnownErrors.CallPrefix, "", StringComparison.Ordinal);

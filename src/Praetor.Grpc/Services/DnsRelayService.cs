@@ -15,7 +15,9 @@ public delegate ValueTask<byte[]?> DnsRelay(
     CancellationToken cancellationToken
 );
 
-/// <summary>Answers the DNS queries that a dataplane passes on. As on the DNS port, the agent's token decides what is seen.</summary>
+/// <summary>
+/// Answers the DNS queries that a dataplane passes on. As on the DNS port, the agent's token decides what is seen.
+/// </summary>
 internal sealed class DnsRelayService(DnsRelay relay) : DNSService.DNSServiceBase, IGrpcService
 {
     public void AddTo(GrpcMethods methods)

@@ -8,8 +8,9 @@ using Praetor.Model.Subscriptions;
 namespace Praetor.Grpc.Services;
 
 /// <summary>
-/// Flushes the messages of one subscription, and counts the event that its source keeps while the caller does not read. The state may replace the
-/// event's records meanwhile, and they can be far larger than the message: that of an instance that is gone has no checks. Not thread-safe.
+/// Flushes the messages of one subscription, and counts the event that its source keeps while the caller does not read.
+/// The state may replace the event's records meanwhile, and they can be far larger than the message: that of an
+/// instance that is gone has no checks. Not thread-safe.
 /// </summary>
 internal sealed class EventFlush(PipeWriter body, BudgetClaim claim)
 {

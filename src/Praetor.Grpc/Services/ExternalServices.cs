@@ -17,7 +17,10 @@ public static class ExternalServices
             new ServerListService(dataplanes),
         ];
 
-    /// <summary>The service for the servers of peers. The server port has it too: Consul's followers forward the exchange of a secret there.</summary>
+    /// <summary>
+    /// The service for the servers of peers. The server port has it too: Consul's followers forward the exchange of a
+    /// secret there.
+    /// </summary>
     public static IGrpcService OfPeers(IServerLink link, IPeerAcceptor acceptor) =>
         new PeerStreamService(link, acceptor);
 

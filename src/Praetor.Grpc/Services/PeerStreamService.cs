@@ -12,7 +12,9 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Grpc.Services;
 
-/// <summary>What the servers of a peer call. They have no token: the secrets of the peering are in the messages.</summary>
+/// <summary>
+/// What the servers of a peer call. They have no token: the secrets of the peering are in the messages.
+/// </summary>
 internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor)
     : Protos.PeerStreamService.PeerStreamServiceBase,
         IGrpcService

@@ -117,7 +117,10 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
         return new() { Index = reply.Index, Bundle = reply.Bundle?.ToMessage() };
     }
 
-    /// <summary>Consul's status for an error of these methods. Only a refused secret has the code for a denial there; a missing right is known by its text.</summary>
+    /// <summary>
+    /// Consul's status for an error of these methods. Only a refused secret has the code for a denial there; a missing
+    /// right is known by its text.
+    /// </summary>
     public static Status StatusOf(RpcError error) =>
         new(
             error switch

@@ -10,7 +10,9 @@ public static class ServerPortServices
     /// <summary>One line for each service.</summary>
     /// <param name="link">Answers calls, after it has checked the caller's rights.</param>
     /// <param name="dataplanes">The same for the calls that are no methods of the link.</param>
-    /// <param name="subscriptions">Answers subscriptions; null: they are answered with Unimplemented (<c>rpc.enable_streaming</c>).</param>
+    /// <param name="subscriptions">
+    /// Answers subscriptions; null: they are answered with Unimplemented (<c>rpc.enable_streaming</c>).
+    /// </param>
     /// <param name="reads">Where subscribers are recorded; null for nowhere.</param>
     public static IEnumerable<IGrpcService> Of(
         IServerLink link,

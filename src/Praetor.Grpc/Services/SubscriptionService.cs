@@ -16,8 +16,8 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
     : Protos.StateChangeSubscription.StateChangeSubscriptionBase,
         IGrpcService
 {
-    // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each instance.
-    // Less at a small server, whose budget would refuse the message only after it is made.
+    // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each
+    // instance. Less at a small server, whose budget would refuse the message only after it is made.
     private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 24);
 
     private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
@@ -102,7 +102,10 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
             ? reads?.Hold(new(ReadSubject.Service, request.Key, ReaderEntry.Agent, request.Client))
             : null;
 
-    /// <summary>Measured before the message is made: each instance repeats the checks of its node, so a short write can change gigabytes.</summary>
+    /// <summary>
+    /// Measured before the message is made: each instance repeats the checks of its node, so a short write can change
+    /// gigabytes.
+    /// </summary>
     private static long LengthOf(SubscriptionEvent it) =>
         it switch
         {

@@ -1,10 +1,14 @@
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A connection from which nothing is read while its client does not take what is written. Kestrel keeps a call whose answer is not sent
-/// yet, although its handler has ended and no limit counts it any more; it would go on accepting 8,192 of them on each connection.
+/// A connection from which nothing is read while its client does not take what is written. Kestrel keeps a call whose
+/// answer is not sent yet, although its handler has ended and no limit counts it any more; it would go on accepting
+/// 8,192 of them on each connection.
 /// </summary>
-/// <remarks>Clients of HTTP/2 read while they write, so this is no deadlock. One that reads nothing misses Kestrel's pings, and is disconnected.</remarks>
+/// <remarks>
+/// Clients of HTTP/2 read while they write, so this is no deadlock. One that reads nothing misses Kestrel's pings, and
+/// is disconnected.
+/// </remarks>
 /// <param name="inner">Stays its owner's.</param>
 internal sealed class BackPressureStream(Stream inner) : Stream
 {
@@ -29,7 +33,8 @@ internal sealed class BackPressureStream(Stream inner) : Stream
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        // The calls that the last read has begun wait in the thread pool. They answer first, so that a write which blocks is seen here.
+        // The calls that the last read has begun wait in the thread pool. They answer first, so that a write which
+        // blocks is seen here.
         await Task.Yield();
         while (_write is { IsCompleted: false } blocked)
         {

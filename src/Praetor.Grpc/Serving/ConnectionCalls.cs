@@ -5,12 +5,13 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// Counts the calls of one connection as open requests of its address, until Kestrel has sent their replies. From any thread.
+/// Counts the calls of one connection as open requests of its address, until Kestrel has sent their replies. From any
+/// thread.
 /// </summary>
 /// <remarks>
-/// Kestrel keeps a call beyond the end of its handler while the client's window has no room for the reply, and does not report when it is sent.
-/// But each such call holds a block of the connection's memory pool. So this is that pool, and as many ended calls stay counted as there are blocks
-/// in use.
+/// Kestrel keeps a call beyond the end of its handler while the client's window has no room for the reply, and does not
+/// report when it is sent. But each such call holds a block of the connection's memory pool. So this is that pool, and
+/// as many ended calls stay counted as there are blocks in use.
 /// </remarks>
 internal sealed class ConnectionCalls(FairQueue queue, IPAddress client) : MemoryPool<byte>
 {
@@ -25,7 +26,9 @@ internal sealed class ConnectionCalls(FairQueue queue, IPAddress client) : Memor
 
     public override int MaxBufferSize => int.MaxValue;
 
-    /// <summary>Called under memory pressure. Only closing the connection frees a call whose handler has ended.</summary>
+    /// <summary>
+    /// Called under memory pressure. Only closing the connection frees a call whose handler has ended.
+    /// </summary>
     public Action CloseConnection { get; set; } = static () => { };
 
     /// <summary>The handler of a call has ended, and has given its whole reply to Kestrel.</summary>

@@ -14,8 +14,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// What Kestrel calls for each gRPC call: admits it, puts the limits around its request and its replies, hands it to the library, and turns an
-/// exception into a status.
+/// What Kestrel calls for each gRPC call: admits it, puts the limits around its request and its replies, hands it to
+/// the library, and turns an exception into a status.
 /// </summary>
 internal sealed partial class GrpcApplication(
     IReadOnlyDictionary<string, ServedMethod> methods,
@@ -25,7 +25,8 @@ internal sealed partial class GrpcApplication(
     ILogger<GrpcApplication> logger
 ) : IHttpApplication<HttpContext>
 {
-    // Of an unknown service or method in the status. A client can make a long name of one byte, by the compression of headers.
+    // Of an unknown service or method in the status. A client can make a long name of one byte, by the compression of
+    // headers.
     private const int ShownNameLengthMax = 128;
 
     private static readonly Status Bug = new(StatusCode.Internal, "Internal error; see the server's log");
@@ -69,7 +70,9 @@ internal sealed partial class GrpcApplication(
         }
     }
 
-    /// <summary>Subscriptions and the streams of peers have their secret in the first message, so they count for their address.</summary>
+    /// <summary>
+    /// Subscriptions and the streams of peers have their secret in the first message, so they count for their address.
+    /// </summary>
     private QueueClient ClientOf(HttpContext context, MethodLimits method)
     {
         var token = context.Request.Headers[TokenHeader.Name].ToString();
@@ -121,7 +124,8 @@ internal sealed partial class GrpcApplication(
             new RequestReader(context.Request.BodyReader, method.Limits, request, time)
         );
 
-        // A caller cancels its call when its deadline has passed. The library's timer would end the response in the middle of a message.
+        // A caller cancels its call when its deadline has passed. The library's timer would end the response in the
+        // middle of a message.
         context.Request.Headers.GrpcTimeout = default;
         await method.Handle(context);
 
@@ -145,7 +149,9 @@ internal sealed partial class GrpcApplication(
         }
     }
 
-    /// <summary>Null if the caller has cancelled the call, disconnected or stopped reading: there is no one to answer.</summary>
+    /// <summary>
+    /// Null if the caller has cancelled the call, disconnected or stopped reading: there is no one to answer.
+    /// </summary>
     private Status? StatusOf(Exception failure, HttpContext context)
     {
         switch (failure)

@@ -13,13 +13,15 @@ using Praetor.Foundation;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// Collects the methods of a server from the generated <c>BindService</c> of each service, and has the library make their handlers. The library's
-/// own binding would find them by reflection, limit sizes only for a whole service, and keep unknown fields of a request, which take fifty
-/// times their length in memory.
+/// Collects the methods of a server from the generated <c>BindService</c> of each service, and has the library make
+/// their handlers. The library's own binding would find them by reflection, limit sizes only for a whole service, and
+/// keep unknown fields of a request, which take fifty times their length in memory.
 /// </summary>
 public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<GrpcMethods>
 {
-    /// <summary>Enough for a request that names a subject and a token. A request up to this length is outside of the budget.</summary>
+    /// <summary>
+    /// Enough for a request that names a subject and a token. A request up to this length is outside of the budget.
+    /// </summary>
     public const int SmallLengthMax = 8 * 1024;
 
     private readonly Dictionary<Type, Accepted> _requests = [];
@@ -27,7 +29,9 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
 
     /// <summary>Declares a type of request, before the methods that take it are bound.</summary>
     /// <param name="parser">The generated parser of the type.</param>
-    /// <param name="lengthMax">The limit for each message, in bytes. It is read and decoded before any rights are known.</param>
+    /// <param name="lengthMax">
+    /// The limit for each message, in bytes. It is read and decoded before any rights are known.
+    /// </param>
     /// <param name="isCheap">Whether a message of that length may be decoded; null if all may.</param>
     /// <param name="opensWithSecret">See <see cref="MethodLimits.OpensWithSecret"/>.</param>
     public void Accept<T>(
@@ -76,7 +80,9 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
         ServiceMethodProviderContext<GrpcMethods> context
     ) => _methods.ForEach(add => add(context));
 
-    /// <summary>The library's handlers by path. Paths are constants, so ASP.NET Core's routing is not started.</summary>
+    /// <summary>
+    /// The library's handlers by path. Paths are constants, so ASP.NET Core's routing is not started.
+    /// </summary>
     internal static Dictionary<string, ServedMethod> Bind(IEnumerable<IGrpcService> services)
     {
         var methods = new GrpcMethods();
@@ -179,11 +185,13 @@ public sealed class GrpcMethods : ServiceBinderBase, IServiceMethodProvider<Grpc
 internal sealed record MethodLimits(string Path, MethodType Type, int RequestLengthMax)
 {
     /// <summary>
-    /// Whether the service reads on only if the first message of a stream has a valid secret. That message must be small, and the later ones have
-    /// a budget that strangers cannot use up.
+    /// Whether the service reads on only if the first message of a stream has a valid secret. That message must be
+    /// small, and the later ones have a budget that strangers cannot use up.
     /// </summary>
     public bool OpensWithSecret { get; init; }
 }
 
-/// <summary>A method with the library's handler, which decodes the request, calls the service and encodes the reply.</summary>
+/// <summary>
+/// A method with the library's handler, which decodes the request, calls the service and encodes the reply.
+/// </summary>
 internal sealed record ServedMethod(MethodLimits Limits, RequestDelegate Handle);

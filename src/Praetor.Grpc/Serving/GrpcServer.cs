@@ -86,7 +86,8 @@ public sealed class GrpcServer(
         // TLS has ended before Kestrel gets a connection, and its clients still say https.
         options.AllowAlternateSchemes = true;
         options.Limits.KeepAliveTimeout = IdleTimeout ?? options.Limits.KeepAliveTimeout;
-        // A client agent has one stream for each service that its clients wait for: as many as a yamux session may have.
+        // A client agent has one stream for each service that its clients wait for: as many as a yamux session may
+        // have.
         options.Limits.Http2.MaxStreamsPerConnection = 8192;
         options.Limits.Http2.KeepAlivePingDelay = TimeSpan.FromSeconds(30);
         options.Limits.Http2.KeepAlivePingTimeout = TimeSpan.FromSeconds(20);

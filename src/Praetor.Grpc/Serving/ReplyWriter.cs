@@ -10,9 +10,9 @@ using Praetor.Rpc.Calls;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// The body of a response as the library writes it, with the limits that the library lacks: a budget for the large messages of all calls, and a
-/// time for the caller to take one. Kestrel gets a slice at a time, because it keeps its copy beyond the end of a call, for as long as the
-/// connection takes nothing.
+/// The body of a response as the library writes it, with the limits that the library lacks: a budget for the large
+/// messages of all calls, and a time for the caller to take one. Kestrel gets a slice at a time, because it keeps its
+/// copy beyond the end of a call, for as long as the connection takes nothing.
 /// </summary>
 /// <param name="body">Kestrel's.</param>
 /// <param name="claim">Holds a large message until it is sent.</param>
@@ -29,7 +29,8 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     private static readonly PipeOptions Unbounded = new(pauseWriterThreshold: 0, resumeWriterThreshold: 0);
 
-    // Gives its memory back after each flush: a subscription lasts for days, and must not keep that of its largest message.
+    // Gives its memory back after each flush: a subscription lasts for days, and must not keep that of its largest
+    // message.
     private readonly Pipe _unsent = new(Unbounded);
 
     public override bool CanGetUnflushedBytes => true;
@@ -40,7 +41,9 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     PipeWriter IHttpResponseBodyFeature.Writer => this;
 
-    /// <summary>Counts the rejection of a message that has found no memory, and returns the error for its call.</summary>
+    /// <summary>
+    /// Counts the rejection of a message that has found no memory, and returns the error for its call.
+    /// </summary>
     public static RpcException Reject(BudgetClaim claim, long bytes) =>
         new(new Status(StatusCode.ResourceExhausted, OverloadErrors.Reject(claim, bytes).Text));
 
@@ -50,7 +53,10 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     public override void Advance(int bytes) => _unsent.Writer.Advance(bytes);
 
-    /// <summary>Holds room for a message until the next flush ends. A service calls it before it makes one that can be very long.</summary>
+    /// <summary>
+    /// Holds room for a message until the next flush ends. A service calls it before it makes one that can be very
+    /// long.
+    /// </summary>
     /// <exception cref="RpcException">It is large and the budget has no room for it.</exception>
     public void Reserve(long length)
     {
@@ -63,7 +69,9 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
 
     /// <summary>Sends what was written, and waits while the caller does not read.</summary>
     /// <exception cref="RpcException">It is large and the budget has no room for it; nothing of it is sent.</exception>
-    /// <exception cref="OperationCanceledException">It is large and the caller has not taken it in time; the stream is reset.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// It is large and the caller has not taken it in time; the stream is reset.
+    /// </exception>
     public override async ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
     {
         await _unsent.Writer.FlushAsync(CancellationToken.None);

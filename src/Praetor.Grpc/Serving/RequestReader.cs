@@ -9,12 +9,15 @@ using Praetor.Rpc.Calls;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// The body of a request as the library reads it, with the limits that the library lacks: a time for each message to arrive, and a budget for the
-/// messages of all calls. The library takes whole messages only, so the unread bytes always begin with the prefix of a message.
+/// The body of a request as the library reads it, with the limits that the library lacks: a time for each message to
+/// arrive, and a budget for the messages of all calls. The library takes whole messages only, so the unread bytes
+/// always begin with the prefix of a message.
 /// </summary>
 /// <param name="body">Kestrel's.</param>
 /// <param name="method">Which method is called.</param>
-/// <param name="claim">Holds the length of a large message until the next one is asked for. Its owner disposes it when the call ends.</param>
+/// <param name="claim">
+/// Holds the length of a large message until the next one is asked for. Its owner disposes it when the call ends.
+/// </param>
 /// <param name="time">The clock.</param>
 internal sealed class RequestReader(PipeReader body, MethodLimits method, BudgetClaim claim, TimeProvider time)
     : PipeReader,
@@ -30,7 +33,9 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
     PipeReader IRequestBodyPipeFeature.Reader => this;
 
     /// <summary>Completes when a whole message is there, or the end of a stream.</summary>
-    /// <exception cref="RpcException">The message is late, compressed, cut off or too long, or the budget has no room for it.</exception>
+    /// <exception cref="RpcException">
+    /// The message is late, compressed, cut off or too long, or the budget has no room for it.
+    /// </exception>
     public override async ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default)
     {
         claim.TryResize(0);
@@ -93,7 +98,10 @@ internal sealed class RequestReader(PipeReader body, MethodLimits method, Budget
 
     public override void Complete(Exception? exception = null) => body.Complete(exception);
 
-    /// <summary>A single request is ready when its end has arrived too: the library would wait for that with the decoded message in memory.</summary>
+    /// <summary>
+    /// A single request is ready when its end has arrived too: the library would wait for that with the decoded message
+    /// in memory.
+    /// </summary>
     private bool IsReady(ReadResult result, int lengthMax, out int length)
     {
         length = 0;

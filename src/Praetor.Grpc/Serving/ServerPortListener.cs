@@ -9,7 +9,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Grpc.Serving;
 
-/// <summary>A listener for Kestrel without a socket: what it accepts are connections that the server port has accepted.</summary>
+/// <summary>
+/// A listener for Kestrel without a socket: what it accepts are connections that the server port has accepted.
+/// </summary>
 internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerFactory, IConnectionListener
 {
     /// <summary>The address in Kestrel's options that selects this listener instead of a socket.</summary>
@@ -63,8 +65,8 @@ internal sealed class ServerPortListener(FairQueue queue) : IConnectionListenerF
 
         private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        // Never disposed: it has no timer and no wait handle. The framework's own source is disposed while its cancellation still waits for a
-        // thread, and the exception then ends the process.
+        // Never disposed: it has no timer and no wait handle. The framework's own source is disposed while its
+        // cancellation still waits for a thread, and the exception then ends the process.
 #pragma warning disable CA2213
         private readonly CancellationTokenSource _closed = new();
 #pragma warning restore CA2213

@@ -7,8 +7,9 @@ using Praetor.Foundation;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// A stream of replies that consist of bytes which the service already holds and counts. The library would copy each whole, so a large one needs
-/// room in the budget of replies, and ends the call without it. Here a large reply is copied a slice at a time, and is never refused.
+/// A stream of replies that consist of bytes which the service already holds and counts. The library would copy each
+/// whole, so a large one needs room in the budget of replies, and ends the call without it. Here a large reply is
+/// copied a slice at a time, and is never refused.
 /// </summary>
 /// <param name="library">Sends the small replies.</param>
 /// <param name="call">Whose replies they are.</param>
@@ -65,7 +66,10 @@ public sealed class SlicedReplies<T>(
         await body.FlushAsync(cancellationToken);
     }
 
-    /// <summary>"Not compressed" and the length: https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md, Length-Prefixed-Message.</summary>
+    /// <summary>
+    /// "Not compressed" and the length: https://github.com/grpc/grpc/blob/master/doc/PROTOCOL-HTTP2.md,
+    /// Length-Prefixed-Message.
+    /// </summary>
     private static byte[] PrefixOf(int length)
     {
         var prefix = new byte[1 + sizeof(int)];

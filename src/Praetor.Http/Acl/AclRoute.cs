@@ -6,7 +6,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Acl;
 
-/// <summary>Makes routes that answer 401 while access control is off. Clients ask one of them to find out whether it is.</summary>
+/// <summary>
+/// Makes routes that answer 401 while access control is off. Clients ask one of them to find out whether it is.
+/// </summary>
 internal static class AclRoute
 {
     public static Route Of(ApiAgent agent, string pattern, IReadOnlyList<string> methods, ApiHandler handler) =>

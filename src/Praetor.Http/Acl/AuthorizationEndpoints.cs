@@ -9,7 +9,10 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.Acl;
 
-/// <summary>What a token may do (<c>/v1/internal/acl/authorize</c>), and why (<c>/v1/acl/explain</c>, which Consul does not have).</summary>
+/// <summary>
+/// What a token may do (<c>/v1/internal/acl/authorize</c>), and why (<c>/v1/acl/explain</c>, which Consul does not
+/// have).
+/// </summary>
 internal sealed class AuthorizationEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -32,7 +35,8 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             AllowStale = true,
             Requests = queries,
         };
-        // The agent's own rights where it has them: they include its recovery token, and need no server while they are cached.
+        // The agent's own rights where it has them: they include its recovery token, and need no server while they are
+        // cached.
         var result =
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(

@@ -43,7 +43,9 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
             AclRoute.Of(agent, "/v1/internal/ui/oidc-auth-methods", ["GET"], ListAsync),
         ];
 
-    /// <summary>A step of a login. A token in the request is ignored: it is often the expired one that the login replaces.</summary>
+    /// <summary>
+    /// A step of a login. A token in the request is ignored: it is often the expired one that the login replaces.
+    /// </summary>
     private Route Post<TBody, TRequest, TReply>(
         string path,
         RpcMethod<TRequest, TReply> method,

@@ -8,8 +8,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Acl;
 
 /// <summary>
-/// Rights that the agent's own resolver cannot give: those of another token, or in another datacenter. They come from an expanded read of the
-/// token in the request's datacenter, which Consul's servers answer too, and are not cached.
+/// Rights that the agent's own resolver cannot give: those of another token, or in another datacenter. They come from
+/// an expanded read of the token in the request's datacenter, which Consul's servers answer too, and are not cached.
 /// </summary>
 internal static class RemotePermissions
 {
@@ -30,7 +30,10 @@ internal static class RemotePermissions
             }
         );
 
-    /// <summary>The rights of the request's token in another datacenter, where a token that is local to this one counts as the anonymous token.</summary>
+    /// <summary>
+    /// The rights of the request's token in another datacenter, where a token that is local to this one counts as the
+    /// anonymous token.
+    /// </summary>
     public static async ValueTask<RpcResult<Authorizer>> OfCallerAsync(ApiExchange exchange, ApiAgent agent)
     {
         var resolved = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);

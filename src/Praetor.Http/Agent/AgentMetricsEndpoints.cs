@@ -49,7 +49,9 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
         }
     }
 
-    /// <summary>A client asks for the format of Prometheus by a parameter, or as Prometheus does by what it accepts.</summary>
+    /// <summary>
+    /// A client asks for the format of Prometheus by a parameter, or as Prometheus does by what it accepts.
+    /// </summary>
     private static bool WantsPrometheus(ApiExchange exchange)
     {
         if (exchange.Query.Get("format") == "prometheus")
@@ -72,7 +74,9 @@ internal sealed class AgentMetricsEndpoints(ApiAgent agent)
         return false;
     }
 
-    /// <summary>Sends the report of each interval when it has ended, until the client disconnects or the agent stops.</summary>
+    /// <summary>
+    /// Sends the report of each interval when it has ended, until the client disconnects or the agent stops.
+    /// </summary>
     private async ValueTask StreamAsync(ApiExchange exchange)
     {
         if (!await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))

@@ -33,7 +33,9 @@ internal sealed class AgentPermissions(ApiAgent agent)
         return false;
     }
 
-    /// <summary>Whether the client may change the agent's services and checks in a way. Answers with an error if not.</summary>
+    /// <summary>
+    /// Whether the client may change the agent's services and checks in a way. Answers with an error if not.
+    /// </summary>
     public async ValueTask<bool> MayChangeAsync(
         ApiExchange exchange,
         Func<RegistrationPermissions, RegistrationFault?> faultOf
@@ -97,7 +99,9 @@ internal sealed class AgentPermissions(ApiAgent agent)
         }
     }
 
-    /// <summary>Streams while the client may read the agent. The stream is cancelled, and run again, when its token changes.</summary>
+    /// <summary>
+    /// Streams while the client may read the agent. The stream is cancelled, and run again, when its token changes.
+    /// </summary>
     public async ValueTask StreamAsync(ApiExchange exchange, Func<CancellationToken, ValueTask> stream)
     {
         while (

@@ -138,7 +138,9 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
         json.WriteEndObject();
     }
 
-    /// <summary>Nomad runs the first version of Envoy in the list. Without a gRPC port the member is left out.</summary>
+    /// <summary>
+    /// Nomad runs the first version of Envoy in the list. Without a gRPC port the member is left out.
+    /// </summary>
     private static void WriteXds(Utf8JsonWriter json, int plainPort, int tlsPort)
     {
         if (plainPort <= 0 && tlsPort <= 0)

@@ -6,7 +6,9 @@ using Praetor.Http.Routing;
 
 namespace Praetor.Http.Agent;
 
-/// <summary>Whom this agent suspects in the LAN pool: <c>/v1/praetor/gossip</c>. The list of members shows suspects as alive.</summary>
+/// <summary>
+/// Whom this agent suspects in the LAN pool: <c>/v1/praetor/gossip</c>. The list of members shows suspects as alive.
+/// </summary>
 internal sealed class GossipEndpoints(ApiAgent agent)
 {
     private readonly AgentPermissions _permissions = new(agent);

@@ -5,7 +5,10 @@ using Praetor.Http.Routing;
 
 namespace Praetor.Http.Agent;
 
-/// <summary>The proxies of this agent, and how each stands with its configuration: <c>/v1/praetor/proxies</c>, which Consul does not have.</summary>
+/// <summary>
+/// The proxies of this agent, and how each stands with its configuration: <c>/v1/praetor/proxies</c>, which Consul does
+/// not have.
+/// </summary>
 internal sealed class ProxyEndpoints(ApiAgent agent)
 {
     private readonly AgentPermissions _permissions = new(agent);

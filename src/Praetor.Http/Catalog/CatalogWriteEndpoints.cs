@@ -11,7 +11,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Catalog;
 
-/// <summary>Changes of the catalog: <c>/v1/catalog/register</c> and <c>/v1/catalog/deregister</c>, and the virtual addresses that operators give to services.</summary>
+/// <summary>
+/// Changes of the catalog: <c>/v1/catalog/register</c> and <c>/v1/catalog/deregister</c>, and the virtual addresses
+/// that operators give to services.
+/// </summary>
 internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>

@@ -22,7 +22,10 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// <summary>On average. A few long instances must not displace the answers of many services.</summary>
     private const long SharedInstanceBytesMax = 16 * 1024;
 
-    /// <summary>In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000 usual instances.</summary>
+    /// <summary>
+    /// In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000
+    /// usual instances.
+    /// </summary>
     private static readonly long SharedBytesMax = Math.Clamp(HeapLimit.Bytes / 512, 1024 * 1024, 16 * 1024 * 1024);
 
     private static readonly SharedResponse NotShared = new([]);

@@ -3,8 +3,9 @@ using Praetor.Model.Catalog;
 namespace Praetor.Http.Catalog;
 
 /// <summary>
-/// Replaces the addresses in answers about another datacenter by those that its nodes and services have for other datacenters, their
-/// tagged address <c>wan</c> (<c>translate_wan_addrs</c>). What has no such address is left as it is.
+/// Replaces the addresses in answers about another datacenter by those that its nodes and services have for other
+/// datacenters, their tagged address <c>wan</c> (<c>translate_wan_addrs</c>). What has no such address is left as it
+/// is.
 /// </summary>
 internal static class WanAddresses
 {

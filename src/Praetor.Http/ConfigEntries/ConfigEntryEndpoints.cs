@@ -15,7 +15,8 @@ namespace Praetor.Http.ConfigEntries;
 /// <summary>Configuration entries: <c>/v1/config</c>.</summary>
 internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 {
-    // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any caller.
+    // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any
+    // caller.
     private const int RecordsWithoutPermissionsMax = 100;
 
     private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
@@ -136,7 +137,8 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             new ConfigEntryRequest(
                 entry.WithIndexes(0, index ?? 0),
                 index is null ? ConfigEntryOp.Upsert : ConfigEntryOp.UpsertCas,
-                // The primary datacenter takes all changes, whichever the client names. Exports are its own, so the client must mean it.
+                // The primary datacenter takes all changes, whichever the client names. Exports are its own, so the
+                // client must mean it.
                 kind == ConfigEntryKinds.ExportedServices
                     ? ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter)
                     : "",
@@ -151,7 +153,10 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
         );
     }
 
-    /// <summary>Counts the objects of a body, and each null in a list, which also decodes to a record. The parser has bounded its depth.</summary>
+    /// <summary>
+    /// Counts the objects of a body, and each null in a list, which also decodes to a record. The parser has bounded
+    /// its depth.
+    /// </summary>
     private static int RecordsIn(ValueNode node) =>
         node switch
         {

@@ -6,7 +6,9 @@ using Praetor.Http.Routing;
 
 namespace Praetor.Http.Diagnosis;
 
-/// <summary>What is wrong with this agent and its servers: <c>/v1/praetor/status</c>, which Consul does not have.</summary>
+/// <summary>
+/// What is wrong with this agent and its servers: <c>/v1/praetor/status</c>, which Consul does not have.
+/// </summary>
 internal sealed class ClusterStatusEndpoints(ApiAgent agent)
 {
     private readonly AgentPermissions _permissions = new(agent);

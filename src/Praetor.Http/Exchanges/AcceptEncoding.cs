@@ -3,7 +3,10 @@ using Microsoft.Extensions.Primitives;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>Whether a client takes gzip (RFC 9110, section 12.5.3), as Consul's HTTP server reads it: gzip by name, with a weight above zero.</summary>
+/// <summary>
+/// Whether a client takes gzip (RFC 9110, section 12.5.3), as Consul's HTTP server reads it: gzip by name, with a
+/// weight above zero.
+/// </summary>
 internal static class AcceptEncoding
 {
     public static bool TakesGzip(StringValues header)

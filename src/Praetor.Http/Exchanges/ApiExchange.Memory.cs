@@ -21,7 +21,8 @@ internal sealed partial class ApiExchange
     // A body is kept as it arrived, decoded, encoded for the leader or the log, and decoded again to be applied.
     private const int CopiesOfBody = 4;
 
-    // A target is kept as it arrived, decoded, and as the names and keys that a blocking query watches, mostly in UTF-16.
+    // A target is kept as it arrived, decoded, and as the names and keys that a blocking query watches, mostly in
+    // UTF-16.
     private const int CopiesOfTarget = 8;
 
     private BudgetClaim? _requestClaim;
@@ -29,7 +30,9 @@ internal sealed partial class ApiExchange
     private long _headBytes;
     private long _replyBytes;
 
-    /// <summary>Claims the memory of the request's target and headers. They have arrived already, so waiting would not help.</summary>
+    /// <summary>
+    /// Claims the memory of the request's target and headers. They have arrived already, so waiting would not help.
+    /// </summary>
     public void HoldHead()
     {
         _headBytes = (long)CopiesOfTarget * RawTarget.Length;
@@ -69,7 +72,9 @@ internal sealed partial class ApiExchange
         }
     }
 
-    /// <summary>Claims the memory of a reply that came from another agent. A reply from the local state shares its records.</summary>
+    /// <summary>
+    /// Claims the memory of a reply that came from another agent. A reply from the local state shares its records.
+    /// </summary>
     public void Keep<TReply>(RpcMethod method, RpcResult<TReply> result)
         where TReply : class
     {

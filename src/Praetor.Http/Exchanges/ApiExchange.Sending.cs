@@ -6,9 +6,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.Exchanges;
 
-// How an answer's bytes are sent. Whatever a client asks for and however slowly it reads, its connection holds at most one part
-// here and what is being sent: in SocketOutput, or with TLS in Kestrel's response buffer. A record that is longer than a part is
-// encoded whole, and counts for a budget until the request ends.
+// How an answer's bytes are sent. Whatever a client asks for and however slowly it reads, its connection holds at most
+// one part here and what is being sent: in SocketOutput, or with TLS in Kestrel's response buffer. A record that is
+// longer than a part is encoded whole, and counts for a budget until the request ends.
 internal sealed partial class ApiExchange
 {
     /// <summary>Shorter answers are not compressed, as in Consul.</summary>
@@ -17,7 +17,10 @@ internal sealed partial class ApiExchange
     /// <summary>A longer answer is sent in parts, without Content-Length.</summary>
     private const int PartLength = 64 * 1024;
 
-    /// <summary>The connection's output copies what it is given: this is how much of a long answer it gets at a time. With the headers it fits 64 KiB.</summary>
+    /// <summary>
+    /// The connection's output copies what it is given: this is how much of a long answer it gets at a time. With the
+    /// headers it fits 64 KiB.
+    /// </summary>
     private const int SliceLength = 60 * 1024;
 
     /// <summary>How long a client may take for a slice.</summary>
@@ -26,7 +29,9 @@ internal sealed partial class ApiExchange
     private readonly ResponseBuffer _buffer;
     private GzipEncoder? _gzip;
 
-    /// <summary>Begins a JSON answer that the caller writes itself, for answers whose single values are large.</summary>
+    /// <summary>
+    /// Begins a JSON answer that the caller writes itself, for answers whose single values are large.
+    /// </summary>
     public Utf8JsonWriter BeginJson()
     {
         var json = IsIndented ? _pretty ??= new Utf8JsonWriter(_buffer, GoJson.Pretty) : _compact;
@@ -58,8 +63,8 @@ internal sealed partial class ApiExchange
     }
 
     /// <summary>
-    /// Begins an answer of unknown length that the caller writes as a stream, such as a snapshot or a log. It is not compressed,
-    /// and each flush reaches the client at once.
+    /// Begins an answer of unknown length that the caller writes as a stream, such as a snapshot or a log. It is not
+    /// compressed, and each flush reaches the client at once.
     /// </summary>
     public Stream OpenResponse(int status, string? contentType)
     {
@@ -163,7 +168,9 @@ internal sealed partial class ApiExchange
             ? SentAsync(_body.Writer.WriteAsync(bytes, Aborted))
             : WriteSlicesAsync(bytes);
 
-    /// <summary>Asks for one buffer for each slice. Kestrel's own write would rent, fill and pin sixteen blocks for it.</summary>
+    /// <summary>
+    /// Asks for one buffer for each slice. Kestrel's own write would rent, fill and pin sixteen blocks for it.
+    /// </summary>
     private async ValueTask WriteSlicesAsync(ReadOnlyMemory<byte> bytes)
     {
         await _body.StartAsync(Aborted);
@@ -179,7 +186,9 @@ internal sealed partial class ApiExchange
     }
 
     /// <summary>Waits for a write, and disconnects a client that does not take it.</summary>
-    /// <remarks>Kestrel's minimum rate does not do: it counts the megabytes that the kernel has taken at once.</remarks>
+    /// <remarks>
+    /// Kestrel's minimum rate does not do: it counts the megabytes that the kernel has taken at once.
+    /// </remarks>
     private ValueTask SentAsync(ValueTask<FlushResult> write) =>
         write.IsCompletedSuccessfully ? ValueTask.CompletedTask : WaitForClientAsync(write);
 

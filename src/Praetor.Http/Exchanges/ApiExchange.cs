@@ -16,8 +16,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// One request and its answer, over Kestrel's features. An exchange belongs to one connection and is reused for the connection's
-/// requests, one after another. How the answer's bytes are sent is in the other parts of this class.
+/// One request and its answer, over Kestrel's features. An exchange belongs to one connection and is reused for the
+/// connection's requests, one after another. How the answer's bytes are sent is in the other parts of this class.
 /// </summary>
 internal sealed partial class ApiExchange : IDisposable
 {
@@ -55,7 +55,9 @@ internal sealed partial class ApiExchange : IDisposable
 
     public QueryParameters Query { get; } = new();
 
-    /// <summary>The part of the API that answers; null before it is known, and for paths that are none of the API.</summary>
+    /// <summary>
+    /// The part of the API that answers; null before it is known, and for paths that are none of the API.
+    /// </summary>
     public Route? Route { get; set; }
 
     /// <summary>The part of the path behind its route's pattern.</summary>
@@ -113,7 +115,9 @@ internal sealed partial class ApiExchange : IDisposable
     public long? BodyLength =>
         _features.Get<IHttpRequestBodyDetectionFeature>() is { CanHaveBody: false } ? 0 : RequestHeaders.ContentLength;
 
-    /// <summary>The client's address, one of IPv4 also at a listener for both families; null when it came through a unix socket.</summary>
+    /// <summary>
+    /// The client's address, one of IPv4 also at a listener for both families; null when it came through a unix socket.
+    /// </summary>
     public IPAddress? ClientAddress { get; private set; }
 
     /// <summary>Begins the next request of the connection.</summary>
@@ -148,7 +152,9 @@ internal sealed partial class ApiExchange : IDisposable
         ReleaseResponse();
     }
 
-    /// <summary>The token of a request whose body can have one too, which counts after the presented one and before the default.</summary>
+    /// <summary>
+    /// The token of a request whose body can have one too, which counts after the presented one and before the default.
+    /// </summary>
     public string TokenOr(string inBody) =>
         PresentedToken is { Length: > 0 } presented ? presented
         : inBody.Length > 0 ? inBody
@@ -197,7 +203,9 @@ internal sealed partial class ApiExchange : IDisposable
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Sends the client to another path of this server, with the parameters it gave, as Go's ServeMux does.</summary>
+    /// <summary>
+    /// Sends the client to another path of this server, with the parameters it gave, as Go's ServeMux does.
+    /// </summary>
     public ValueTask RedirectAsync(string escapedPath)
     {
         var location = Target.Query.Length > 0 ? $"{escapedPath}?{Target.Query}" : escapedPath;

@@ -13,8 +13,8 @@ namespace Praetor.Http.Exchanges;
 internal sealed class EncodedOnce<T>(Func<T, T> normalize)
     where T : class, IJsonRecord<T>
 {
-    // Each instance repeats the checks of its node, so a copy of every long record could take far more memory than the state. An instance
-    // with three checks that have the longest output fits.
+    // Each instance repeats the checks of its node, so a copy of every long record could take far more memory than the
+    // state. An instance with three checks that have the longest output fits.
     private const int KeptBytesMax = 16 * 1024;
 
     private readonly KeptEncodings<T, byte[]> _encoded = new();

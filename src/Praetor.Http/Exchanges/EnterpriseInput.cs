@@ -1,13 +1,15 @@
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Finds a namespace or an admin partition in a request. Consul's free edition rejects both on most endpoints, so that a client does not
-/// read or change the data of the default namespace by mistake. The other endpoints ignore them, and clients depend on that.
-/// For example, consul-k8s lists the nodes with <c>ns=*</c>.
+/// Finds a namespace or an admin partition in a request. Consul's free edition rejects both on most endpoints, so that
+/// a client does not read or change the data of the default namespace by mistake. The other endpoints ignore them, and
+/// clients depend on that. For example, consul-k8s lists the nodes with <c>ns=*</c>.
 /// </summary>
 internal static class EnterpriseInput
 {
-    /// <summary>The error for a namespace or partition that the endpoint rejects; null if the request has none.</summary>
+    /// <summary>
+    /// The error for a namespace or partition that the endpoint rejects; null if the request has none.
+    /// </summary>
     /// <param name="exchange">The request, with its query parsed.</param>
     /// <param name="pattern">The pattern of the request's route.</param>
     public static string? Find(ApiExchange exchange, string pattern)
@@ -23,8 +25,8 @@ internal static class EnterpriseInput
     }
 
     /// <summary>
-    /// These endpoints were observed on Consul 1.16.4. The list also has the endpoints that were not tried and that act on a whole agent or
-    /// cluster, such as snapshots and reloads.
+    /// These endpoints were observed on Consul 1.16.4. The list also has the endpoints that were not tried and that act
+    /// on a whole agent or cluster, such as snapshots and reloads.
     /// </summary>
     internal static bool IgnoresBoth(string method, string pattern) =>
         pattern switch

@@ -13,7 +13,9 @@ internal static class ErrorResponses
         return exchange.RespondWithErrorAsync(StatusOf(error), error.Text);
     }
 
-    /// <summary>Responds with an error. Status 429 also gets the header <c>Retry-After</c> (RFC 6585, section 4).</summary>
+    /// <summary>
+    /// Responds with an error. Status 429 also gets the header <c>Retry-After</c> (RFC 6585, section 4).
+    /// </summary>
     public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, int status, string text)
     {
         if (status == StatusCodes.Status429TooManyRequests)

@@ -3,9 +3,9 @@ using System.IO.Compression;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// Compresses one answer. The number of answers that are compressed at the same time is limited, because each holds a quarter of
-/// a MiB outside the managed heap for as long as its client takes to read; beyond the limit answers are sent uncompressed, which
-/// every client accepts.
+/// Compresses one answer. The number of answers that are compressed at the same time is limited, because each holds a
+/// quarter of a MiB outside the managed heap for as long as its client takes to read; beyond the limit answers are sent
+/// uncompressed, which every client accepts.
 /// </summary>
 internal sealed class GzipEncoder : IDisposable
 {
@@ -31,7 +31,9 @@ internal sealed class GzipEncoder : IDisposable
         return null;
     }
 
-    /// <summary>Compresses an answer that is kept. This holds memory only until it returns, so it is not limited.</summary>
+    /// <summary>
+    /// Compresses an answer that is kept. This holds memory only until it returns, so it is not limited.
+    /// </summary>
     public static byte[] EncodeWhole(ReadOnlySpan<byte> bytes)
     {
         using var output = new MemoryStream();

@@ -18,7 +18,9 @@ internal static class MetaHeaders
         SetFiltered(headers, meta.ResultsFilteredByAcls);
     }
 
-    /// <summary>Says that the agent left out what the token may not read. An anonymous client is not told that there is more.</summary>
+    /// <summary>
+    /// Says that the agent left out what the token may not read. An anonymous client is not told that there is more.
+    /// </summary>
     public static void SetFiltered(IHeaderDictionary headers, Authorizer permissions, bool isFiltered) =>
         SetFiltered(headers, isFiltered && !permissions.IsAnonymous);
 
@@ -32,8 +34,8 @@ internal static class MetaHeaders
     }
 
     /// <summary>
-    /// Sets them where Consul sets them after the status. Its HTTP server has sent the headers by then, unless the client accepts
-    /// gzip: then they wait for the body, and the client gets these too.
+    /// Sets them where Consul sets them after the status. Its HTTP server has sent the headers by then, unless the
+    /// client accepts gzip: then they wait for the body, and the client gets these too.
     /// </summary>
     public static void SetAfterStatus(ApiExchange exchange, QueryMeta meta)
     {

@@ -3,8 +3,8 @@ using System.Text;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// The parameters of a request, by Go's rules: split at ampersands, names are case-sensitive, plus is a space, the first
-/// value of a name counts, and a name without a value is present and empty.
+/// The parameters of a request, by Go's rules: split at ampersands, names are case-sensitive, plus is a space, the
+/// first value of a name counts, and a name without a value is present and empty.
 /// </summary>
 internal sealed class QueryParameters
 {
@@ -13,7 +13,8 @@ internal sealed class QueryParameters
 
     private readonly List<KeyValuePair<string, string>> _parameters = [];
 
-    // A bit for the first character of each name. An endpoint asks for about twenty parameters, and most of them are absent.
+    // A bit for the first character of each name. An endpoint asks for about twenty parameters, and most of them are
+    // absent.
     private ulong _initials;
 
     /// <summary>Reads a query string again into this object. False when it can't be decoded.</summary>

@@ -91,7 +91,9 @@ internal readonly record struct ReadOptions
         };
     }
 
-    /// <summary>The datacenter a request is for: <c>datacenter</c> wins over <c>dc</c>, and neither means ours.</summary>
+    /// <summary>
+    /// The datacenter a request is for: <c>datacenter</c> wins over <c>dc</c>, and neither means ours.
+    /// </summary>
     public static string DatacenterOf(QueryParameters query, string localDatacenter) =>
         query.Get("datacenter") is { Length: > 0 } full ? full
         : query.Get("dc") is { Length: > 0 } named ? named

@@ -9,8 +9,8 @@ namespace Praetor.Http.Exchanges;
 internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
 {
     /// <summary>
-    /// Reads a body whole, and not one byte more than the limit: a client can't make us hold more than that, whatever it
-    /// declares or however long it goes on.
+    /// Reads a body whole, and not one byte more than the limit: a client can't make us hold more than that, whatever
+    /// it declares or however long it goes on.
     /// </summary>
     public static async ValueTask<RequestBody> ReadAsync(
         ApiExchange exchange,

@@ -3,10 +3,12 @@ using System.Buffers;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// The bytes of an answer before they are sent: its size decides on compression and Content-Length. A connection has one and
-/// reuses it; between answers it holds no memory, so that a client which waits costs nothing here.
+/// The bytes of an answer before they are sent: its size decides on compression and Content-Length. A connection has
+/// one and reuses it; between answers it holds no memory, so that a client which waits costs nothing here.
 /// </summary>
-/// <param name="growing">Told the length that the buffer is about to get; throws to refuse it. Null where the user bounds what it writes.</param>
+/// <param name="growing">
+/// Told the length that the buffer is about to get; throws to refuse it. Null where the user bounds what it writes.
+/// </param>
 internal sealed class ResponseBuffer(Action<int>? growing = null) : IBufferWriter<byte>
 {
     private const int LengthMin = 4096;

@@ -13,8 +13,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Intentions;
 
 /// <summary>
-/// Decides a connection for a proxy or a native service: <c>/v1/agent/connect/authorize</c>. The intentions of the target are in the agent's
-/// cache, so that a connection needs no server.
+/// Decides a connection for a proxy or a native service: <c>/v1/agent/connect/authorize</c>. The intentions of the
+/// target are in the agent's cache, so that a connection needs no server.
 /// </summary>
 internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
 {
@@ -92,7 +92,8 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
             return error;
         }
 
-        // Only the answer for exactly one name says that there is no intention; the default must not decide on any other.
+        // Only the answer for exactly one name says that there is no intention; the default must not decide on any
+        // other.
         if (reply.Matches is not [var intentions])
         {
             return RpcError.Invalid("Internal error loading matches");

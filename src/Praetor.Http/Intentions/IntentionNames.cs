@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Intentions;
 
 /// <summary>
-/// Reads the services that parameters name: <c>name</c>, <c>namespace/name</c>, <c>partition/namespace/name</c>, and for the source of an
-/// intention that is read also <c>peer:peer/name</c>. Errors have Consul's texts.
+/// Reads the services that parameters name: <c>name</c>, <c>namespace/name</c>, <c>partition/namespace/name</c>, and
+/// for the source of an intention that is read also <c>peer:peer/name</c>. Errors have Consul's texts.
 /// </summary>
 internal static class IntentionNames
 {

@@ -5,8 +5,8 @@ using Praetor.Model.Kv;
 namespace Praetor.Http.Kv;
 
 /// <summary>
-/// Answers with entries of the key/value store. A large value is encoded and sent piece by piece: a client that asks for many of
-/// them and does not read would otherwise make the agent hold each value once more for every such client.
+/// Answers with entries of the key/value store. A large value is encoded and sent piece by piece: a client that asks
+/// for many of them and does not read would otherwise make the agent hold each value once more for every such client.
 /// </summary>
 internal static class EntryJson
 {
@@ -42,7 +42,9 @@ internal static class EntryJson
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>The same fields in the same order as <see cref="DirEntry.WriteJson"/>; a test compares the two.</summary>
+    /// <summary>
+    /// The same fields in the same order as <see cref="DirEntry.WriteJson"/>; a test compares the two.
+    /// </summary>
     private static async ValueTask WriteLargeAsync(
         ApiExchange exchange,
         Utf8JsonWriter json,

@@ -15,7 +15,10 @@ internal sealed class ExportedServicesEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes => [new Route("/v1/exported-services", ["GET"], ReadAsync)];
 
-    /// <summary>A waiting request is answered when the entry changes, and not when a service is registered that its wildcard matches.</summary>
+    /// <summary>
+    /// A waiting request is answered when the entry changes, and not when a service is registered that its wildcard
+    /// matches.
+    /// </summary>
     private ValueTask ReadAsync(ApiExchange exchange) =>
         Reads.ReadAsync(
             exchange,

@@ -6,7 +6,10 @@ using Praetor.Http.Routing;
 
 namespace Praetor.Http.Mesh;
 
-/// <summary>The leaf of a service with its key: <c>/v1/agent/connect/ca/leaf/</c>. It is always one of the agent's own datacenter.</summary>
+/// <summary>
+/// The leaf of a service with its key: <c>/v1/agent/connect/ca/leaf/</c>. It is always one of the agent's own
+/// datacenter.
+/// </summary>
 internal sealed class LeafEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes => [new Route("/v1/agent/connect/ca/leaf/", ["GET"], LeafAsync)];

@@ -130,7 +130,9 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             service => permissions.Allows(AclResource.Intention, AclAccess.Read, service)
         );
 
-    /// <summary>Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.</summary>
+    /// <summary>
+    /// Empty if there is no leader, or one of Consul: the rest of the topology is needed all the same.
+    /// </summary>
     private async ValueTask<IReadOnlyList<EdgeTraffic>> ReadTrafficAsync(ApiExchange exchange, string datacenter)
     {
         using var timeout = new ResettableTimeout(TrafficWaitMax, agent.Agent.Time, exchange.Aborted);

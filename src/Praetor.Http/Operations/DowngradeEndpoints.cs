@@ -6,7 +6,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Operations;
 
-/// <summary>What bars the way back to Consul 1.16: <c>/v1/praetor/downgrade-check</c>, which Consul does not have.</summary>
+/// <summary>
+/// What bars the way back to Consul 1.16: <c>/v1/praetor/downgrade-check</c>, which Consul does not have.
+/// </summary>
 internal sealed class DowngradeEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes => [new Route("/v1/praetor/downgrade-check", ["GET"], ReadAsync)];

@@ -10,7 +10,9 @@ using Praetor.Model.Keyrings;
 
 namespace Praetor.Http.Operations;
 
-/// <summary>The keys of encrypted gossip: <c>/v1/operator/keyring</c>. Keys stand in bodies and answers, and in no log.</summary>
+/// <summary>
+/// The keys of encrypted gossip: <c>/v1/operator/keyring</c>. Keys stand in bodies and answers, and in no log.
+/// </summary>
 internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
 {
     private const long RelayFactorMax = 5;

@@ -40,7 +40,8 @@ internal sealed class RaftEndpoints(ApiAgent agent)
         var result = await agent.Server.CallAsync(OperatorMethods.TransferLeader, request, exchange.Aborted);
         await (
             result.Error is { } error
-                // Consul's servers have this as a method of gRPC, which does not mark errors that another server answered.
+                // Consul's servers have this as a method of gRPC, which does not mark errors that another server
+                // answered.
                 ? exchange.RespondWithErrorAsync(
                     error with
                     {

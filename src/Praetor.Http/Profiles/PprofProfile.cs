@@ -4,8 +4,9 @@ using Google.Protobuf;
 namespace Praetor.Http.Profiles;
 
 /// <summary>
-/// A profile in the format of pprof (github.com/google/pprof, proto/profile.proto), compressed with gzip: a value for each name. Stacks have one
-/// frame, because the runtime does not record them in an executable that is compiled ahead of time.
+/// A profile in the format of pprof (github.com/google/pprof, proto/profile.proto), compressed with gzip: a value for
+/// each name. Stacks have one frame, because the runtime does not record them in an executable that is compiled ahead
+/// of time.
 /// </summary>
 /// <param name="Type">What is measured: <c>cpu</c>.</param>
 /// <param name="Unit">In what: <c>nanoseconds</c>.</param>

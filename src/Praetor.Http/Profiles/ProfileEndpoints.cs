@@ -11,8 +11,9 @@ using Praetor.Http.Routing;
 namespace Praetor.Http.Profiles;
 
 /// <summary>
-/// Profiles of the agent's process, where tools for Go programs look for them: <c>/debug/pprof/</c>. What Go says of goroutines is said of threads
-/// here. With access control they are for operators, and without it they need <c>enable_debug</c>.
+/// Profiles of the agent's process, where tools for Go programs look for them: <c>/debug/pprof/</c>. What Go says of
+/// goroutines is said of threads here. With access control they are for operators, and without it they need
+/// <c>enable_debug</c>.
 /// </summary>
 internal sealed class ProfileEndpoints(ApiAgent agent)
 {
@@ -91,7 +92,9 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
     private static string CommandLine() =>
         string.Join('\0', [Environment.ProcessPath, .. WithoutSecrets(Environment.GetCommandLineArgs().Skip(1))]);
 
-    /// <summary>Hides the values of the flags that can have a token, a gossip key or the credentials of a cloud.</summary>
+    /// <summary>
+    /// Hides the values of the flags that can have a token, a gossip key or the credentials of a cloud.
+    /// </summary>
     internal static IEnumerable<string> WithoutSecrets(IEnumerable<string> arguments)
     {
         var isValue = false;

@@ -9,8 +9,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Requests;
 
 /// <summary>
-/// Denies a request before its large body is read, so that a client without rights cannot have the agent hold it or send it to a server.
-/// A request that passes is still decided where it has its effect.
+/// Denies a request before its large body is read, so that a client without rights cannot have the agent hold it or
+/// send it to a server. A request that passes is still decided where it has its effect.
 /// </summary>
 internal static class LargeBodies
 {
@@ -25,7 +25,9 @@ internal static class LargeBodies
         ByteString name
     ) => IsLarge(exchange, agent) ? DecideAsync(exchange, agent, resource, name.ToString()) : default;
 
-    /// <summary>For a request whose body says it: a large one needs the access to at least one name of one of the resources.</summary>
+    /// <summary>
+    /// For a request whose body says it: a large one needs the access to at least one name of one of the resources.
+    /// </summary>
     public static ApiHandler Guard(
         ApiAgent agent,
         ApiHandler response,

@@ -8,7 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Requests;
 
-/// <summary>The steps of every endpoint that reads: parse the options, call the server, set the headers, write the answer.</summary>
+/// <summary>
+/// The steps of every endpoint that reads: parse the options, call the server, set the headers, write the answer.
+/// </summary>
 internal static class Reads
 {
     /// <summary>Calls a method of a server and answers with its reply.</summary>
@@ -18,7 +20,9 @@ internal static class Reads
     /// <param name="request">The request without its options, given the datacenter it is for.</param>
     /// <param name="headers">Sets the headers for the answer's index and freshness.</param>
     /// <param name="response">Writes the answer.</param>
-    /// <param name="marksErrors">Whether errors have these headers too; Consul's health queries of services do without.</param>
+    /// <param name="marksErrors">
+    /// Whether errors have these headers too; Consul's health queries of services do without.
+    /// </param>
     /// <param name="fallsBackToStale">Whether any server may answer when there is no leader.</param>
     /// <param name="isAlwaysCached">Whether the agent's cache answers also without <c>?cached</c>.</param>
     public static async ValueTask ReadAsync<TRequest, TReply>(
@@ -72,7 +76,9 @@ internal static class Reads
         await response(exchange, reply);
     }
 
-    /// <summary>Asks the agent's cache if the client allows it and the method has one, and a server otherwise.</summary>
+    /// <summary>
+    /// Asks the agent's cache if the client allows it and the method has one, and a server otherwise.
+    /// </summary>
     public static async ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
         ApiExchange exchange,
         ApiAgent agent,
@@ -136,7 +142,9 @@ internal static class Reads
         return pairs;
     }
 
-    /// <summary>The node by whose distance an answer is sorted: <c>?near=</c>, where <c>_agent</c> is this agent's node.</summary>
+    /// <summary>
+    /// The node by whose distance an answer is sorted: <c>?near=</c>, where <c>_agent</c> is this agent's node.
+    /// </summary>
     public static QuerySource Near(QueryParameters query, ApiAgent agent) =>
         query.Get("near") is { Length: > 0 } near
             ? new QuerySource { Datacenter = agent.Datacenter, Node = near == "_agent" ? agent.NodeName : near }

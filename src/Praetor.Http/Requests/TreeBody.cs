@@ -5,7 +5,9 @@ using Praetor.Http.Serving;
 
 namespace Praetor.Http.Requests;
 
-/// <summary>A JSON body that is read as a tree, for endpoints that convert types and accept keys with underscores.</summary>
+/// <summary>
+/// A JSON body that is read as a tree, for endpoints that convert types and accept keys with underscores.
+/// </summary>
 internal static class TreeBody
 {
     /// <summary>Null if the body is too large or malformed; the request is answered then.</summary>

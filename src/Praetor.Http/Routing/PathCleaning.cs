@@ -4,7 +4,8 @@ using Praetor.Foundation.Bytes;
 namespace Praetor.Http.Routing;
 
 /// <summary>
-/// The shortest equal path, as Go's ServeMux redirects to it: no empty, <c>.</c> or <c>..</c> segments, a trailing slash kept.
+/// The shortest equal path, as Go's ServeMux redirects to it: no empty, <c>.</c> or <c>..</c> segments, a trailing
+/// slash kept.
 /// </summary>
 internal static class PathCleaning
 {

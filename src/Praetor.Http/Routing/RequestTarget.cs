@@ -22,7 +22,9 @@ internal readonly struct RequestTarget
     /// <summary>What follows the question mark, as sent.</summary>
     public string Query { get; }
 
-    /// <summary>Reads a request line's target. False when it is no path, or a percent sign stands without two hex digits.</summary>
+    /// <summary>
+    /// Reads a request line's target. False when it is no path, or a percent sign stands without two hex digits.
+    /// </summary>
     public static bool TryParse(string rawTarget, out RequestTarget target)
     {
         target = default;

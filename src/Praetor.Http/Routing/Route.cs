@@ -13,7 +13,8 @@ internal delegate ValueTask ApiHandler(ApiExchange exchange);
 /// The path. One that ends in a slash matches all that begins with it; the longest pattern wins, as in Go's ServeMux.
 /// </param>
 /// <param name="Methods">
-/// The methods it takes, besides OPTIONS. None if the handler gets every request, since what it takes depends on the rest of the path.
+/// The methods it takes, besides OPTIONS. None if the handler gets every request, since what it takes depends on the
+/// rest of the path.
 /// </param>
 /// <param name="Handler">What answers them.</param>
 internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiHandler Handler)
@@ -21,13 +22,19 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
     /// <summary>The value of the <c>Allow</c> header.</summary>
     public string Allow { get; } = "OPTIONS," + string.Join(',', Methods);
 
-    /// <summary>The path in labels of metrics: <c>v1_kv_</c> is all keys, <c>v1_query</c> the queries and <c>v1_query_</c> one of them.</summary>
+    /// <summary>
+    /// The path in labels of metrics: <c>v1_kv_</c> is all keys, <c>v1_query</c> the queries and <c>v1_query_</c> one
+    /// of them.
+    /// </summary>
     public string Label { get; } = Pattern.TrimStart('/').Replace('/', '_');
 
     /// <summary>Whether the handler decides which methods it takes.</summary>
     public bool TakesAll => Methods.Count == 0;
 
-    /// <summary>Whether it is none of the API, but for debuggers of Go programs: the rules and headers of the API don't apply to it.</summary>
+    /// <summary>
+    /// Whether it is none of the API, but for debuggers of Go programs: the rules and headers of the API don't apply to
+    /// it.
+    /// </summary>
     public bool IsForDebuggers { get; init; }
 
     /// <summary>Whether only a token in a header counts.</summary>
@@ -48,7 +55,9 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
             _ => null,
         };
 
-    /// <summary>How the fair queue treats a request. Without a token, only what readiness probes request is exempt.</summary>
+    /// <summary>
+    /// How the fair queue treats a request. Without a token, only what readiness probes request is exempt.
+    /// </summary>
     public RequestKind KindOf(string method, long? bodyLength, QueueClient client)
     {
         if (Kind is { } kind && (!client.IsAnonymous || Pattern.StartsWith("/v1/status/", StringComparison.Ordinal)))

@@ -4,7 +4,9 @@ using Praetor.Foundation;
 
 namespace Praetor.Http.Routing;
 
-/// <summary>Finds the route of a path: an exact pattern first, then the longest one that ends in a slash and begins the path.</summary>
+/// <summary>
+/// Finds the route of a path: an exact pattern first, then the longest one that ends in a slash and begins the path.
+/// </summary>
 internal sealed class RouteTable
 {
     // Longer than any pattern; a longer path can only match by prefix.
@@ -24,7 +26,9 @@ internal sealed class RouteTable
         _byPattern = byPattern.ToFrozenDictionary(StringComparer.Ordinal).GetAlternateLookup<ReadOnlySpan<char>>();
     }
 
-    /// <summary>The route, or null. <paramref name="addSlash"/> is set when only the path with a slash added has one.</summary>
+    /// <summary>
+    /// The route, or null. <paramref name="addSlash"/> is set when only the path with a slash added has one.
+    /// </summary>
     public Route? Find(ReadOnlySpan<byte> path, out bool addSlash)
     {
         addSlash = false;

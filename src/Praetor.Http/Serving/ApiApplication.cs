@@ -14,8 +14,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// What Kestrel calls for each request: finds the route, refuses what Consul refuses before any route sees it, and is the
-/// boundary at which an unexpected exception ends one request and not the process.
+/// What Kestrel calls for each request: finds the route, refuses what Consul refuses before any route sees it, and is
+/// the boundary at which an unexpected exception ends one request and not the process.
 /// </summary>
 internal sealed partial class ApiApplication(
     RouteTable routes,
@@ -65,8 +65,8 @@ internal sealed partial class ApiApplication(
                         or { InnerException: ConnectionAbortedException }
             )
         {
-            // The client disconnected while it sent its body or does not read its answer, or the agent has stopped waiting for it.
-            // Kestrel must not go on to read the rest of the body.
+            // The client disconnected while it sent its body or does not read its answer, or the agent has stopped
+            // waiting for it. Kestrel must not go on to read the rest of the body.
             context.Abort();
         }
         catch (OperationCanceledException) when (context.Aborted.IsCancellationRequested)

@@ -54,7 +54,9 @@ public sealed record ApiSettings
     /// <summary>The names that the <c>Host</c> of a request may have, without a port; empty for any.</summary>
     public IReadOnlyList<string> AllowedHosts { get; init; } = [];
 
-    /// <summary>How many connections one client address may have; further ones are answered with status 429. 0 is no limit.</summary>
+    /// <summary>
+    /// How many connections one client address may have; further ones are answered with status 429. 0 is no limit.
+    /// </summary>
     public int ConnectionsPerClientMax { get; init; } = 200;
 
     /// <summary>Where the API is served with TLS too; null for nowhere.</summary>

@@ -5,7 +5,10 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>Writes requests to the log of denials and to the audit log. Bodies and other headers than the two named here are never logged.</summary>
+/// <summary>
+/// Writes requests to the log of denials and to the audit log. Bodies and other headers than the two named here are
+/// never logged.
+/// </summary>
 /// <param name="tokens">Finds the accessor of a request's token.</param>
 /// <param name="denials">The log of denials.</param>
 /// <param name="audit">Null while the audit log is off.</param>

@@ -6,14 +6,15 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Keeps the pages of other sites from using an agent through a visitor's browser. Without access control, or with a default token, the
-/// browser's place in the network is all that a request needs.
+/// Keeps the pages of other sites from using an agent through a visitor's browser. Without access control, or with a
+/// default token, the browser's place in the network is all that a request needs.
 /// </summary>
 internal static class BrowserRules
 {
     /// <summary>
-    /// Whether the operator allows the <c>Host</c>. A site that points its own name at the agent (DNS rebinding) is the same origin to the
-    /// browser, and only that name gives it away. It cannot do so with an address or <c>localhost</c>, nor reach a unix socket.
+    /// Whether the operator allows the <c>Host</c>. A site that points its own name at the agent (DNS rebinding) is the
+    /// same origin to the browser, and only that name gives it away. It cannot do so with an address or
+    /// <c>localhost</c>, nor reach a unix socket.
     /// </summary>
     public static bool HasAllowedHost(ApiExchange exchange, ApiSettings settings)
     {
@@ -26,10 +27,13 @@ internal static class BrowserRules
         return IPAddress.TryParse(host, out _) || Ascii.EqualsIgnoreCase(host, "localhost") || IsListed(host, settings);
     }
 
-    /// <summary>Whether a browser marks the request as sent by a page of another origin, which the operator has not allowed by CORS.</summary>
+    /// <summary>
+    /// Whether a browser marks the request as sent by a page of another origin, which the operator has not allowed by
+    /// CORS.
+    /// </summary>
     /// <remarks>
-    /// Browsers send <c>Sec-Fetch-Site</c> only to HTTPS and to loopback, and <c>Origin</c> with every write. A page can set neither, nor
-    /// <c>X-Forwarded-Host</c> unless CORS allows it. Other clients send none of them.
+    /// Browsers send <c>Sec-Fetch-Site</c> only to HTTPS and to loopback, and <c>Origin</c> with every write. A page
+    /// can set neither, nor <c>X-Forwarded-Host</c> unless CORS allows it. Other clients send none of them.
     /// </remarks>
     public static bool IsFromOtherSite(ApiExchange exchange, ApiSettings settings)
     {
@@ -59,7 +63,8 @@ internal static class BrowserRules
         bool IsNamedBy(string header) => Ascii.EqualsIgnoreCase(header, ca) || Ascii.EqualsIgnoreCase(header, host);
         string[] named = [headers.Host.ToString(), headers["X-Forwarded-Host"].ToString()];
 
-        // The list has no ports. If a header has this name with another port, the page belongs to another server on the same machine.
+        // The list has no ports. If a header has this name with another port, the page belongs to another server on the
+        // same machine.
         var hasOtherPort = named.Any(it => Ascii.EqualsIgnoreCase(new HostString(it).Host, host));
         return host.Length > 0 && (named.Any(IsNamedBy) || (IsListed(host, settings) && !hasOtherPort));
     }

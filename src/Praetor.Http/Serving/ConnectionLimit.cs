@@ -7,8 +7,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// How many connections one client address may have at once. One above the limit gets an answer that says so, and is closed before anything is
-/// read from it, so that a client which leaks connections harms itself and not the agent.
+/// How many connections one client address may have at once. One above the limit gets an answer that says so, and is
+/// closed before anything is read from it, so that a client which leaks connections harms itself and not the agent.
 /// </summary>
 internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider time, ILogger<ConnectionLimit> logger)
 {
@@ -28,7 +28,9 @@ internal sealed partial class ConnectionLimit(int perClientMax, TimeProvider tim
 
     /// <summary>Wraps what serves a connection.</summary>
     /// <param name="serve">Serves it.</param>
-    /// <param name="responses">Whether a client above the limit gets an answer. One that expects TLS could not read it.</param>
+    /// <param name="responses">
+    /// Whether a client above the limit gets an answer. One that expects TLS could not read it.
+    /// </param>
     public ConnectionDelegate Wrap(ConnectionDelegate serve, bool responses) =>
         async connection =>
         {

@@ -5,9 +5,10 @@ using Microsoft.AspNetCore.Connections;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The memory in which connections hold what they received and what they have not sent yet. It keeps only a few free blocks:
-/// Kestrel's own pool keeps what the largest burst took, a block or more for each of ten thousand waiting clients, and returns it
-/// over minutes.
+/// The memory in which connections hold what they received and what they have not sent yet. It keeps only a few free
+/// blocks:
+/// Kestrel's own pool keeps what the largest burst took, a block or more for each of ten thousand waiting clients, and
+/// returns it over minutes.
 /// </summary>
 internal sealed class ConnectionMemory : MemoryPool<byte>, IMemoryPoolFactory<byte>
 {
@@ -55,7 +56,8 @@ internal sealed class ConnectionMemory : MemoryPool<byte>, IMemoryPoolFactory<by
     /// <summary>A block; disposed once by the code that rented it.</summary>
     private sealed class Block(ConnectionMemory pool) : IMemoryOwner<byte>
     {
-        // Not pinned for good: after a burst the few blocks that stay would keep the memory around them from being returned.
+        // Not pinned for good: after a burst the few blocks that stay would keep the memory around them from being
+        // returned.
         public Memory<byte> Memory { get; } = GC.AllocateUninitializedArray<byte>(BlockLength);
 
         public void Dispose() => pool.Return(this);

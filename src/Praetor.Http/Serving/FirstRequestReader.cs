@@ -5,8 +5,9 @@ using Microsoft.AspNetCore.Connections;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The input of a connection, with the first request rewritten by <see cref="RequestHead"/>. Later requests pass unchanged: to find where they
-/// begin would need a second parser, and the clients concerned make a connection for each request.
+/// The input of a connection, with the first request rewritten by <see cref="RequestHead"/>. Later requests pass
+/// unchanged: to find where they begin would need a second parser, and the clients concerned make a connection for each
+/// request.
 /// </summary>
 internal sealed class FirstRequestReader(PipeReader input) : PipeReader
 {
@@ -15,7 +16,8 @@ internal sealed class FirstRequestReader(PipeReader input) : PipeReader
 
     private bool _isInspected;
 
-    // Whether the last read gave the rewritten head. Kestrel consumes or refuses a whole head at once, so it is given only once.
+    // Whether the last read gave the rewritten head. Kestrel consumes or refuses a whole head at once, so it is given
+    // only once.
     private bool _isRewritten;
 
     /// <summary>Wraps what serves a connection.</summary>

@@ -4,7 +4,9 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>The input of a connection, whose reads obey <see cref="HandshakeLimit"/> until its TLS handshake has ended.</summary>
+/// <summary>
+/// The input of a connection, whose reads obey <see cref="HandshakeLimit"/> until its TLS handshake has ended.
+/// </summary>
 internal sealed class HandshakeReader(PipeReader input, HandshakeLimit limit) : PipeReader
 {
     // What the last read of the handshake has given.

@@ -87,7 +87,9 @@ public sealed class HttpServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Where it listens, with the ports the system chose for those that were 0; empty before it is started.</summary>
+    /// <summary>
+    /// Where it listens, with the ports the system chose for those that were 0; empty before it is started.
+    /// </summary>
     public IReadOnlyList<EndPoint> BoundAddresses =>
         [
             .. (_kestrel.Features.Get<IServerAddressesFeature>()?.Addresses ?? []).Select(static address =>
@@ -105,8 +107,8 @@ public sealed class HttpServer : IAsyncDisposable
     {
         options.AddServerHeader = false;
         options.AllowSynchronousIO = false;
-        // As Go's server: headers need not be ASCII, the host of a whole URL counts and not the header, and an HTTP/2 connection
-        // carries 250 requests at a time.
+        // As Go's server: headers need not be ASCII, the host of a whole URL counts and not the header, and an HTTP/2
+        // connection carries 250 requests at a time.
         options.RequestHeaderEncodingSelector = static _ => Encoding.UTF8;
         options.ResponseHeaderEncodingSelector =
             settings.ResponseHeaders.Count > 0 ? static _ => Encoding.UTF8 : EncodingOfOwnHeader;
@@ -120,14 +122,17 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MaxRequestLineSize = headersMax;
         options.Limits.MaxRequestHeadersTotalSize = headersMax;
         options.Limits.MaxRequestHeaderCount = 10_000;
-        // A client that does not read its answer, or does not finish its request, is disconnected. A blocking query is neither:
+        // A client that does not read its answer, or does not finish its request, is disconnected. A blocking query is
+        // neither:
         // nothing is sent while it waits.
         options.Limits.MinRequestBodyDataRate = BodyRateMin;
         options.Limits.MinResponseDataRate = new MinDataRate(2048, TimeSpan.FromSeconds(10));
         options.Limits.MaxResponseBufferSize = 16 * 1024;
     }
 
-    /// <summary>Null means ASCII, which Kestrel writes faster. Only a reason can hold a name that a user chose.</summary>
+    /// <summary>
+    /// Null means ASCII, which Kestrel writes faster. Only a reason can hold a name that a user chose.
+    /// </summary>
     private static Encoding? EncodingOfOwnHeader(string name) =>
         name.StartsWith("X-Consul-", StringComparison.Ordinal) && name != "X-Consul-Reason" ? null : Encoding.UTF8;
 

@@ -12,8 +12,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel only closes the
-/// connection. It is the connection's output, because the first write is the only sign that the client's first message has been read.
+/// Surrounds Kestrel's handshake of one connection, so that the client and the operator learn why it fails: Kestrel
+/// only closes the connection. It is the connection's output, because the first write is the only sign that the
+/// client's first message has been read.
 /// </summary>
 internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, HandshakeLimit limit) : PipeWriter
 {
@@ -109,7 +110,9 @@ internal sealed class HttpsHandshake(PipeWriter output, HttpsListeners https, Ha
         }
     }
 
-    /// <summary>Leaves the byte in the input. Null if the client closes the connection or sends nothing in time.</summary>
+    /// <summary>
+    /// Leaves the byte in the input. Null if the client closes the connection or sends nothing in time.
+    /// </summary>
     private static async ValueTask<byte?> FirstByteAsync(PipeReader input, TimeSpan timeout)
     {
         using var deadline = new CancellationTokenSource(timeout);

@@ -12,8 +12,8 @@ using Praetor.Foundation.Network;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Kestrel with the services that it registers for itself, and without a host. Its public constructor offers no way to replace the
-/// memory pool, see <see cref="ConnectionMemory"/>.
+/// Kestrel with the services that it registers for itself, and without a host. Its public constructor offers no way to
+/// replace the memory pool, see <see cref="ConnectionMemory"/>.
 /// </summary>
 internal static class KestrelServices
 {
@@ -38,8 +38,9 @@ internal static class KestrelServices
         ));
         services.Configure<SocketTransportOptions>(static sockets =>
         {
-            // The thread that writes an answer also sends it. Otherwise the answers to a thousand woken clients are all copied into
-            // buffers before the first is sent. Requests still run on the thread pool, and never on the thread that polls the sockets.
+            // The thread that writes an answer also sends it. Otherwise the answers to a thousand woken clients are all
+            // copied into buffers before the first is sent. Requests still run on the thread pool, and never on the
+            // thread that polls the sockets.
             sockets.UnsafePreferInlineScheduling = true;
             sockets.MaxWriteBufferSize = 16 * 1024;
 

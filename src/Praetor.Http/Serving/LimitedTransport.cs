@@ -6,8 +6,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Kestrel's transport, which closes connections that the process has no file descriptors for. It does so where they are
-/// accepted, before the next one is: in a burst, Kestrel's middleware would see them when the descriptors are gone already.
+/// Kestrel's transport, which closes connections that the process has no file descriptors for. It does so where they
+/// are accepted, before the next one is: in a burst, Kestrel's middleware would see them when the descriptors are gone
+/// already.
 /// </summary>
 internal sealed class LimitedTransport(IConnectionListenerFactory sockets, DescriptorLimit? descriptors)
     : IConnectionListenerFactory

@@ -18,8 +18,9 @@ internal static class ListeningSocket
         var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(address);
         if (OperatingSystem.IsLinux() && address is IPEndPoint)
         {
-            // Otherwise the kernel takes megabytes of an answer, and no more until a third of them is sent. A client that reads
-            // slowly but steadily would look as if it had stalled, and one that has stalled would hold that memory.
+            // Otherwise the kernel takes megabytes of an answer, and no more until a third of them is sent. A client
+            // that reads slowly but steadily would look as if it had stalled, and one that has stalled would hold that
+            // memory.
             socket.SetRawSocketOption(
                 (int)SocketOptionLevel.Tcp,
                 UnsentLimitOption,

@@ -4,8 +4,9 @@ using System.Text;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Rewrites the head (request line and headers) of two kinds of requests that Go's server accepts and Kestrel refuses: a write in HTTP/1.0
-/// without a length, which nginx sends by default when its client sent no body, and a target that is not ASCII, which curl sends as it was typed.
+/// Rewrites the head (request line and headers) of two kinds of requests that Go's server accepts and Kestrel refuses:
+/// a write in HTTP/1.0 without a length, which nginx sends by default when its client sent no body, and a target that
+/// is not ASCII, which curl sends as it was typed.
 /// </summary>
 internal static class RequestHead
 {

@@ -7,7 +7,10 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Serving;
 
-/// <summary>Writes Consul's two lines about a request of the API to the agent's log: its error, and at debug level its end. From any thread.</summary>
+/// <summary>
+/// Writes Consul's two lines about a request of the API to the agent's log: its error, and at debug level its end. From
+/// any thread.
+/// </summary>
 internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
 {
     // In an outage every request fails. The debug log has the status of each.
@@ -38,7 +41,8 @@ internal sealed partial class RequestLog(TimeProvider time, ILogger logger)
         }
     }
 
-    // Denials have a log of their own. 404 answers a lookup, and 429 and 503 tell of a service's health or of a rate limit.
+    // Denials have a log of their own. 404 answers a lookup, and 429 and 503 tell of a service's health or of a rate
+    // limit.
     private static bool IsError(ApiExchange exchange) =>
         exchange
             is {

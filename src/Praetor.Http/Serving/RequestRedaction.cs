@@ -7,16 +7,17 @@ namespace Praetor.Http.Serving;
 
 /// <summary>The parts of a request as a log may have them: without secrets, and of a bounded length.</summary>
 /// <param name="hidesAnyToken">
-/// False hides the request's token only if it is a UUID. Without access control a request succeeds with any token, so a caller could hide a key
-/// from the audit log by presenting its name as one.
+/// False hides the request's token only if it is a UUID. Without access control a request succeeds with any token, so a
+/// caller could hide a key from the audit log by presenting its name as one.
 /// </param>
 internal sealed class RequestRedaction(bool hidesAnyToken)
 {
-    // A search costs the product of both lengths, which a stranger chooses. Of a longer token the beginning is searched, and all behind it is hidden.
+    // A search costs the product of both lengths, which a stranger chooses. Of a longer token the beginning is
+    // searched, and all behind it is hidden.
     private const int SearchedLengthMax = 128;
 
-    // The parameters that say what a request does. The others are left out: a filter or a mistyped "token" may hold a secret, and a
-    // client must not be able to hide these behind many others.
+    // The parameters that say what a request does. The others are left out: a filter or a mistyped "token" may hold a
+    // secret, and a client must not be able to hide these behind many others.
     private static readonly string[] Parameters =
     [
         "dc",
@@ -37,7 +38,10 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
         "consistent",
     ];
 
-    /// <summary>An ID in a path of access control may be a secret that a person took for an accessor, unless the request has succeeded.</summary>
+    /// <summary>
+    /// An ID in a path of access control may be a secret that a person took for an accessor, unless the request has
+    /// succeeded.
+    /// </summary>
     public string PathOf(ApiExchange exchange, bool hasResponse)
     {
         var path = exchange.Target.Path;

@@ -6,12 +6,14 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The span of a request to the HTTP API, with OpenTelemetry's names for HTTP servers. It has no path beside the route's: paths hold the
-/// names of keys, and in old clients tokens.
+/// The span of a request to the HTTP API, with OpenTelemetry's names for HTTP servers. It has no path beside the
+/// route's: paths hold the names of keys, and in old clients tokens.
 /// </summary>
 internal static class RequestSpan
 {
-    /// <summary>Begins it, as part of the client's trace if the request names one; null if the request is not traced.</summary>
+    /// <summary>
+    /// Begins it, as part of the client's trace if the request names one; null if the request is not traced.
+    /// </summary>
     public static Activity? Begin(ApiExchange exchange) =>
         Spans.AreWanted
             ? Spans.Receive(

@@ -8,8 +8,9 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// The output of an HTTP/1 connection without TLS: each flush is one send of one buffer. Kestrel's own output passes the bytes through a pipe
-/// to a loop that sends them, which takes several locks and a list of pinned buffers for each answer.
+/// The output of an HTTP/1 connection without TLS: each flush is one send of one buffer. Kestrel's own output passes
+/// the bytes through a pipe to a loop that sends them, which takes several locks and a list of pinned buffers for each
+/// answer.
 /// </summary>
 /// <remarks>
 /// Kestrel flushes the end of each answer, and neither writes nor completes while a flush is under way.

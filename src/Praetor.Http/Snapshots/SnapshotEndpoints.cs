@@ -7,7 +7,9 @@ using Praetor.Model.Snapshots;
 
 namespace Praetor.Http.Snapshots;
 
-/// <summary>Saves and restores the state of a datacenter: <c>/v1/snapshot</c>. Archives are streamed and never held.</summary>
+/// <summary>
+/// Saves and restores the state of a datacenter: <c>/v1/snapshot</c>. Archives are streamed and never held.
+/// </summary>
 internal sealed class SnapshotEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes => [new Route("/v1/snapshot", ["GET", "PUT"], RespondAsync)];
@@ -44,7 +46,8 @@ internal sealed class SnapshotEndpoints(ApiAgent agent)
             }
             catch (IOException broken)
             {
-                // The server that sent the archive has gone or hangs. The client must not take the part that it got for a backup.
+                // The server that sent the archive has gone or hangs. The client must not take the part that it got for
+                // a backup.
                 exchange.AbortReason = exchange.Aborted.IsCancellationRequested ? null : broken.Message;
                 exchange.Abort();
             }

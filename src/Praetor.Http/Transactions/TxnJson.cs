@@ -9,7 +9,10 @@ namespace Praetor.Http.Transactions;
 /// <summary>Answers with the results of a transaction, in parts: they may be all keys of the store.</summary>
 internal static class TxnJson
 {
-    /// <summary>The same fields in the same order as <see cref="TxnResponse"/> and <see cref="TxnReadResponse"/>; a test compares them.</summary>
+    /// <summary>
+    /// The same fields in the same order as <see cref="TxnResponse"/> and <see cref="TxnReadResponse"/>; a test
+    /// compares them.
+    /// </summary>
     /// <param name="exchange">The request.</param>
     /// <param name="results">Of a transaction without errors.</param>
     /// <param name="meta">Of a transaction that only reads; null for one that writes.</param>

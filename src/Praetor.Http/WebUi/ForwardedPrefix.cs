@@ -3,10 +3,14 @@ using Microsoft.AspNetCore.Http;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>The part of the path that a reverse proxy removed from a request, and named in <c>X-Forwarded-Prefix</c>.</summary>
+/// <summary>
+/// The part of the path that a reverse proxy removed from a request, and named in <c>X-Forwarded-Prefix</c>.
+/// </summary>
 internal static partial class ForwardedPrefix
 {
-    /// <summary>Without a last slash. Empty if the content path begins with it: the proxy has then left it in the request.</summary>
+    /// <summary>
+    /// Without a last slash. Empty if the content path begins with it: the proxy has then left it in the request.
+    /// </summary>
     public static string Of(IHeaderDictionary request, string contentPath)
     {
         var prefix = request["X-Forwarded-Prefix"].ToString().TrimEnd('/');

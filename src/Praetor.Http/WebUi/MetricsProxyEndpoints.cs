@@ -12,8 +12,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are passed on: no
-/// header of the client, so neither its token nor its cookies.
+/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are
+/// passed on: no header of the client, so neither its token nor its cookies.
 /// </summary>
 internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAgent agent)
 {
@@ -52,7 +52,10 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
             ? permissions.Denial(AclResource.Service, AclAccess.Read, "all services")
         : null;
 
-    /// <summary>Null for a path that a backend could resolve to something outside the base URL, by decoding it again or otherwise.</summary>
+    /// <summary>
+    /// Null for a path that a backend could resolve to something outside the base URL, by decoding it again or
+    /// otherwise.
+    /// </summary>
     private static Uri? UrlOf(ApiExchange exchange, UiConfig ui)
     {
         var path = exchange.PathRest.Span;

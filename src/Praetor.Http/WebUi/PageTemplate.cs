@@ -6,7 +6,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>Executes the page of another console as a Go template over the settings, as Consul does with its own.</summary>
+/// <summary>
+/// Executes the page of another console as a Go template over the settings, as Consul does with its own.
+/// </summary>
 internal static class PageTemplate
 {
     // A page fills in a few settings, and each request for it executes it: these steps take some milliseconds.
@@ -18,7 +20,9 @@ internal static class PageTemplate
         static (object? value) => JsonOf(value)?.ToJsonString() ?? "null"
     );
 
-    /// <summary>Null if the text is no such template: pages of other consoles use double braces for their own purposes.</summary>
+    /// <summary>
+    /// Null if the text is no such template: pages of other consoles use double braces for their own purposes.
+    /// </summary>
     public static string? Render(string text, JsonNode values)
     {
         try

@@ -2,7 +2,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>Groups the instances of a server's reply into one summary for each service, sorted by name and peer.</summary>
+/// <summary>
+/// Groups the instances of a server's reply into one summary for each service, sorted by name and peer.
+/// </summary>
 internal static class ServiceSummaries
 {
     /// <summary>The list of all services. A service of which only a proxy is registered is in it too.</summary>

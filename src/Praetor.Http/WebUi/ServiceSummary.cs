@@ -4,7 +4,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>One line of a console's list of services, accumulated from the instances and proxies of the service.</summary>
+/// <summary>
+/// One line of a console's list of services, accumulated from the instances and proxies of the service.
+/// </summary>
 internal sealed class ServiceSummary
 {
     // The set stays in memory until the client has read the answer. Further tags are left out.

@@ -9,7 +9,10 @@ using Praetor.Model.Summaries;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>Small answers about a large state: <c>/v1/praetor/summary</c> and <c>/v1/praetor/keys</c>, which Consul does not have.</summary>
+/// <summary>
+/// Small answers about a large state: <c>/v1/praetor/summary</c> and <c>/v1/praetor/keys</c>, which Consul does not
+/// have.
+/// </summary>
 internal sealed class SummaryEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>

@@ -69,7 +69,10 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         await exchange.RespondWithJsonAsync(WithLists(node));
     }
 
-    /// <summary>Agents before Consul 1.16 do not register their version: a node gets that of the member at its address, if the client may read that member.</summary>
+    /// <summary>
+    /// Agents before Consul 1.16 do not register their version: a node gets that of the member at its address, if the
+    /// client may read that member.
+    /// </summary>
     private async ValueTask<IReadOnlyList<NodeDump>> WithVersionsAsync(
         ApiExchange exchange,
         IReadOnlyList<NodeDump> nodes
@@ -189,7 +192,9 @@ internal sealed class UiCatalogEndpoints(ApiAgent agent)
         );
     }
 
-    /// <summary>People open a console when there is no leader, too: these reads are then answered by any server.</summary>
+    /// <summary>
+    /// People open a console when there is no leader, too: these reads are then answered by any server.
+    /// </summary>
     private ValueTask ReadAsync<TRequest, TReply>(
         ApiExchange exchange,
         RpcMethod<TRequest, TReply> method,

@@ -7,7 +7,9 @@ using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>Serves a console for browsers: the one in the executable, or the folder of <c>ui_config.dir</c>. Needs no rights.</summary>
+/// <summary>
+/// Serves a console for browsers: the one in the executable, or the folder of <c>ui_config.dir</c>. Needs no rights.
+/// </summary>
 /// <param name="path">Where it is served, with a slash at both ends: <c>/ui/</c>.</param>
 /// <param name="sources">Its files and settings.</param>
 public sealed partial class WebUiFiles(string path, WebUiSources sources)
@@ -99,7 +101,8 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
         var isAsset = name.StartsWith(Assets, StringComparison.Ordinal);
         if (await sources.ReadFile(name, exchange.Aborted) is not { } bytes)
         {
-            // The paths within a console are no files, and get its page. A browser must not take that for a missing asset.
+            // The paths within a console are no files, and get its page. A browser must not take that for a missing
+            // asset.
             await (
                 isAsset && IsBrowser(exchange.RequestHeaders)
                     ? RespondMissingAsync(exchange)

@@ -6,10 +6,14 @@ using Praetor.Model;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>Writes the agent's settings into a console's <c>index.html</c>: ours has placeholders, Consul's is a Go template.</summary>
+/// <summary>
+/// Writes the agent's settings into a console's <c>index.html</c>: ours has placeholders, Consul's is a Go template.
+/// </summary>
 internal static class WebUiPage
 {
-    /// <summary>The page and its Content-Security-Policy. Only our own page has one: it would break other consoles.</summary>
+    /// <summary>
+    /// The page and its Content-Security-Policy. Only our own page has one: it would break other consoles.
+    /// </summary>
     public static (byte[] Page, string? Policy) Render(
         byte[] template,
         (string Prefix, string Path) address,

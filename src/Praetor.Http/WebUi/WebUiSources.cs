@@ -10,7 +10,10 @@ public sealed record WebUiSources
     /// <summary>The configuration in effect, which a reload replaces.</summary>
     public required Func<AgentConfig> Config { get; init; }
 
-    /// <summary>Reads a file of the console by a path from a request; null if there is none. It must not leave the console's folder.</summary>
+    /// <summary>
+    /// Reads a file of the console by a path from a request; null if there is none. It must not leave the console's
+    /// folder.
+    /// </summary>
     public required Func<string, CancellationToken, ValueTask<byte[]?>> ReadFile { get; init; }
 
     /// <summary>Whether the files are those in the executable, which never change.</summary>
@@ -19,7 +22,9 @@ public sealed record WebUiSources
     /// <summary>Reads one of <c>ui_config.metrics_provider_files</c>.</summary>
     public required Func<string, CancellationToken, Task<string>> ReadScript { get; init; }
 
-    /// <summary>Sends a GET with headers and reads the whole answer, or throws <see cref="HttpRequestException"/>.</summary>
+    /// <summary>
+    /// Sends a GET with headers and reads the whole answer, or throws <see cref="HttpRequestException"/>.
+    /// </summary>
     public required Func<
         Uri,
         IReadOnlyList<KeyValuePair<string, string>>,

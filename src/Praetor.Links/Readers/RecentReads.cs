@@ -24,8 +24,12 @@ public readonly record struct ClientRead(
 
 #pragma warning disable RS0030 // Each request reads the concurrent dictionary without a lock, and no protocol depends on its order.
 
-/// <summary>The reads that clients have sent to this agent lately. From any thread; a read that is repeated takes no lock.</summary>
-/// <param name="countMax">Beyond it reads are forgotten, and the list says so. A read takes about 200 bytes, and at most 1 KB.</param>
+/// <summary>
+/// The reads that clients have sent to this agent lately. From any thread; a read that is repeated takes no lock.
+/// </summary>
+/// <param name="countMax">
+/// Beyond it reads are forgotten, and the list says so. A read takes about 200 bytes, and at most 1 KB.
+/// </param>
 public sealed class RecentReads(int countMax, TimeProvider time)
 {
     // Longer names are not recorded.
@@ -115,7 +119,10 @@ public sealed class RecentReads(int countMax, TimeProvider time)
             Blocking = last.IsBlocking,
         };
 
-    /// <summary>Forgets the older half. If that loses a read, nothing new is recorded for a second, which bounds the cost of a flood.</summary>
+    /// <summary>
+    /// Forgets the older half. If that loses a read, nothing new is recorded for a second, which bounds the cost of a
+    /// flood.
+    /// </summary>
     private void MakeRoomLocked(DateTimeOffset now)
     {
         foreach (var old in _reads.OrderByDescending(static it => it.Value.Time).Skip(countMax / 2).ToList())

@@ -4,15 +4,17 @@ using Praetor.Model.Snapshots;
 namespace Praetor.Links.Snapshots;
 
 /// <summary>
-/// Saves and restores the whole state of a datacenter. It stands beside <see cref="IServerLink"/> because archives are streamed: they
-/// may be larger than the memory.
+/// Saves and restores the whole state of a datacenter. It stands beside <see cref="IServerLink"/> because archives are
+/// streamed: they may be larger than the memory.
 /// </summary>
 public interface ISnapshotLink
 {
     /// <summary>Saves the state. The leader saves it, unless the request allows stale state.</summary>
     ValueTask<RpcResult<SavedSnapshot>> SaveAsync(SnapshotRequest request, CancellationToken cancellationToken);
 
-    /// <summary>Reads an archive to its end, checks it whole, and then replaces the state of all servers by it.</summary>
+    /// <summary>
+    /// Reads an archive to its end, checks it whole, and then replaces the state of all servers by it.
+    /// </summary>
     /// <returns>Why not; null when a majority of the servers has the state.</returns>
     ValueTask<RpcError?> RestoreAsync(SnapshotRequest request, Stream archive, CancellationToken cancellationToken);
 }

@@ -5,14 +5,18 @@ using Praetor.Model.Snapshots;
 
 namespace Praetor.Links.Snapshots;
 
-/// <summary>Has other servers save and restore: of a client agent, and of a server for what it may not do itself.</summary>
+/// <summary>
+/// Has other servers save and restore: of a client agent, and of a server for what it may not do itself.
+/// </summary>
 /// <remarks>
-/// A save goes to the next server until one replies. A restore goes to the first server that answers a ping and to no other: that server
-/// may have done it, and a second restore would undo the writes in between.
+/// A save goes to the next server until one replies. A restore goes to the first server that answers a ping and to no
+/// other: that server may have done it, and a second restore would undo the writes in between.
 /// </remarks>
 /// <param name="dialer">Connects to servers.</param>
 /// <param name="remote">Pings them.</param>
-/// <param name="serversFor">The servers that can answer a request, in the order in which they are tried, or why there are none.</param>
+/// <param name="serversFor">
+/// The servers that can answer a request, in the order in which they are tried, or why there are none.
+/// </param>
 /// <param name="time">To notice a server that hangs.</param>
 public sealed class RemoteSnapshots(
     ISnapshotDialer dialer,
@@ -98,8 +102,8 @@ public sealed class RemoteSnapshots(
     }
 
     /// <summary>
-    /// The kernel of a stopped process accepts a connection and a small archive. The process would restore it whenever it continues, perhaps
-    /// long after the operator has repeated the restore, and undo all writes since.
+    /// The kernel of a stopped process accepts a connection and a small archive. The process would restore it whenever
+    /// it continues, perhaps long after the operator has repeated the restore, and undo all writes since.
     /// </summary>
     private async ValueTask<RpcError?> PingAsync(ServerAddress server, CancellationToken cancellationToken)
     {

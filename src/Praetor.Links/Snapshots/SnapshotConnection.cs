@@ -8,8 +8,8 @@ using Praetor.Model.Snapshots;
 namespace Praetor.Links.Snapshots;
 
 /// <summary>
-/// The protocol of a connection for one snapshot (first byte 5), both sides. Client: request, to restore also the archive, end of sending.
-/// Server: reply, for a saved state also the archive, end of the connection.
+/// The protocol of a connection for one snapshot (first byte 5), both sides. Client: request, to restore also the
+/// archive, end of sending. Server: reply, for a saved state also the archive, end of the connection.
 /// </summary>
 public static class SnapshotConnection
 {
@@ -25,7 +25,9 @@ public static class SnapshotConnection
     // Clients end their sending right after the request, so this is only waited for one that does not.
     private static readonly TimeSpan EndOfRequestMax = TimeSpan.FromSeconds(1);
 
-    /// <summary>Answers the request of a connection whose first byte was read. The caller closes the connection.</summary>
+    /// <summary>
+    /// Answers the request of a connection whose first byte was read. The caller closes the connection.
+    /// </summary>
     /// <exception cref="IOException">The connection broke.</exception>
     /// <exception cref="WireFormatException">The client sent something else.</exception>
     public static async Task ServeAsync(
@@ -110,8 +112,8 @@ public static class SnapshotConnection
     }
 
     /// <summary>
-    /// With TLS the end of the client's sending is a record of its own. A socket that is closed with unread bytes resets the connection,
-    /// and the kernel drops the part of the archive that it has not sent yet.
+    /// With TLS the end of the client's sending is a record of its own. A socket that is closed with unread bytes
+    /// resets the connection, and the kernel drops the part of the archive that it has not sent yet.
     /// </summary>
     private static async ValueTask ReadEndOfRequestAsync(
         Stream connection,
@@ -151,8 +153,8 @@ public static class SnapshotConnection
 
     /// <summary>Sends the archive and ends the sending direction.</summary>
     /// <returns>
-    /// Why the server did not take all of it; null if it did. A server that refuses an archive replies and closes the connection before it
-    /// has read the rest: the reply is there to be read nevertheless, and says why.
+    /// Why the server did not take all of it; null if it did. A server that refuses an archive replies and closes the
+    /// connection before it has read the rest: the reply is there to be read nevertheless, and says why.
     /// </returns>
     private static async ValueTask<IOException?> SendArchiveAsync(
         SnapshotChannel server,
@@ -163,7 +165,8 @@ public static class SnapshotConnection
         var buffer = new byte[CopyBytes];
         while (true)
         {
-            // Outside of the try: when the archive cannot be read, the server still waits for the rest of it, and there is no reply.
+            // Outside of the try: when the archive cannot be read, the server still waits for the rest of it, and there
+            // is no reply.
             var read = await archive.ReadAsync(buffer, cancellationToken);
             try
             {
@@ -189,7 +192,9 @@ public static class SnapshotConnection
         await connection.FlushAsync(cancellationToken);
     }
 
-    /// <summary>Reads exactly one message: the archive behind it must stay in the stream, and no length stands before it.</summary>
+    /// <summary>
+    /// Reads exactly one message: the archive behind it must stay in the stream, and no length stands before it.
+    /// </summary>
     private static async ValueTask<byte[]> ReadMessageAsync(Stream connection, CancellationToken cancellationToken)
     {
         var message = new ArrayBufferWriter<byte>(512);

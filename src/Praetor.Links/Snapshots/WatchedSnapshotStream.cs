@@ -4,19 +4,22 @@ using Praetor.Foundation.Text;
 namespace Praetor.Links.Snapshots;
 
 /// <summary>
-/// The client's end of a snapshot connection, which fails with an <see cref="IOException"/> when the server hangs: a stopped process keeps
-/// its connections open, and the protocol has no heartbeat. One read or write at a time.
+/// The client's end of a snapshot connection, which fails with an <see cref="IOException"/> when the server hangs: a
+/// stopped process keeps its connections open, and the protocol has no heartbeat. One read or write at a time.
 /// </summary>
 /// <remarks>
-/// A server is silent while it takes or restores a snapshot, perhaps for minutes, so the wait for its reply ends when the server is lost.
-/// Every other read and write must make progress. Only time inside them counts: a caller may be as slow as it likes.
+/// A server is silent while it takes or restores a snapshot, perhaps for minutes, so the wait for its reply ends when
+/// the server is lost. Every other read and write must make progress. Only time inside them counts: a caller may be as
+/// slow as it likes.
 /// </remarks>
 internal sealed class WatchedSnapshotStream(SnapshotChannel channel, SnapshotServer server, TimeProvider time) : Stream
 {
-    // Far above a pause of a busy disk, and above the 7 s for which a server by default waits for a leader before it reads an archive.
+    // Far above a pause of a busy disk, and above the 7 s for which a server by default waits for a leader before it
+    // reads an archive.
     private static readonly TimeSpan StallMax = TimeSpan.FromMinutes(1);
 
-    // For a server that hangs and is never reported as lost. A state that fits the memory is written and sent to the followers much sooner.
+    // For a server that hangs and is never reported as lost. A state that fits the memory is written and sent to the
+    // followers much sooner.
     private static readonly TimeSpan ReplyMax = TimeSpan.FromHours(1);
 
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(1);

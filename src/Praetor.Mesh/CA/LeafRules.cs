@@ -6,10 +6,15 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Mesh.CA;
 
-/// <summary>Decides what the authority of one datacenter signs. The caller checks the rights for the identity between the two steps.</summary>
+/// <summary>
+/// Decides what the authority of one datacenter signs. The caller checks the rights for the identity between the two
+/// steps.
+/// </summary>
 /// <param name="TrustDomain">The cluster's, in lower case.</param>
 /// <param name="Datacenter">The datacenter that signs.</param>
-/// <param name="Domain">The DNS domain of the agents, which is part of the names in the certificates of servers.</param>
+/// <param name="Domain">
+/// The DNS domain of the agents, which is part of the names in the certificates of servers.
+/// </param>
 public sealed record LeafRules(string TrustDomain, string Datacenter, string Domain)
 {
     private const int RsaBitsMin = 2048;
@@ -47,7 +52,9 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
     public static string? FaultOf(SubjectKey key) =>
         key is { Type: "rsa", Bits: < RsaBitsMin } ? "an RSA key must have at least 2048 bits" : null;
 
-    /// <summary>The names of the leaf, built from the checked identity and not copied from the request, or why they are refused.</summary>
+    /// <summary>
+    /// The names of the leaf, built from the checked identity and not copied from the request, or why they are refused.
+    /// </summary>
     public RpcResult<SubjectNames> NamesOf(SpiffeId id, SubjectNames requested)
     {
         var datacenter = id switch
@@ -91,16 +98,17 @@ public sealed record LeafRules(string TrustDomain, string Datacenter, string Dom
     }
 
     /// <summary>
-    /// Envoy compares a SPIFFE ID with the DNS names of a certificate too, in intentions and for upstreams, and writes them unquoted into
-    /// <c>x-forwarded-client-cert</c>. A name with a slash or a separator could therefore be the identity of any service.
+    /// Envoy compares a SPIFFE ID with the DNS names of a certificate too, in intentions and for upstreams, and writes
+    /// them unquoted into <c>x-forwarded-client-cert</c>. A name with a slash or a separator could therefore be the
+    /// identity of any service.
     /// </summary>
     private static bool IsHostName(string name) =>
         name.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.' or '*');
 
     /// <summary>
-    /// Whether a name is, or as a wildcard covers, one by which agents and peers know a server: <c>server.DC.DOMAIN</c>,
-    /// <c>NODE.server.DC.DOMAIN</c> or <c>server.DC.peering.TRUST-DOMAIN</c>. Ingress gateways need <c>*.ingress.DOMAIN</c> and the
-    /// wildcards of their own hosts.
+    /// Whether a name is, or as a wildcard covers, one by which agents and peers know a server:
+    /// <c>server.DC.DOMAIN</c>, <c>NODE.server.DC.DOMAIN</c> or <c>server.DC.peering.TRUST-DOMAIN</c>. Ingress gateways
+    /// need <c>*.ingress.DOMAIN</c> and the wildcards of their own hosts.
     /// </summary>
     private bool IsReserved(string name) =>
         NameCase.Lower(name).TrimEnd('.').Split('.') switch

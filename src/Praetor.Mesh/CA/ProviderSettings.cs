@@ -8,13 +8,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Mesh.CA;
 
-/// <summary>Reads and checks the keys of the built-in provider and those that all providers have, with Consul's defaults and error texts.</summary>
+/// <summary>
+/// Reads and checks the keys of the built-in provider and those that all providers have, with Consul's defaults and
+/// error texts.
+/// </summary>
 public static class ProviderSettings
 {
     /// <summary>The name of the built-in provider.</summary>
     public const string BuiltIn = "consul";
 
-    /// <summary>The name of the provider that keeps its keys in Vault, and has <see cref="VaultSettings"/> too.</summary>
+    /// <summary>
+    /// The name of the provider that keeps its keys in Vault, and has <see cref="VaultSettings"/> too.
+    /// </summary>
     public const string Vault = "vault";
 
     private static readonly GoDuration LeafTtlMin = GoDuration.From(TimeSpan.FromHours(1));
@@ -31,7 +36,9 @@ public static class ProviderSettings
         new(nameof(CAProviderConfig.PrivateKeyBits), 256L),
     ];
 
-    /// <summary>The settings of a configuration, or why they cannot be used. Unknown keys are ignored, also those in snake case.</summary>
+    /// <summary>
+    /// The settings of a configuration, or why they cannot be used. Unknown keys are ignored, also those in snake case.
+    /// </summary>
     public static RpcResult<CAProviderConfig> Of(CAConfiguration configuration)
     {
         var name = GoQuote.Quote(configuration.Provider);
@@ -67,7 +74,9 @@ public static class ProviderSettings
         );
     }
 
-    /// <summary>Why one valid configuration cannot follow another; null if it can. Vault would keep the root that it has.</summary>
+    /// <summary>
+    /// Why one valid configuration cannot follow another; null if it can. Vault would keep the root that it has.
+    /// </summary>
     public static string? FaultOfChange(CAConfiguration stored, CAConfiguration wanted)
     {
         if (
@@ -90,8 +99,8 @@ public static class ProviderSettings
     }
 
     /// <summary>
-    /// The ID of the record that holds the provider's key. A change of it is a rotation. It must be computed as Consul does, or a leader of
-    /// Consul would make another root.
+    /// The ID of the record that holds the provider's key. A change of it is a rotation. It must be computed as Consul
+    /// does, or a leader of Consul would make another root.
     /// </summary>
     public static string StateIdOf(CAProviderConfig settings, bool isPrimary) =>
         HashOf(
@@ -101,7 +110,9 @@ public static class ProviderSettings
             )
         );
 
-    /// <summary>The IDs under which the provider's record may be stored: that of today, then those of older releases of Consul.</summary>
+    /// <summary>
+    /// The IDs under which the provider's record may be stored: that of today, then those of older releases of Consul.
+    /// </summary>
     public static IReadOnlyList<string> StateIdsOf(CAProviderConfig settings, bool isPrimary) =>
         [
             StateIdOf(settings, isPrimary),

@@ -5,7 +5,9 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.CA;
 
-/// <summary>Computes the list of roots that replaces the stored one. Records that stay keep the fields that only Consul knows.</summary>
+/// <summary>
+/// Computes the list of roots that replaces the stored one. Records that stay keep the fields that only Consul knows.
+/// </summary>
 public static class RootList
 {
     /// <summary>The record of a root that signs leaves itself.</summary>
@@ -25,7 +27,10 @@ public static class RootList
             PrivateKeyBits = details.Key.Bits,
         };
 
-    /// <summary>The list with this root as the active one. The root that was active before stays, for the leaves that it has signed.</summary>
+    /// <summary>
+    /// The list with this root as the active one. The root that was active before stays, for the leaves that it has
+    /// signed.
+    /// </summary>
     public static IReadOnlyList<StoredRecord<CARoot>> WithActive(
         IReadOnlyList<StoredRecord<CARoot>> roots,
         CARoot active,

@@ -14,7 +14,10 @@ public static class VaultSettings
     private const string OnlyFromFiles =
         "this server uses local files or its host's identity for Vault only if its connect.ca_config has the same Address and";
 
-    /// <summary>The settings, whichever provider the configuration names. Paths have no slash at either end, and each mount has its namespace.</summary>
+    /// <summary>
+    /// The settings, whichever provider the configuration names. Paths have no slash at either end, and each mount has
+    /// its namespace.
+    /// </summary>
     public static RpcResult<VaultConfig> Of(CAConfiguration configuration)
     {
         var given = WeakDecoder.Read<VaultConfig>(
@@ -32,7 +35,10 @@ public static class VaultSettings
         return ProviderSettings.Checked(settings, errors, FaultOf);
     }
 
-    /// <summary>Whether the credential of a login is read from a file or from the identity of the machine, and is not among the parameters.</summary>
+    /// <summary>
+    /// Whether the credential of a login is read from a file or from the identity of the machine, and is not among the
+    /// parameters.
+    /// </summary>
     public static bool ReadsCredential(VaultAuthMethod method) =>
         method.Type switch
         {
@@ -48,8 +54,8 @@ public static class VaultSettings
         && method.Params?.ContainsKey(key) != true;
 
     /// <summary>
-    /// Why a server must not use these settings; null if it may. Otherwise a caller with <c>operator:write</c> could have any file of a
-    /// server sent to an address of its choice.
+    /// Why a server must not use these settings; null if it may. Otherwise a caller with <c>operator:write</c> could
+    /// have any file of a server sent to an address of its choice.
     /// </summary>
     /// <param name="settings">Stored, or given through the API.</param>
     /// <param name="ofFiles">From the server's own configuration files; null if they have none that is valid.</param>

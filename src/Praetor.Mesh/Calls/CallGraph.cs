@@ -8,13 +8,15 @@ namespace Praetor.Mesh.Calls;
 /// <summary>Makes the topology of a datacenter from its sidecars, gateways, intentions and traffic. Pure.</summary>
 /// <param name="intentions">In the order in which they decide.</param>
 /// <param name="allowsByDefault">What holds without an intention.</param>
-/// <param name="isKnown">Whether the intentions of a destination are all there; the caller's rights may have removed some.</param>
+/// <param name="isKnown">
+/// Whether the intentions of a destination are all there; the caller's rights may have removed some.
+/// </param>
 public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsByDefault, Func<string, bool> isKnown)
 {
     private const string Any = ServiceIntentions.Wildcard;
 
-    // The characters of all edges' names, with an allowance for each edge: about 10,000, five times what the console is made for. One
-    // registration can name thousands of upstreams, each of which repeats its service's name.
+    // The characters of all edges' names, with an allowance for each edge: about 10,000, five times what the console is
+    // made for. One registration can name thousands of upstreams, each of which repeats its service's name.
     private const int SizeMax = 1_000_000;
     private const int EdgeSize = 64;
 
@@ -68,7 +70,9 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     internal static bool IsConditional(Intention? deciding) =>
         deciding is { Permissions.Count: > 0 } or { Action: "allow", Jwt: not null };
 
-    /// <summary>Leaves out the edges of the services that have most, so that one service cannot displace those of others.</summary>
+    /// <summary>
+    /// Leaves out the edges of the services that have most, so that one service cannot displace those of others.
+    /// </summary>
     private static IEnumerable<(string Source, string Destination)> Limited(
         List<(string Source, string Destination)> pairs
     )

@@ -33,7 +33,9 @@ public static class CallSteps
     public static bool IsGateway(CheckServiceNode caller) =>
         caller.Service?.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway;
 
-    /// <summary>For each resolver that gets requests, its target and then those of its failover. A split of 0 % gets none.</summary>
+    /// <summary>
+    /// For each resolver that gets requests, its target and then those of its failover. A split of 0 % gets none.
+    /// </summary>
     public static List<List<ChainTarget>> TargetsOf(DiscoveryChain chain)
     {
         var nodes = chain.Nodes?.Values ?? [];
@@ -91,7 +93,10 @@ public static class CallSteps
             : StepKinds.InstancesUnhealthy.About(target.Service, Join(counted, failing?.Name, failing?.Output));
     }
 
-    /// <summary>The certificates and the configuration of a service's proxies. Only reports about instances of the catalog count.</summary>
+    /// <summary>
+    /// The certificates and the configuration of a service's proxies. Only reports about instances of the catalog
+    /// count.
+    /// </summary>
     public static IEnumerable<CallStep> OfProxies(
         string service,
         IEnumerable<CheckServiceNode> instances,

@@ -3,7 +3,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Calls;
 
-/// <summary>Every kind of step of an explanation, with its texts. The console translates them by kind (<c>ui/src/mesh/explain</c>).</summary>
+/// <summary>
+/// Every kind of step of an explanation, with its texts. The console translates them by kind
+/// (<c>ui/src/mesh/explain</c>).
+/// </summary>
 internal static class StepKinds
 {
     public static readonly CallStep CallerMissing = Critical(

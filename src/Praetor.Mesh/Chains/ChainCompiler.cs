@@ -6,9 +6,12 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Chains;
 
-/// <summary>Compiles the discovery chain of a service from the configuration entries; see docs/internals/discovery-chain.md.</summary>
+/// <summary>
+/// Compiles the discovery chain of a service from the configuration entries; see docs/internals/discovery-chain.md.
+/// </summary>
 /// <remarks>
-/// 1. Follow the router, splitters and resolvers from the service. 2. Look for cycles of splitters. 3. Check that the protocol allows routing.
+/// 1. Follow the router, splitters and resolvers from the service. 2. Look for cycles of splitters. 3. Check that the
+///    protocol allows routing.
 /// 4. Flatten nested splitters. The order decides which of several faults is reported, and is Consul's.
 /// </remarks>
 public sealed class ChainCompiler
@@ -72,7 +75,9 @@ public sealed class ChainCompiler
         return _compilation.HasFailed ? null : Describe(start, isRoutingIgnored);
     }
 
-    /// <summary>Adds the router, or else the service's splitter, and all that follows. Returns the key of the first node.</summary>
+    /// <summary>
+    /// Adds the router, or else the service's splitter, and all that follows. Returns the key of the first node.
+    /// </summary>
     private string AddRouting(ServiceRouter? router)
     {
         var node = router is null ? null : NodeOf(router);
@@ -104,8 +109,9 @@ public sealed class ChainCompiler
     {
         _compilation.Meet(Own.Service);
 
-        // Consul's checks continue with the router's spelling of the name, which decides whether they see a proposed config entry.
-        // A chain for a proxy keeps the requested spelling, because the proxy compares that name with the certificate of the upstream.
+        // Consul's checks continue with the router's spelling of the name, which decides whether they see a proposed
+        // config entry. A chain for a proxy keeps the requested spelling, because the proxy compares that name with the
+        // certificate of the upstream.
         var own = _compilation.IsCheck ? Own with { Service = router.Name } : Own;
         var last = new ServiceRoute
         {

@@ -5,10 +5,13 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Chains;
 
-/// <summary>Makes the resolver nodes of one chain: follows redirects and default subsets to a target, and adds its failover.</summary>
+/// <summary>
+/// Makes the resolver nodes of one chain: follows redirects and default subsets to a target, and adds its failover.
+/// </summary>
 internal sealed class ChainResolvers(Compilation compilation, ChainTargets targets)
 {
-    // What a step from one target to the next counts beside the length of the ID, so that the size of a chain bounds the time too.
+    // What a step from one target to the next counts beside the length of the ID, so that the size of a chain bounds
+    // the time too.
     private const int StepBytes = 64;
 
     /// <summary>Consul's text for a resolver that names a sameness group which does not exist.</summary>
@@ -47,11 +50,14 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
 
     private string KeyOf(TargetName name) => $"resolver:{compilation.IdOf(name)}";
 
-    /// <summary>Applies the entry of the target's service until the target stays the same. Returns the last target and its entry.</summary>
+    /// <summary>
+    /// Applies the entry of the target's service until the target stays the same. Returns the last target and its
+    /// entry.
+    /// </summary>
     /// <param name="name">The first target.</param>
     /// <param name="group">
-    /// The sameness group of which the target is a member; empty if none. A member is not redirected to a group again, which would lead all
-    /// members to the first one. The result has the group to which a redirect has led.
+    /// The sameness group of which the target is a member; empty if none. A member is not redirected to a group again,
+    /// which would lead all members to the first one. The result has the group to which a redirect has led.
     /// </param>
     private (TargetName Name, ServiceResolver Resolver, string Group) Resolve(TargetName name, string group)
     {
@@ -68,7 +74,8 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
             path.Add(name.Id);
             compilation.Count(StepBytes + path[^1].Length);
 
-            // The ID of a target at a peer has no subset. As in Consul, an existing node is used again whether or not the subset exists.
+            // The ID of a target at a peer has no subset. As in Consul, an existing node is used again whether or not
+            // the subset exists.
             if (name.Peer.Length > 0 && compilation.Nodes.ContainsKey(KeyOf(name)))
             {
                 return (name, resolver, group);
@@ -137,7 +144,10 @@ internal sealed class ChainResolvers(Compilation compilation, ChainTargets targe
         && resolver.ConnectTimeout == GoDuration.Zero
         && resolver.RequestTimeout == GoDuration.Zero;
 
-    /// <summary>The first member of a group to which a redirect has led fails over to the others, and a service without a resolver to the default group.</summary>
+    /// <summary>
+    /// The first member of a group to which a redirect has led fails over to the others, and a service without a
+    /// resolver to the default group.
+    /// </summary>
     private ResolverFailover? ConfiguredFor(TargetName name, ServiceResolver resolver, string group) =>
         (group.Length > 0 ? group : DefaultGroupFor(name)) is { } members
             ? new() { SamenessGroup = members }

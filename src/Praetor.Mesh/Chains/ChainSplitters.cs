@@ -5,10 +5,13 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>
-/// Makes the splitter nodes of one chain, in three passes: <see cref="Add"/> follows the entries, <see cref="CheckCycles"/> looks for a
-/// splitter that leads to itself, and <see cref="Flatten"/> replaces splits that lead to splitters.
+/// Makes the splitter nodes of one chain, in three passes: <see cref="Add"/> follows the entries,
+/// <see cref="CheckCycles"/> looks for a splitter that leads to itself, and <see cref="Flatten"/> replaces splits that
+/// lead to splitters.
 /// </summary>
-/// <remarks>The first two passes use no recursion, because a committed log entry can nest splitters to any depth.</remarks>
+/// <remarks>
+/// The first two passes use no recursion, because a committed log entry can nest splitters to any depth.
+/// </remarks>
 internal sealed class ChainSplitters(Compilation compilation, ChainResolvers resolvers)
 {
     private readonly Dictionary<string, ChainNode> _nested = new(StringComparer.Ordinal);
@@ -17,7 +20,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     /// <summary>Whether a key that <see cref="Add"/> returned is that of a splitter.</summary>
     public bool Has(string key) => _nested.ContainsKey(key);
 
-    /// <summary>Adds the splitter of the target's service, or its resolver if it has none or the target is a subset. Returns the node's key.</summary>
+    /// <summary>
+    /// Adds the splitter of the target's service, or its resolver if it has none or the target is a subset. Returns the
+    /// node's key.
+    /// </summary>
     public string Add(TargetName target)
     {
         var open = new Stack<OpenSplitter>();
@@ -40,7 +46,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     /// <summary>The node of a splitter, whose splits can still lead to other splitters.</summary>
     public ChainNode NodeOf(string key) => _nested[key];
 
-    /// <summary>Returns the key of the target's node. A new splitter is pushed onto the stack, so that its splits are followed next.</summary>
+    /// <summary>
+    /// Returns the key of the target's node. A new splitter is pushed onto the stack, so that its splits are followed
+    /// next.
+    /// </summary>
     private string Enter(TargetName target, Stack<OpenSplitter> open)
     {
         if (target.Subset.Length > 0 || compilation.Entries.SplitterOf(target.Service) is not { } splitter)
@@ -92,7 +101,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         _nested[splitter.Key] = node with { Splits = splitter.Splits };
     }
 
-    /// <summary>Fails if a splitter leads to itself. The search goes from the last node to the first, so that it names the cycle that Consul names.</summary>
+    /// <summary>
+    /// Fails if a splitter leads to itself. The search goes from the last node to the first, so that it names the cycle
+    /// that Consul names.
+    /// </summary>
     /// <param name="keys">The nodes at which the search begins.</param>
     /// <param name="path">The keys that lead to them: that of the router, or none.</param>
     public void CheckCycles(IEnumerable<string> keys, List<string> path)
@@ -126,8 +138,12 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         }
     }
 
-    /// <summary>The node of a splitter with splits that all lead to resolvers. Only for a bounded chain without cycles.</summary>
-    /// <remarks>It visits the splitters in the order of <see cref="Add"/>, which has checked the depth of this recursion.</remarks>
+    /// <summary>
+    /// The node of a splitter with splits that all lead to resolvers. Only for a bounded chain without cycles.
+    /// </summary>
+    /// <remarks>
+    /// It visits the splitters in the order of <see cref="Add"/>, which has checked the depth of this recursion.
+    /// </remarks>
     public ChainNode Flatten(string key)
     {
         if (!_flat.TryGetValue(key, out var node))
@@ -145,7 +161,9 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         return node;
     }
 
-    /// <summary>A request passes the outer split first and its response passes it last; the later change of a header wins.</summary>
+    /// <summary>
+    /// A request passes the outer split first and its response passes it last; the later change of a header wins.
+    /// </summary>
     private ChainSplit Join(ChainSplit outer, ChainSplit inner)
     {
         var (first, last) = (outer.Definition ?? ServiceSplit.Empty, inner.Definition ?? ServiceSplit.Empty);

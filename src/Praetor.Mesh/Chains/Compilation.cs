@@ -16,13 +16,16 @@ internal enum ChainPurpose
     Check,
 
     /// <summary>
-    /// The same for a chain that exceeds a limit. A committed log entry must have the result that it has in Consul, so no limit applies.
-    /// Splitters are not flattened: that step finds no errors, and its cost can be exponential.
+    /// The same for a chain that exceeds a limit. A committed log entry must have the result that it has in Consul, so
+    /// no limit applies. Splitters are not flattened: that step finds no errors, and its cost can be exponential.
     /// </summary>
     UnboundedCheck,
 }
 
-/// <summary>What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so far and the first fault.</summary>
+/// <summary>
+/// What the parts of the compiler share while they compile one chain: the inputs, the nodes, the protocol, the size so
+/// far and the first fault.
+/// </summary>
 internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest request, ChainPurpose purpose)
 {
     // For each target ID, the first service that has used it.
@@ -30,7 +33,10 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
 
     public EntrySet Entries => entries;
 
-    /// <summary>Whether the chain decides about a write of a config entry. It must then be compiled exactly as Consul compiles it.</summary>
+    /// <summary>
+    /// Whether the chain decides about a write of a config entry. It must then be compiled exactly as Consul compiles
+    /// it.
+    /// </summary>
     public bool IsCheck => purpose != ChainPurpose.Proxy;
 
     /// <summary>Whether the limits on size and depth apply.</summary>
@@ -50,20 +56,27 @@ internal sealed class Compilation(EntrySet entries, DiscoveryChainRequest reques
     /// <summary>That of the first service that was met; empty before.</summary>
     public string Protocol { get; private set; } = "";
 
-    /// <summary>Why the chain cannot be compiled. Once it is set, every loop ends and what the parts return is discarded.</summary>
+    /// <summary>
+    /// Why the chain cannot be compiled. Once it is set, every loop ends and what the parts return is discarded.
+    /// </summary>
     public string? Fault { get; private set; }
 
-    /// <summary>What the chain and the steps to it have counted so far. The time of the compiler is proportional to it.</summary>
+    /// <summary>
+    /// What the chain and the steps to it have counted so far. The time of the compiler is proportional to it.
+    /// </summary>
     public long Bytes { get; private set; }
 
-    /// <summary>Whether a server of Consul 1.16 stops when it compiles the chain, see <see cref="HeaderMerge.StopsConsul"/>.</summary>
+    /// <summary>
+    /// Whether a server of Consul 1.16 stops when it compiles the chain, see <see cref="HeaderMerge.StopsConsul"/>.
+    /// </summary>
     public bool StopsConsul { get; set; }
 
     public bool HasFailed => Fault is not null;
 
     /// <summary>
-    /// The ID of a target in this chain. Consul's ID of the subset <c>api</c> of <c>shop</c> is also that of the service <c>api.shop</c>, so one
-    /// would receive the other's traffic. In a chain for a proxy, the later of the two gets a suffix.
+    /// The ID of a target in this chain. Consul's ID of the subset <c>api</c> of <c>shop</c> is also that of the
+    /// service <c>api.shop</c>, so one would receive the other's traffic. In a chain for a proxy, the later of the two
+    /// gets a suffix.
     /// </summary>
     public string IdOf(TargetName name)
     {

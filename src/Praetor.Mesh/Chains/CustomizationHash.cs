@@ -6,8 +6,9 @@ using Praetor.Model.Chains;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>
-/// Identifies the overrides that changed a chain. The hash is part of the names of Envoy's clusters and so of their metrics, which is why
-/// it has Consul's values: those of https://pkg.go.dev/github.com/mitchellh/hashstructure, version 1.
+/// Identifies the overrides that changed a chain. The hash is part of the names of Envoy's clusters and so of their
+/// metrics, which is why it has Consul's values: those of https://pkg.go.dev/github.com/mitchellh/hashstructure,
+/// version 1.
 /// </summary>
 internal static class CustomizationHash
 {

@@ -20,7 +20,9 @@ public static class HeaderMerge
             }
             : changes.Earlier ?? changes.Later;
 
-    /// <summary>Consul 1.16 writes the later change into a map of the earlier one, and panics if that map does not exist.</summary>
+    /// <summary>
+    /// Consul 1.16 writes the later change into a map of the earlier one, and panics if that map does not exist.
+    /// </summary>
     public static bool StopsConsul((HeaderChanges? Earlier, HeaderChanges? Later) changes) =>
         changes is ({ Add: null }, { Add.Count: > 0 }) or ({ Set: null }, { Set.Count: > 0 });
 

@@ -12,7 +12,8 @@ public static class Protocols
     public static bool IsHttp(string protocol) => protocol is "http" or "http2" or "grpc";
 
     /// <summary>
-    /// In lower case. A service whose <c>service-defaults</c> name no protocol has TCP, whatever <c>proxy-defaults</c> say: so Consul 1.16 decides.
+    /// In lower case. A service whose <c>service-defaults</c> name no protocol has TCP, whatever <c>proxy-defaults</c>
+    /// say: so Consul 1.16 decides.
     /// </summary>
     public static string Of(EntrySet entries, string service)
     {

@@ -5,7 +5,10 @@ namespace Praetor.Mesh.Chains;
 /// <summary>The filter of a subset, as it applies to the instances that take the mesh's traffic.</summary>
 public static class SubsetFilter
 {
-    /// <summary>A terminating gateway belongs to every subset: it has its own tags and meta, and applies the filter to the instances behind it.</summary>
+    /// <summary>
+    /// A terminating gateway belongs to every subset: it has its own tags and meta, and applies the filter to the
+    /// instances behind it.
+    /// </summary>
     public static string WithGateways(string filter) =>
         string.IsNullOrWhiteSpace(filter)
             ? filter

@@ -29,15 +29,17 @@ internal sealed record TargetName
 
     private string SubsetLabel => Subset.Length > 0 ? $"{Subset}." : "";
 
-    /// <summary>The name that TLS connections to the target ask for. Empty at a peer, which chooses its own names.</summary>
+    /// <summary>
+    /// The name that TLS connections to the target ask for. Empty at a peer, which chooses its own names.
+    /// </summary>
     public string SniIn(string trustDomain) =>
         Peer.Length > 0 ? ""
         : Partition == Default ? $"{SubsetLabel}{Service}.{Namespace}.{Datacenter}.internal.{trustDomain}"
         : $"{SubsetLabel}{Service}.{Namespace}.{Partition}.{Datacenter}.internal-v1.{trustDomain}";
 
     /// <summary>
-    /// The target to which a route, split, redirect or failover leads from this one. What the change names replaces the old value; another
-    /// service drops the subset, and the peer never stays.
+    /// The target to which a route, split, redirect or failover leads from this one. What the change names replaces the
+    /// old value; another service drops the subset, and the peer never stays.
     /// </summary>
     /// <param name="change">Its empty fields name nothing.</param>
     /// <param name="chainDatacenter">The datacenter of a target that leaves a peer without naming one.</param>

@@ -7,15 +7,17 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// Checks one change against the discovery chains that it touches, and against the ingress gateways, intentions and exports that depend on
-/// those. Like Consul it looks one step back from the changed entry, so an accepted change can break a chain that is two steps away.
+/// Checks one change against the discovery chains that it touches, and against the ingress gateways, intentions and
+/// exports that depend on those. Like Consul it looks one step back from the changed entry, so an accepted change can
+/// break a chain that is two steps away.
 /// </summary>
 /// <param name="before">The entries without the change.</param>
 /// <param name="changed">The entry that is written or deleted.</param>
 /// <param name="isDeleted">Which of the two.</param>
 /// <param name="limits">
-/// The default while the log is applied. The checks then see the change only under its exact name, as Consul's checks do. A leader that checks
-/// limits before it proposes the change sees it under every spelling, so that another spelling cannot be used to break a chain.
+/// The default while the log is applied. The checks then see the change only under its exact name, as Consul's checks
+/// do. A leader that checks limits before it proposes the change sees it under every spelling, so that another spelling
+/// cannot be used to break a chain.
 /// </param>
 internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isDeleted, ChainLimits limits)
 {
@@ -125,7 +127,10 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
     private (string Protocol, bool IsRouted) ChainOf(string service) =>
         _compiled.TryGetValue(service, out var chain) ? chain : (Protocols.Of(_after, service), false);
 
-    /// <summary>A service behind a TCP listener may change its protocol while it has no router or splitter: so it can move to HTTP first.</summary>
+    /// <summary>
+    /// A service behind a TCP listener may change its protocol while it has no router or splitter: so it can move to
+    /// HTTP first.
+    /// </summary>
     private string? FaultOfListener((string Service, string Protocol) listed)
     {
         var (protocol, isRouted) = ChainOf(listed.Service);

@@ -6,23 +6,26 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What a leader demands of all discovery chains before it proposes a change, beyond the checks that every server makes when it applies the
-/// log. The default demands nothing.
+/// What a leader demands of all discovery chains before it proposes a change, beyond the checks that every server makes
+/// when it applies the log. The default demands nothing.
 /// </summary>
 /// <remarks>
-/// All chains count, not only those that this change makes the servers compile: a write of <c>proxy-defaults</c> compiles the others too, and
-/// a redirect of a hundred bytes repeats a whole chain. What is over a limit already may change as long as it does not grow.
+/// All chains count, not only those that this change makes the servers compile: a write of <c>proxy-defaults</c>
+/// compiles the others too, and a redirect of a hundred bytes repeats a whole chain. What is over a limit already may
+/// change as long as it does not grow.
 /// </remarks>
 /// <param name="BoundsCost">Whether the chains must be cheap to compile.</param>
 /// <param name="HasConsulServers">Whether servers of Consul will compile them too.</param>
 public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers)
 {
-    // So much of each chain, some 16 routes, does not count for the sum: a token that uses up the sum does not bar the usual entries of others.
+    // So much of each chain, some 16 routes, does not count for the sum: a token that uses up the sum does not bar the
+    // usual entries of others.
     private const int BytesFree = 16 * 1024;
 
     /// <summary>
-    /// The error for a change that makes a chain too large or too deep to compile; null for any other change. This limit applies to every token.
-    /// A chain that a Consul leader has already taken over the limit blocks no change, so that it can be repaired in steps.
+    /// The error for a change that makes a chain too large or too deep to compile; null for any other change. This
+    /// limit applies to every token. A chain that a Consul leader has already taken over the limit blocks no change, so
+    /// that it can be repaired in steps.
     /// </summary>
     public static string? FaultOfSize(EntrySet before, ConfigEntry changed, bool isDeleted)
     {
@@ -42,7 +45,8 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
         }
         catch (WireFormatException)
         {
-            // A stored config entry cannot be decoded. EntryChecks reports that if the change depends on the config entry.
+            // A stored config entry cannot be decoded. EntryChecks reports that if the change depends on the config
+            // entry.
             return null;
         }
     }

@@ -8,8 +8,9 @@ namespace Praetor.Mesh.Entries;
 
 /// <summary>What the checks between entries need to know of the chain of one service.</summary>
 /// <remarks>
-/// Nearly every change checks the chains of all destinations of intentions, and touches few of them. So the result is kept with the entries
-/// that it was computed from, and used again while a set has exactly those. It decides nothing that compiling again would not.
+/// Nearly every change checks the chains of all destinations of intentions, and touches few of them. So the result is
+/// kept with the entries that it was computed from, and used again while a set has exactly those. It decides nothing
+/// that compiling again would not.
 /// </remarks>
 internal sealed class CheckedChain
 {
@@ -20,7 +21,8 @@ internal sealed class CheckedChain
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> Kept = [];
     private static readonly ConditionalWeakTable<ConfigEntry, CheckedChain> KeptUnbounded = [];
 
-    // Null for an entry that did not exist. Weak: a result stays until its chain is checked again, and must not keep entries that were replaced.
+    // Null for an entry that did not exist. Weak: a result stays until its chain is checked again, and must not keep
+    // entries that were replaced.
     private readonly Dictionary<(string Kind, string Name), WeakReference<ConfigEntry>?> _inputs;
 
     private CheckedChain(EntrySet entries, string service, ChainPurpose purpose)
@@ -62,7 +64,10 @@ internal sealed class CheckedChain
     /// <inheritdoc cref="Compilation.StopsConsul"/>
     public bool StopsConsul { get; }
 
-    /// <summary>The results for all services, one at a time. Intentions may spell a name in another way, which gives another chain.</summary>
+    /// <summary>
+    /// The results for all services, one at a time. Intentions may spell a name in another way, which gives another
+    /// chain.
+    /// </summary>
     /// <inheritdoc cref="Of" path="/param"/>
     public static IEnumerable<CheckedChain> AllIn(EntrySet entries, ConfigEntry? changed) =>
         RoutingEntries
@@ -73,10 +78,15 @@ internal sealed class CheckedChain
             .Select(service => Of(entries, service, changed))
             .OfType<CheckedChain>();
 
-    /// <summary>The result for a service; null if it has no router, splitter or resolver, since such a chain cannot fail.</summary>
+    /// <summary>
+    /// The result for a service; null if it has no router, splitter or resolver, since such a chain cannot fail.
+    /// </summary>
     /// <param name="entries">With the change.</param>
     /// <param name="service">The service of the chain.</param>
-    /// <param name="changed">The entry that is written or deleted, if any. A result that depends on it is not kept: the change may be refused.</param>
+    /// <param name="changed">
+    /// The entry that is written or deleted, if any. A result that depends on it is not kept: the change may be
+    /// refused.
+    /// </param>
     /// <param name="purpose">One of the two kinds of checks.</param>
     public static CheckedChain? Of(
         EntrySet entries,

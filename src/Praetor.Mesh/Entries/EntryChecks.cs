@@ -6,8 +6,8 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// The checks of a configuration entry against the others. Every server makes them when it applies the log, where refused changes stand too,
-/// so they must decide exactly as Consul 1.16 does: neither more nor less may be checked.
+/// The checks of a configuration entry against the others. Every server makes them when it applies the log, where
+/// refused changes stand too, so they must decide exactly as Consul 1.16 does: neither more nor less may be checked.
 /// </summary>
 public static class EntryChecks
 {
@@ -48,7 +48,8 @@ public static class EntryChecks
         }
         catch (WireFormatException malformed)
         {
-            // Entries from a snapshot or another datacenter are first decoded here. Every server refuses alike, instead of stopping.
+            // Entries from a snapshot or another datacenter are first decoded here. Every server refuses alike, instead
+            // of stopping.
             return $"failed to decode a config entry: {malformed.Message}";
         }
     }

@@ -4,8 +4,13 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>The configuration entries as the rules of the mesh read them: one version of the state, or that version after a change.</summary>
-/// <param name="find">Gives the entry of a kind and a name, which it compares without regard to case; null if there is none.</param>
+/// <summary>
+/// The configuration entries as the rules of the mesh read them: one version of the state, or that version after a
+/// change.
+/// </summary>
+/// <param name="find">
+/// Gives the entry of a kind and a name, which it compares without regard to case; null if there is none.
+/// </param>
 /// <param name="list">Gives the entries of a kind, in an order that is the same on every server.</param>
 public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<string, IEnumerable<ConfigEntry>> list)
 {
@@ -13,7 +18,9 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
     public ProxyDefaults Proxies =>
         find(ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global)?.As<ProxyDefaults>() ?? ProxyDefaults.Empty;
 
-    /// <summary>The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.</summary>
+    /// <summary>
+    /// The exports, in which each sameness group is replaced by its peers; an empty record if there is no such entry.
+    /// </summary>
     public ExportedServices Exports =>
         find(ConfigEntryKinds.ExportedServices, ExportedServices.Default)?.As<ExportedServices>().WithPeersOf(GroupOf)
         ?? ExportedServices.Empty;
@@ -46,7 +53,9 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
     /// <param name="changedKind">The kind of the config entry that changes.</param>
     /// <param name="changedName">The name of that config entry.</param>
     /// <param name="written">The new config entry, or null for a deletion.</param>
-    /// <param name="needsExactName">Whether a lookup with another spelling of the name misses the change, and finds the stored config entry.</param>
+    /// <param name="needsExactName">
+    /// Whether a lookup with another spelling of the name misses the change, and finds the stored config entry.
+    /// </param>
     internal EntrySet With(string changedKind, string changedName, ConfigEntry? written, bool needsExactName = false) =>
         new(
             (kind, name) =>

@@ -5,7 +5,10 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's. Not to be used again after a fault.</summary>
+/// <summary>
+/// What the chain of a service must not contain while the service is exported to a peer. The texts are Consul's. Not to
+/// be used again after a fault.
+/// </summary>
 internal sealed class ExportChecks(EntrySet entries)
 {
     private const string Wildcard = "*";
@@ -23,7 +26,8 @@ internal sealed class ExportChecks(EntrySet entries)
         StringComparer.Ordinal
     );
 
-    // The services whose entries were followed already, and had no fault. Many exported services may lead to the same large entries.
+    // The services whose entries were followed already, and had no fault. Many exported services may lead to the same
+    // large entries.
     private readonly HashSet<string> _splitters = new(NameCase.Comparer);
     private readonly HashSet<string> _resolvers = new(NameCase.Comparer);
 
@@ -40,7 +44,9 @@ internal sealed class ExportChecks(EntrySet entries)
             .Select(FaultOfResolvers)
             .FirstOrDefault(static fault => fault is not null);
 
-    /// <summary>Looks at every resolver that the entries lead to, also at those that the compiled chain does not use.</summary>
+    /// <summary>
+    /// Looks at every resolver that the entries lead to, also at those that the compiled chain does not use.
+    /// </summary>
     public string? FaultOfResolvers(string service)
     {
         List<string> reached = [service];
@@ -59,7 +65,9 @@ internal sealed class ExportChecks(EntrySet entries)
         return fault is null ? null : $"peer exported service {GoQuote.Quote(service)} {fault}";
     }
 
-    /// <summary>The services, and all that entries of one kind lead to from them, without those that were seen before.</summary>
+    /// <summary>
+    /// The services, and all that entries of one kind lead to from them, without those that were seen before.
+    /// </summary>
     private List<string> Extend(List<string> services, string kind, HashSet<string> seen)
     {
         var all = services.FindAll(seen.Add);
@@ -88,8 +96,8 @@ internal sealed class ExportChecks(EntrySet entries)
         failover.Datacenters?.Count > 0 || failover.Targets?.Any(static target => target.Datacenter.Length > 0) == true;
 
     /// <summary>
-    /// For a chain without HTTP. The peer's proxies connect to the target itself and expect the identity that they were told, so the target
-    /// must remain the same service.
+    /// For a chain without HTTP. The peer's proxies connect to the target itself and expect the identity that they were
+    /// told, so the target must remain the same service.
     /// </summary>
     public static string? FaultOfNewTarget((DiscoveryChain Before, DiscoveryChain After) chains)
     {

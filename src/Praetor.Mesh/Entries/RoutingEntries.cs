@@ -15,7 +15,9 @@ public static class RoutingEntries
         ConfigEntryKinds.ServiceResolver,
     ];
 
-    /// <summary>The services that an entry names, without failover targets at a peer; none for an entry of another kind.</summary>
+    /// <summary>
+    /// The services that an entry names, without failover targets at a peer; none for an entry of another kind.
+    /// </summary>
     public static IEnumerable<string> ServicesNamedBy(ConfigEntry entry)
     {
         var names = entry.Kind switch
@@ -30,7 +32,10 @@ public static class RoutingEntries
         return (names ?? []).Where(static name => name.Length > 0);
     }
 
-    /// <summary>The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all of them.</summary>
+    /// <summary>
+    /// The service, and those whose entries lead to it. No chain is compiled: that would cost a query the time of all
+    /// of them.
+    /// </summary>
     public static IReadOnlySet<string> ServicesLeadingTo(EntrySet entries, string service)
     {
         var naming = (

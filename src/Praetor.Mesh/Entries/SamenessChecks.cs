@@ -5,8 +5,8 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// The checks of sameness groups against each other and against the entries that name them. No entry may name a group that does not exist: an
-/// intention that denies its members would then have no effect.
+/// The checks of sameness groups against each other and against the entries that name them. No entry may name a group
+/// that does not exist: an intention that denies its members would then have no effect.
 /// </summary>
 internal static class SamenessChecks
 {

@@ -8,12 +8,16 @@ using Praetor.Model.ConfigEntries.Gateways;
 namespace Praetor.Mesh.Gateways;
 
 /// <summary>
-/// Computes the statuses of api gateways and routes, and the bound entries, from what clients have written. It reads a stored status only to
-/// compare, so the result does not depend on the order of earlier writes. See docs/internals/gateways.md. Pure.
+/// Computes the statuses of api gateways and routes, and the bound entries, from what clients have written. It reads a
+/// stored status only to compare, so the result does not depend on the order of earlier writes. See
+/// docs/internals/gateways.md. Pure.
 /// </summary>
 public static class ApiGatewayPlan
 {
-    /// <summary>The writes after which the entries are as they should be, each on the condition that its entry has not changed; none if they are.</summary>
+    /// <summary>
+    /// The writes after which the entries are as they should be, each on the condition that its entry has not changed;
+    /// none if they are.
+    /// </summary>
     /// <exception cref="WireFormatException">A stored entry has fields of other types.</exception>
     public static List<ConfigEntryRequest> Changes(EntrySet entries, GoTime now)
     {

@@ -6,7 +6,10 @@ using Praetor.Model.ConfigEntries.Gateways;
 
 namespace Praetor.Mesh.Gateways;
 
-/// <summary>Collects the routes that bind to one api gateway, and gives its conditions and its bound entry. The texts are Consul's.</summary>
+/// <summary>
+/// Collects the routes that bind to one api gateway, and gives its conditions and its bound entry. The texts are
+/// Consul's.
+/// </summary>
 internal sealed class GatewayBinding
 {
     private const string InvalidCertificate = "InvalidCertificateRef";

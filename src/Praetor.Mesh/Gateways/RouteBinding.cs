@@ -7,7 +7,9 @@ using Praetor.Model.ConfigEntries.Intentions;
 
 namespace Praetor.Mesh.Gateways;
 
-/// <summary>Whether one route is valid, and to which listeners of its gateways it binds. The conditions have Consul's texts.</summary>
+/// <summary>
+/// Whether one route is valid, and to which listeners of its gateways it binds. The conditions have Consul's texts.
+/// </summary>
 internal sealed class RouteBinding
 {
     private readonly EntrySet _entries;
@@ -24,7 +26,8 @@ internal sealed class RouteBinding
         Route = (IGatewayRoute?)_http ?? entry.As<TcpRoute>();
         Reference = new EntryReference { Kind = entry.Kind, Name = Route.Name };
 
-        // Any service with a fault decides. In Consul 1.16 only the last one does, and a gateway then gets a chain that it cannot serve.
+        // Any service with a fault decides. In Consul 1.16 only the last one does, and a gateway then gets a chain that
+        // it cannot serve.
         var fault = Route
             .ServiceNames()
             .Select(chainOf)

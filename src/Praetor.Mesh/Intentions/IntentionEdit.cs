@@ -10,8 +10,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Mesh.Intentions;
 
 /// <summary>
-/// What the change of one intention does to the entry of its destination. Every server computes it when it applies the log, as Consul's servers
-/// do, and our leader also before it proposes the change. Pure.
+/// What the change of one intention does to the entry of its destination. Every server computes it when it applies the
+/// log, as Consul's servers do, and our leader also before it proposes the change. Pure.
 /// </summary>
 /// <param name="Entry">The entry to write, or to delete; null if the change is refused or changes nothing.</param>
 /// <param name="IsDeleted">Whether the entry has lost its last source.</param>
@@ -136,7 +136,9 @@ public readonly record struct IntentionEdit(ConfigEntry? Entry, bool IsDeleted, 
         return null;
     }
 
-    /// <summary>By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.</summary>
+    /// <summary>
+    /// By name alone, as Consul 1.16 does: a change of a single intention can replace the source of a peer.
+    /// </summary>
     private static int IndexOf(ConfigEntry entry, string name) =>
         (entry.As<ServiceIntentions>().Sources ?? []).ToList().FindIndex(it => it.Name == name);
 }

@@ -5,10 +5,16 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Intentions;
 
-/// <summary>Makes intentions of the sources of entries, puts them in the order in which they decide, and decides connections. Pure.</summary>
+/// <summary>
+/// Makes intentions of the sources of entries, puts them in the order in which they decide, and decides connections.
+/// Pure.
+/// </summary>
 public static class IntentionSet
 {
-    /// <summary>The intention that a source of an entry stands for. Only one with an ID has times, metadata of its own and a hash.</summary>
+    /// <summary>
+    /// The intention that a source of an entry stands for. Only one with an ID has times, metadata of its own and a
+    /// hash.
+    /// </summary>
     public static Intention Of(ServiceIntentions entry, IntentionSource source)
     {
         var intention = new Intention
@@ -42,7 +48,10 @@ public static class IntentionSet
             ).WithHash();
     }
 
-    /// <summary>The source that stands for an intention in the entry of its destination. It has legacy fields only if the intention has an ID.</summary>
+    /// <summary>
+    /// The source that stands for an intention in the entry of its destination. It has legacy fields only if the
+    /// intention has an ID.
+    /// </summary>
     public static IntentionSource SourceOf(Intention intention)
     {
         var source = new IntentionSource
@@ -66,8 +75,8 @@ public static class IntentionSet
     }
 
     /// <summary>
-    /// The intentions as they decide, in the order of <see cref="Ordered"/>: one for each member in place of one for a sameness group. A source that
-    /// names the member itself wins.
+    /// The intentions as they decide, in the order of <see cref="Ordered"/>: one for each member in place of one for a
+    /// sameness group. A source that names the member itself wins.
     /// </summary>
     /// <param name="ordered">Intentions as <see cref="Ordered"/> gives them.</param>
     /// <param name="groupOf">Finds a group by its name.</param>
@@ -92,7 +101,9 @@ public static class IntentionSet
                     .DistinctBy(static it => (it.DestinationName, it.SourcePeer, it.SourceName))
             );
 
-    /// <summary>By falling precedence; then by the peer of the source, its name and the destination, so that the order is total.</summary>
+    /// <summary>
+    /// By falling precedence; then by the peer of the source, its name and the destination, so that the order is total.
+    /// </summary>
     public static List<Intention> Ordered(IEnumerable<Intention> intentions) =>
         [
             .. intentions
@@ -102,10 +113,14 @@ public static class IntentionSet
                 .ThenBy(static it => it.DestinationName, StringComparer.Ordinal),
         ];
 
-    /// <summary>Whether a name in an intention applies to a service: it is the wildcard, or exactly that name.</summary>
+    /// <summary>
+    /// Whether a name in an intention applies to a service: it is the wildcard, or exactly that name.
+    /// </summary>
     public static bool Covers(string name, string service) => name == ServiceIntentions.Wildcard || name == service;
 
-    /// <summary>The intention that decides a connection between two services of this cluster; null if the default decides.</summary>
+    /// <summary>
+    /// The intention that decides a connection between two services of this cluster; null if the default decides.
+    /// </summary>
     /// <param name="ordered">Intentions as <see cref="Ordered"/> gives them.</param>
     /// <param name="source">The calling service.</param>
     /// <param name="destination">The service that is called.</param>
@@ -137,7 +152,10 @@ public static class IntentionSet
     public static bool AllowsAnyRequest(Intention? deciding, bool byDefault) =>
         deciding is { Permissions.Count: > 0 } || AllowsConnection(deciding, byDefault);
 
-    /// <summary>Whether a connection is allowed as a whole. An intention with permissions denies it: they need a request to decide on.</summary>
+    /// <summary>
+    /// Whether a connection is allowed as a whole. An intention with permissions denies it: they need a request to
+    /// decide on.
+    /// </summary>
     /// <param name="deciding">What <see cref="Deciding"/> has found.</param>
     /// <param name="byDefault">What holds without an intention.</param>
     public static bool AllowsConnection(Intention? deciding, bool byDefault) =>

@@ -9,8 +9,9 @@ namespace Praetor.Mesh.Intentions;
 public static class LegacyIntentions
 {
     /// <summary>
-    /// One entry for each destination, whose sources keep their IDs, times and metadata. As in Consul, the namespace <c>*</c> counts as
-    /// <c>default</c> unless that intention exists too, and intentions of other namespaces are dropped.
+    /// One entry for each destination, whose sources keep their IDs, times and metadata. As in Consul, the namespace
+    /// <c>*</c> counts as <c>default</c> unless that intention exists too, and intentions of other namespaces are
+    /// dropped.
     /// </summary>
     public static IEnumerable<ServiceIntentions> ToEntries(IEnumerable<Intention> table) =>
         table
@@ -26,7 +27,8 @@ public static class LegacyIntentions
 
     private static ServiceIntentions EntryOf(List<Intention> intentions)
     {
-        // Names that differ in case share one entry, and it applies to one spelling only: that in lower case, if there is one.
+        // Names that differ in case share one entry, and it applies to one spelling only: that in lower case, if there
+        // is one.
         var destination = intentions.Select(static it => it.DestinationName).Order(StringComparer.Ordinal).Last();
         var sources = intentions
             .Where(it => it.DestinationName == destination)

@@ -2,7 +2,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Mesh.Spiffe;
 
-/// <summary>An identity in the mesh, as the URI of a certificate names it. <see cref="SpiffeUri"/> reads and writes that URI.</summary>
+/// <summary>
+/// An identity in the mesh, as the URI of a certificate names it. <see cref="SpiffeUri"/> reads and writes that URI.
+/// </summary>
 /// <param name="Host">The trust domain, in the case in which it was written.</param>
 public abstract record SpiffeId(string Host)
 {

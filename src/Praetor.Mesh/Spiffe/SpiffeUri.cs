@@ -7,14 +7,16 @@ using Praetor.Foundation.Text;
 namespace Praetor.Mesh.Spiffe;
 
 /// <summary>
-/// Reads and writes the URIs of <see cref="SpiffeId"/>. Not through <see cref="Uri"/>, which would turn <c>svc/x/../admin</c> into
-/// <c>svc/admin</c>.
+/// Reads and writes the URIs of <see cref="SpiffeId"/>. Not through <see cref="Uri"/>, which would turn
+/// <c>svc/x/../admin</c> into <c>svc/admin</c>.
 /// </summary>
 public static class SpiffeUri
 {
     private const string Scheme = "spiffe:";
 
-    /// <summary>The URI of an ID. Names are escaped as Go escapes a path, and a slash in a name is escaped too.</summary>
+    /// <summary>
+    /// The URI of an ID. Names are escaped as Go escapes a path, and a slash in a name is escaped too.
+    /// </summary>
     public static string Of(SpiffeId id)
     {
         string[] partition = id.Partition == SpiffeId.Default ? [] : ["ap", id.Partition];
@@ -30,7 +32,9 @@ public static class SpiffeUri
         return $"{Scheme}//{id.Host}{string.Concat(path.Select(static part => "/" + Escape(part)))}";
     }
 
-    /// <summary>Reads a URI. Escapes are decoded after the path is split. One with a user, a query or a fragment is refused.</summary>
+    /// <summary>
+    /// Reads a URI. Escapes are decoded after the path is split. One with a user, a query or a fragment is refused.
+    /// </summary>
     /// <param name="uri">The text, which may come from anyone.</param>
     /// <param name="id">The identity. Its trust domain, datacenter, namespace and partition are not checked.</param>
     /// <param name="fault">Why it is no SPIFFE ID, in Consul's words.</param>

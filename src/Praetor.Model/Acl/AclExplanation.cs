@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Acl;
 
-/// <summary>Why a token may or may not do one thing: the answer of <c>/v1/acl/explain</c>, which Consul does not have.</summary>
+/// <summary>
+/// Why a token may or may not do one thing: the answer of <c>/v1/acl/explain</c>, which Consul does not have.
+/// </summary>
 [JsonRecord]
 public sealed partial record AclExplanation
 {

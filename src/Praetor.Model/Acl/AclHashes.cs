@@ -4,8 +4,9 @@ using Org.BouncyCastle.Crypto.Digests;
 namespace Praetor.Model.Acl;
 
 /// <summary>
-/// The hashes of tokens, policies and roles: BLAKE2b-256 over their fields, joined without separators. The order is the one that gives the
-/// hashes in the recordings of Consul. Replication copies a hash with its record and compares the two copies.
+/// The hashes of tokens, policies and roles: BLAKE2b-256 over their fields, joined without separators. The order is the
+/// one that gives the hashes in the recordings of Consul. Replication copies a hash with its record and compares the
+/// two copies.
 /// </summary>
 public static class AclHashes
 {

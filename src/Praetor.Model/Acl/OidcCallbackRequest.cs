@@ -9,7 +9,9 @@ public sealed partial record OidcCallbackRequest : AclWrite
     public OidcCallbackParameters Auth { get; init; } = OidcCallbackParameters.Empty;
 }
 
-/// <summary>The body of <c>/v1/acl/oidc/callback</c>. State and code are from the query of the provider's redirect.</summary>
+/// <summary>
+/// The body of <c>/v1/acl/oidc/callback</c>. State and code are from the query of the provider's redirect.
+/// </summary>
 [WireRecord]
 [JsonRecord(GoType = "structs.ACLOIDCCallbackParams")]
 public sealed partial record OidcCallbackParameters

@@ -4,8 +4,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Model.AgentCommands;
 
 /// <summary>
-/// A change of registrations that the leader passes to the agent that owns them. It has no field for the definition of a check or a proxy, so
-/// that no sender can make an agent run a program or send a request.
+/// A change of registrations that the leader passes to the agent that owns them. It has no field for the definition of
+/// a check or a proxy, so that no sender can make an agent run a program or send a request.
 /// </summary>
 [WireRecord]
 [JsonRecord]

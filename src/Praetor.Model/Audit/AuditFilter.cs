@@ -4,8 +4,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Audit;
 
 /// <summary>
-/// A block <c>audit.filter</c> of the configuration, in Nomad's form: events that match all its keys are left out of the audit log. A missing
-/// key matches everything, and a pattern that ends with <c>*</c> everything that begins like it.
+/// A block <c>audit.filter</c> of the configuration, in Nomad's form: events that match all its keys are left out of
+/// the audit log. A missing key matches everything, and a pattern that ends with <c>*</c> everything that begins like
+/// it.
 /// </summary>
 [WireRecord]
 [ShapedRecord]

@@ -5,7 +5,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.AutoConfig;
 
-/// <summary>The methods by which a client agent gets its first certificate. They are offered to a caller without one.</summary>
+/// <summary>
+/// The methods by which a client agent gets its first certificate. They are offered to a caller without one.
+/// </summary>
 public static class AutoConfigMethods
 {
     internal static readonly MethodFamily Family = new();
@@ -31,7 +33,10 @@ public static class AutoConfigMethods
 [WireRecord]
 public sealed partial record AutoEncryptRequest : WriteRequest
 {
-    /// <summary>The agent's. It is not <see cref="IServerRequest.Datacenter"/>: a server of another one refuses, and does not forward.</summary>
+    /// <summary>
+    /// The agent's. It is not <see cref="IServerRequest.Datacenter"/>: a server of another one refuses, and does not
+    /// forward.
+    /// </summary>
     public string Datacenter { get; init; } = "";
 
     /// <summary>The signing request, in PEM.</summary>

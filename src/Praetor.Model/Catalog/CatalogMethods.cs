@@ -102,7 +102,9 @@ public static class CatalogMethods
         string
     >("Catalog.VirtualIPForService", WireCodecs.Text);
 
-    /// <summary>What has an address. Praetor's own: at Consul's servers an agent has to look through the whole catalog.</summary>
+    /// <summary>
+    /// What has an address. Praetor's own: at Consul's servers an agent has to look through the whole catalog.
+    /// </summary>
     public static readonly RpcMethod<AddressOwnerRequest, AddressOwner> AddressOwner = Family.Add<
         AddressOwnerRequest,
         AddressOwner

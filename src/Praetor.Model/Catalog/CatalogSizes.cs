@@ -4,7 +4,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>The checks of <see cref="SizeLimits.Catalog"/> that both an agent and the leader make. Each returns an error text, or null.</summary>
+/// <summary>
+/// The checks of <see cref="SizeLimits.Catalog"/> that both an agent and the leader make. Each returns an error text,
+/// or null.
+/// </summary>
 public static class CatalogSizes
 {
     /// <summary>More than the longest name of DNS. Longer names leave room for fewer checks.</summary>
@@ -13,13 +16,14 @@ public static class CatalogSizes
     // About so many keys with the names are built to write one check.
     private const int KeysPerCheck = 16;
 
-    // What a check takes beside the names and tags, in a snapshot; and a tag beside its text, in an agent that has decoded it.
+    // What a check takes beside the names and tags, in a snapshot; and a tag beside its text, in an agent that has
+    // decoded it.
     private const int CheckBytes = 128;
     private const int TagBytes = 24;
 
     /// <summary>
-    /// What one check repeats in every response and snapshot: the names of its node and service, and the tags of the service.
-    /// The service is null for a check of the node itself.
+    /// What one check repeats in every response and snapshot: the names of its node and service, and the tags of the
+    /// service. The service is null for a check of the node itself.
     /// </summary>
     public static long BytesPerCheck(string node, NodeService? service)
     {
@@ -31,7 +35,10 @@ public static class CatalogSizes
             + (service?.Tags?.Sum(static tag => TagBytes + BytesOf(tag)) ?? 0);
     }
 
-    /// <summary>Checks the sum of <see cref="BytesPerCheck"/> for one service instance, or for the node itself if the ID is empty.</summary>
+    /// <summary>
+    /// Checks the sum of <see cref="BytesPerCheck"/> for one service instance, or for the node itself if the ID is
+    /// empty.
+    /// </summary>
     public static string? FaultOfChecks(string node, long bytes, string serviceId)
     {
         if (bytes <= SizeLimits.Catalog.RepeatedByChecksBytes)

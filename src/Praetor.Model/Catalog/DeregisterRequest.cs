@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Takes an instance, a check or a whole node out of the catalog (<c>Catalog.Deregister</c>, log entry 1).</summary>
+/// <summary>
+/// Takes an instance, a check or a whole node out of the catalog (<c>Catalog.Deregister</c>, log entry 1).
+/// </summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, Ignores = ["Address"])]
 public sealed partial record DeregisterRequest : WriteRequest, IServerRequest

@@ -10,7 +10,9 @@ public sealed partial record GatewayServiceDump : QueryMeta
     public IReadOnlyList<GatewayInstance>? Dump { get; init; }
 }
 
-/// <summary>An instance behind a gateway. A service without instances has one of these without node and service.</summary>
+/// <summary>
+/// An instance behind a gateway. A service without instances has one of these without node and service.
+/// </summary>
 [WireRecord]
 public sealed partial record GatewayInstance
 {

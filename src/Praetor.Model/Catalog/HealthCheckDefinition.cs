@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>How to run a check. Agents do not send it: it is for checks that clients register through the catalog.</summary>
+/// <summary>
+/// How to run a check. Agents do not send it: it is for checks that clients register through the catalog.
+/// </summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record HealthCheckDefinition

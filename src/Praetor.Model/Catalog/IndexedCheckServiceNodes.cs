@@ -12,8 +12,8 @@ public sealed partial record IndexedCheckServiceNodes : QueryMeta
     public IReadOnlyList<CheckServiceNode>? Nodes { get; init; }
 
     /// <summary>
-    /// If a client agent answers from a subscription, the timestamp of its latest snapshot; otherwise 0. A subscription does not say whether it is
-    /// filtered, but has a new snapshot whenever its token's rights change.
+    /// If a client agent answers from a subscription, the timestamp of its latest snapshot; otherwise 0. A subscription
+    /// does not say whether it is filtered, but has a new snapshot whenever its token's rights change.
     /// </summary>
     [WireField(Ignore = true)]
     public long SnapshotAt { get; init; }

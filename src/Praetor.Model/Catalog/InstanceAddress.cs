@@ -7,7 +7,9 @@ public static class InstanceAddress
 
     /// <summary>The instance's own address, else that of its node. The host is an IP address or a name.</summary>
     /// <param name="found">As the catalog has it.</param>
-    /// <param name="isRemote">Whether the caller is in another datacenter, and so prefers the tagged addresses <c>wan</c>.</param>
+    /// <param name="isRemote">
+    /// Whether the caller is in another datacenter, and so prefers the tagged addresses <c>wan</c>.
+    /// </param>
     public static (string Host, int Port) Of(CheckServiceNode found, bool isRemote)
     {
         var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);

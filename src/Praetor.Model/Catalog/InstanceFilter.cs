@@ -9,7 +9,9 @@ public static class InstanceFilter
     private const int OnlyPassing = 1;
     private const int NotCritical = 2;
 
-    /// <summary>The instances that the request wants. If only their health matters, all readers get the same list.</summary>
+    /// <summary>
+    /// The instances that the request wants. If only their health matters, all readers get the same list.
+    /// </summary>
     public static IReadOnlyList<CheckServiceNode> Select(
         this ServiceSpecificRequest request,
         IReadOnlyList<CheckServiceNode> instances
@@ -32,8 +34,8 @@ public static class InstanceFilter
     }
 
     /// <summary>
-    /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul before 1.20 ignore it. What another
-    /// process has sent is always an <see cref="InstanceList"/>.
+    /// Applies <see cref="ServiceSpecificRequest.HealthFilterType"/> to a reply, because servers of Consul before 1.20
+    /// ignore it. What another process has sent is always an <see cref="InstanceList"/>.
     /// </summary>
     [return: NotNullIfNotNull(nameof(instances))]
     public static IReadOnlyList<CheckServiceNode>? ByHealth(
@@ -64,7 +66,9 @@ public static class InstanceFilter
     public static bool IsPassing(CheckServiceNode instance) =>
         JoinedChecks.Decisive(instance.Checks).All(static check => check.Status == HealthStatus.Passing);
 
-    /// <summary>Whether no check of an instance or its node is critical, or says that its peer has it in maintenance.</summary>
+    /// <summary>
+    /// Whether no check of an instance or its node is critical, or says that its peer has it in maintenance.
+    /// </summary>
     public static bool IsNotCritical(CheckServiceNode instance) =>
         JoinedChecks.Decisive(instance.Checks).All(static check => !HealthStatus.IsDown(check.Status));
 

@@ -3,8 +3,8 @@ using System.Collections;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The instances of a service, in one version of them. All readers of that version get the same object, so that what answers are made of
-/// is encoded once and kept beside it, and not once for each reader.
+/// The instances of a service, in one version of them. All readers of that version get the same object, so that what
+/// answers are made of is encoded once and kept beside it, and not once for each reader.
 /// </summary>
 /// <param name="instances">The instances. The caller must not change the array afterwards.</param>
 public sealed class InstanceList(CheckServiceNode[] instances) : IReadOnlyList<CheckServiceNode>

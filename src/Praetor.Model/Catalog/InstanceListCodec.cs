@@ -5,10 +5,13 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The msgpack of a service's instances, which client agents request again and again. A server encodes an <see cref="InstanceList"/> once. A
-/// client agent gets the same list for the same bytes, and with it the JSON and the DNS records that it has made of them. From any thread.
+/// The msgpack of a service's instances, which client agents request again and again. A server encodes an
+/// <see cref="InstanceList"/> once. A client agent gets the same list for the same bytes, and with it the JSON and the
+/// DNS records that it has made of them. From any thread.
 /// </summary>
-/// <remarks>Lists are remembered by weak references, so they take no memory beyond the next garbage collection.</remarks>
+/// <remarks>
+/// Lists are remembered by weak references, so they take no memory beyond the next garbage collection.
+/// </remarks>
 internal static class InstanceListCodec
 {
     // More than the services that are requested often between two collections. A list replaces another in its slot.
@@ -17,7 +20,8 @@ internal static class InstanceListCodec
     // These bytes hold the names and indexes of the first instance's checks and node.
     private const int HashedLength = 1024;
 
-    // Some 5,000 usual instances. The buffer counts for no budget, so the rest of a longer list goes directly to the reply, which does.
+    // Some 5,000 usual instances. The buffer counts for no budget, so the rest of a longer list goes directly to the
+    // reply, which does.
     private const int SentLengthMax = 7 * 1024 * 1024;
 
     // Apart, because the bytes of another version's server may differ from those that we write for the same list.

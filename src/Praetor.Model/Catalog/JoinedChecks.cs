@@ -4,7 +4,9 @@ using Praetor.Model.Summaries;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>The checks of an instance on a node that has many: those of the node, which its instances share, and then its own.</summary>
+/// <summary>
+/// The checks of an instance on a node that has many: those of the node, which its instances share, and then its own.
+/// </summary>
 public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IReadOnlyList<HealthCheck>
 {
     private static readonly ConditionalWeakTable<IReadOnlyList<HealthCheck>, HealthCheck[]> DecisiveOfNodes = [];
@@ -19,7 +21,8 @@ public sealed class JoinedChecks(HealthCheck[] ofNode, HealthCheck[] own) : IRea
     public HealthCheck this[int index] => index < ofNode.Length ? ofNode[index] : own[index - ofNode.Length];
 
     /// <summary>
-    /// The checks that decide an instance's health: its own, and of its node at least the first of each kind. Reading all would cost instances times checks.
+    /// The checks that decide an instance's health: its own, and of its node at least the first of each kind. Reading
+    /// all would cost instances times checks.
     /// </summary>
     public static IEnumerable<HealthCheck> Decisive(IEnumerable<HealthCheck>? checks) =>
         checks is JoinedChecks joined

@@ -14,12 +14,16 @@ public static class MetadataRules
         "-0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ_abcdefghijklmnopqrstuvwxyz"
     );
 
-    /// <summary>Whether the meta of a mesh gateway says that it carries the traffic between servers (<c>-expose-servers</c>).</summary>
+    /// <summary>
+    /// Whether the meta of a mesh gateway says that it carries the traffic between servers (<c>-expose-servers</c>).
+    /// </summary>
     public static bool ExposesServers(NodeService? gateway) => gateway?.Meta?.GetValueOrDefault(WanFederation) == "1";
 
     /// <summary>Consul's error text for invalid pairs, or null. Lengths are those of UTF-8.</summary>
     /// <param name="meta">The pairs.</param>
-    /// <param name="allowsReserved">Whether keys may be those that agents set themselves: in a condition, not in a definition.</param>
+    /// <param name="allowsReserved">
+    /// Whether keys may be those that agents set themselves: in a condition, not in a definition.
+    /// </param>
     public static string? FaultOf(IReadOnlyDictionary<string, string> meta, bool allowsReserved = false) =>
         FaultOf(meta, allowsReserved ? static _ => true : static _ => false);
 

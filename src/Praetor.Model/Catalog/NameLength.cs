@@ -3,7 +3,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Limits the names, IDs and addresses of a write. They become parts of keys, often of those of many other records.</summary>
+/// <summary>
+/// Limits the names, IDs and addresses of a write. They become parts of keys, often of those of many other records.
+/// </summary>
 public static class NameLength
 {
     /// <summary>The error text for the first field that is too long in UTF-8; null if none is.</summary>

@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>A node with all its services and checks. The other fields are those of <see cref="Catalog.Node"/>.</summary>
+/// <summary>
+/// A node with all its services and checks. The other fields are those of <see cref="Catalog.Node"/>.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

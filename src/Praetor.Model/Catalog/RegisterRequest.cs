@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Puts a node, and with it an instance and checks, into the catalog (<c>Catalog.Register</c>, log entry 0).</summary>
+/// <summary>
+/// Puts a node, and with it an instance and checks, into the catalog (<c>Catalog.Register</c>, log entry 0).
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record RegisterRequest : WriteRequest, IServerRequest

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Catalog;
 
-/// <summary>Asks what <c>Health.ServiceNodes</c> would answer for several services, without the instances. It never waits.</summary>
+/// <summary>
+/// Asks what <c>Health.ServiceNodes</c> would answer for several services, without the instances. It never waits.
+/// </summary>
 [WireRecord]
 public sealed partial record ServiceVersionsRequest : QueryOptions, IServerRequest
 {
@@ -17,7 +19,9 @@ public sealed partial record ServiceVersionsRequest : QueryOptions, IServerReque
 [WireRecord]
 public sealed partial record ServiceVersions : QueryMeta
 {
-    /// <summary>Lacks each service whose answer would be empty, or would say that instances were filtered by ACLs.</summary>
+    /// <summary>
+    /// Lacks each service whose answer would be empty, or would say that instances were filtered by ACLs.
+    /// </summary>
     public IReadOnlyList<ServiceVersion>? Services { get; init; }
 }
 

@@ -3,8 +3,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Model.Catalog;
 
 /// <summary>
-/// The tags that an instance must have and those that it must lack, ignoring case. Made once for a request: a caller chooses both their number
-/// and the instance's tags, so the time for an instance must not be their product.
+/// The tags that an instance must have and those that it must lack, ignoring case. Made once for a request: a caller
+/// chooses both their number and the instance's tags, so the time for an instance must not be their product.
 /// </summary>
 public sealed class TagCondition
 {

@@ -4,8 +4,9 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Merges what configuration entries say into the registration of a proxy or gateway, which has the last word. Agents do it for their own
-/// services before they register them, and servers for clients that ask with <c>merge-central-config</c>.
+/// Merges what configuration entries say into the registration of a proxy or gateway, which has the last word. Agents
+/// do it for their own services before they register them, and servers for clients that ask with
+/// <c>merge-central-config</c>.
 /// </summary>
 public static class CentralConfig
 {
@@ -51,7 +52,9 @@ public static class CentralConfig
         };
     }
 
-    /// <summary>Whether an upstream is a service; others are prepared queries, about which entries say nothing.</summary>
+    /// <summary>
+    /// Whether an upstream is a service; others are prepared queries, about which entries say nothing.
+    /// </summary>
     internal static bool IsService(Upstream upstream) => upstream.DestinationType is "" or "service";
 
     internal static PeeredServiceName NameOf(Upstream upstream) =>
@@ -147,7 +150,8 @@ public static class CentralConfig
             : MeshGatewayConfig.Empty;
 
     /// <summary>
-    /// The settings of the registration, and the central ones where it has none or an empty value. Maps within them are merged likewise.
+    /// The settings of the registration, and the central ones where it has none or an empty value. Maps within them are
+    /// merged likewise.
     /// </summary>
     private static IReadOnlyDictionary<string, object?>? Fill(
         IReadOnlyDictionary<string, object?>? registered,

@@ -6,8 +6,8 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// A configuration entry of the service mesh, of any kind. It is kept encoded, so that fields and kinds which only a newer Consul knows
-/// survive; <see cref="As{T}"/> gives the record of its kind.
+/// A configuration entry of the service mesh, of any kind. It is kept encoded, so that fields and kinds which only a
+/// newer Consul knows survive; <see cref="As{T}"/> gives the record of its kind.
 /// </summary>
 /// <param name="Kind">One of <see cref="ConfigEntryKinds"/>, or a kind that only a newer Consul knows.</param>
 /// <param name="Content">Its fields.</param>
@@ -16,7 +16,10 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     /// <summary>Its name; the kinds of which there is only one entry do not all write it down.</summary>
     public string Name => Kind == ConfigEntryKinds.Mesh ? ConfigEntryKinds.Mesh : Content.Name;
 
-    /// <summary>The hash that the entry was given when it was written (<see cref="WithHash"/>); 0 if a controller of Consul wrote it.</summary>
+    /// <summary>
+    /// The hash that the entry was given when it was written (<see cref="WithHash"/>); 0 if a controller of Consul
+    /// wrote it.
+    /// </summary>
     public ulong Hash => Content.Number("Hash"u8);
 
     /// <inheritdoc/>
@@ -33,7 +36,9 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     public static ConfigEntry ForDeletion(string kind, string name, ulong modifyIndex) =>
         new(kind, EncodedRecord.Empty.With("Name"u8, name).WithIndexes(0, modifyIndex));
 
-    /// <summary>The entry as the record of its kind, without fields that the record does not have. Only the first call decodes.</summary>
+    /// <summary>
+    /// The entry as the record of its kind, without fields that the record does not have. Only the first call decodes.
+    /// </summary>
     /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
     public T As<T>()
         where T : class, IWireRecord<T> => Content.As<T>();
@@ -53,8 +58,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         new(kind, EncodedRecord.Decode(bytes));
 
     /// <summary>
-    /// The entry with the status of the stored one instead of its own, or with an empty status if none is stored. An entry of a kind without
-    /// a status stays as it is.
+    /// The entry with the status of the stored one instead of its own, or with an empty status if none is stored. An
+    /// entry of a kind without a status stays as it is.
     /// </summary>
     public ConfigEntry WithStatusOf(ConfigEntry? stored)
     {
@@ -75,8 +80,9 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         };
 
     /// <summary>
-    /// Whether two entries of an ingress gateway have the same listeners, or two of a terminating gateway the same services. Unknown fields
-    /// within those count too: a newer Consul compares them, and moves an index if they differ.
+    /// Whether two entries of an ingress gateway have the same listeners, or two of a terminating gateway the same
+    /// services. Unknown fields within those count too: a newer Consul compares them, and moves an index if they
+    /// differ.
     /// </summary>
     public bool HasSameLinks(ConfigEntry other)
     {
@@ -85,8 +91,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     }
 
     /// <summary>
-    /// Whether a key is there twice, which only a caller of the server port can send. <see cref="Name"/> is then the first name, by which rights
-    /// are checked, and a decoded record has the last.
+    /// Whether a key is there twice, which only a caller of the server port can send. <see cref="Name"/> is then the
+    /// first name, by which rights are checked, and a decoded record has the last.
     /// </summary>
     public bool HasRepeatedKey()
     {
@@ -108,8 +114,8 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
     }
 
     /// <summary>
-    /// The entry with a hash of its fields, but for indexes and status: entries with equal hashes say the same. Consul computes another
-    /// number, and both keep the one that they are given.
+    /// The entry with a hash of its fields, but for indexes and status: entries with equal hashes say the same. Consul
+    /// computes another number, and both keep the one that they are given.
     /// </summary>
     public ConfigEntry WithHash()
     {

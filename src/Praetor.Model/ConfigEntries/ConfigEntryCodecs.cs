@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The bytes of replies with configuration entries: a raw string with several values, in which the kinds stand before the entries, by
-/// which a reader knows what these are.
+/// The bytes of replies with configuration entries: a raw string with several values, in which the kinds stand before
+/// the entries, by which a reader knows what these are.
 /// </summary>
 internal static class ConfigEntryCodecs
 {
@@ -27,7 +27,9 @@ internal static class ConfigEntryCodecs
             static (ref reader) => WireRecords.Decode<T>(reader.ReadRaw())
         );
 
-    /// <summary>The content is written twice, first for its length: a buffer for all entries would count for no budget.</summary>
+    /// <summary>
+    /// The content is written twice, first for its length: a buffer for all entries would count for no budget.
+    /// </summary>
     private static WireCodec<T> InRaw<T>(MsgPackWrite<T> writeContent, MsgPackRead<T> read)
     {
         var content = new WireCodec<T>(writeContent, read);

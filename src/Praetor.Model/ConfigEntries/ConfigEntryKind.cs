@@ -24,7 +24,9 @@ public abstract class ConfigEntryKind(string name)
     /// <summary>Why a normalized entry is not allowed, in Consul's words; null if it is.</summary>
     public abstract string? FaultOf(ConfigEntry entry);
 
-    /// <summary>Whether a field that the record of the kind does not have is set, and so would be shown beside the others.</summary>
+    /// <summary>
+    /// Whether a field that the record of the kind does not have is set, and so would be shown beside the others.
+    /// </summary>
     public abstract bool HasUnknownFields(ConfigEntry entry);
 
     /// <summary>Appends the entry as Consul shows it.</summary>

@@ -49,10 +49,15 @@ public static class ConfigEntryKinds
         new ConfigEntryKind<FileSystemCertificate>(FileSystemCertificate),
     ];
 
-    /// <summary>The kinds that this version knows: those of Consul 1.16, and <see cref="FileSystemCertificate"/>.</summary>
+    /// <summary>
+    /// The kinds that this version knows: those of Consul 1.16, and <see cref="FileSystemCertificate"/>.
+    /// </summary>
     public static IReadOnlyList<string> All { get; } = Array.ConvertAll(Writable, static it => it.Name);
 
-    /// <summary>What can be done with entries of a kind; null for a kind of a newer Consul, whose entries can only be read and deleted.</summary>
+    /// <summary>
+    /// What can be done with entries of a kind; null for a kind of a newer Consul, whose entries can only be read and
+    /// deleted.
+    /// </summary>
     public static ConfigEntryKind? FindWritable(string kind) => Array.Find(Writable, it => it.Name == kind);
 
     /// <summary>What can be done with entries of a kind that is one of <see cref="All"/>.</summary>

@@ -6,8 +6,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Changes a configuration entry (<c>ConfigEntry.Apply</c>, <c>ConfigEntry.Delete</c>, log entry 22); snapshots hold the entries in the
-/// same form. One raw string with two msgpack values: the entry's kind, by which a reader knows what the entry is, then the request.
+/// Changes a configuration entry (<c>ConfigEntry.Apply</c>, <c>ConfigEntry.Delete</c>, log entry 22); snapshots hold
+/// the entries in the same form. One raw string with two msgpack values: the entry's kind, by which a reader knows what
+/// the entry is, then the request.
 /// </summary>
 /// <param name="Entry">The entry; of a deletion only kind, name and index count.</param>
 /// <param name="Op">One of <see cref="ConfigEntryOp"/>; empty in snapshots.</param>

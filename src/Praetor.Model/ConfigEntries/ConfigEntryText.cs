@@ -6,7 +6,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Reads configuration entries that people write: bodies of requests, files, and the agent's own configuration.</summary>
+/// <summary>
+/// Reads configuration entries that people write: bodies of requests, files, and the agent's own configuration.
+/// </summary>
 public static class ConfigEntryText
 {
     /// <summary>The entry's kind, which exists; or what is wrong, in Consul's words.</summary>
@@ -61,7 +63,9 @@ public static class ConfigEntryText
         return entry is not null;
     }
 
-    /// <summary>Consul's newer Go client sends these fields, which Praetor does not have, also while they are not set.</summary>
+    /// <summary>
+    /// Consul's newer Go client sends these fields, which Praetor does not have, also while they are not set.
+    /// </summary>
     private static ObjectNode WithoutUnset(ObjectNode text) =>
         text with
         {

@@ -8,7 +8,9 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Rules that several kinds of configuration entries share. Each gives Consul's texts for what is wrong.</summary>
+/// <summary>
+/// Rules that several kinds of configuration entries share. Each gives Consul's texts for what is wrong.
+/// </summary>
 internal static class EntryRules
 {
     // RFC 1035, section 2.3.4.

@@ -5,7 +5,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The entry <c>exported-services</c>: which services peers may use. There is one, named <c>default</c>.</summary>
+/// <summary>
+/// The entry <c>exported-services</c>: which services peers may use. There is one, named <c>default</c>.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -10,9 +10,13 @@ namespace Praetor.Model.ConfigEntries;
 public interface IConfigEntryRecord<TSelf> : IWireRecord<TSelf>, IJsonRecord<TSelf>, IShapedRecord
     where TSelf : IConfigEntryRecord<TSelf>
 {
-    /// <summary>The entry as it is stored: with derived fields, and with values in the one form that Consul stores.</summary>
+    /// <summary>
+    /// The entry as it is stored: with derived fields, and with values in the one form that Consul stores.
+    /// </summary>
     TSelf Normalize();
 
-    /// <summary>Why the normalized entry is not allowed, in Consul's words; null if it is. It sees no other entries.</summary>
+    /// <summary>
+    /// Why the normalized entry is not allowed, in Consul's words; null if it is. It sees no other entries.
+    /// </summary>
     string? Fault();
 }

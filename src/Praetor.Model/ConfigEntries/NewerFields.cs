@@ -7,12 +7,14 @@ using Praetor.Model.Proxies;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Finds what an entry uses that Consul 1.16 does not have. A server of that version stops at an unknown kind, and drops an unknown field: a
-/// route would lose its JWT requirement, and an intention the test of a header.
+/// Finds what an entry uses that Consul 1.16 does not have. A server of that version stops at an unknown kind, and
+/// drops an unknown field: a route would lose its JWT requirement, and an intention the test of a header.
 /// </summary>
 public static class NewerFields
 {
-    /// <summary>The names of such fields, each once; none if Consul 1.16 stores and serves the entry as it is.</summary>
+    /// <summary>
+    /// The names of such fields, each once; none if Consul 1.16 stores and serves the entry as it is.
+    /// </summary>
     /// <exception cref="Foundation.Wire.WireFormatException">A peer has sent fields of other types.</exception>
     public static IReadOnlyList<string> In(ConfigEntry entry)
     {

@@ -64,7 +64,9 @@ public sealed partial record ProxyDefaults : ConfigEntryRecord, IConfigEntryReco
     [JsonField(OmitEmpty = true)]
     public LocalityPriority? PrioritizeByLocality { get; init; }
 
-    /// <summary>The protocol that <see cref="Config"/> names, for the servers of Consul, which look for it here.</summary>
+    /// <summary>
+    /// The protocol that <see cref="Config"/> names, for the servers of Consul, which look for it here.
+    /// </summary>
     [JsonField(Ignore = true)]
     public string Protocol { get; init; } = "";
 

@@ -8,12 +8,15 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The protocol that the free configuration of <c>proxy-defaults</c> names. Each server copies it into the entry's field <c>Protocol</c> when
-/// it applies the write, and refuses the write if the value is a list or a map.
+/// The protocol that the free configuration of <c>proxy-defaults</c> names. Each server copies it into the entry's
+/// field <c>Protocol</c> when it applies the write, and refuses the write if the value is a list or a map.
 /// </summary>
 public static class ProxyProtocol
 {
-    /// <summary>The entry with <c>Config.protocol</c> as its protocol, empty if there is none; or what is wrong, in Consul's words.</summary>
+    /// <summary>
+    /// The entry with <c>Config.protocol</c> as its protocol, empty if there is none; or what is wrong, in Consul's
+    /// words.
+    /// </summary>
     public static bool TryCopy(ConfigEntry entry, out ConfigEntry written, [NotNullWhen(false)] out string? fault)
     {
         var field = FieldIn(entry.Content.Record("Config"u8) ?? EncodedRecord.Empty);
@@ -30,20 +33,24 @@ public static class ProxyProtocol
     }
 
     /// <summary>
-    /// Fills in the field <c>Protocol</c> of <c>proxy-defaults</c> that come from a snapshot or from another datacenter, where an older server may
-    /// have left the field out. A config entry of another kind is returned unchanged.
+    /// Fills in the field <c>Protocol</c> of <c>proxy-defaults</c> that come from a snapshot or from another
+    /// datacenter, where an older server may have left the field out. A config entry of another kind is returned
+    /// unchanged.
     /// </summary>
     public static ConfigEntry Filled(ConfigEntry entry) =>
         entry.Kind == ConfigEntryKinds.ProxyDefaults && TryCopy(entry, out var filled, out _) ? filled : entry;
 
     /// <summary>
-    /// A config entry from the log, as the checks against other config entries must see it. Consul 1.16 checks the field <c>Protocol</c> as it
-    /// was logged, and its own leader logs the field empty, which means TCP. A leader that is too old to have the field checks <c>Config.protocol</c>.
+    /// A config entry from the log, as the checks against other config entries must see it. Consul 1.16 checks the
+    /// field <c>Protocol</c> as it was logged, and its own leader logs the field empty, which means TCP. A leader that
+    /// is too old to have the field checks <c>Config.protocol</c>.
     /// </summary>
     public static ConfigEntry AsChecked(ConfigEntry logged) =>
         logged.Content.Has("Protocol"u8) ? logged : Filled(logged);
 
-    /// <summary>The protocol that a value of <c>Config.protocol</c> stands for. It is empty for a list or a map.</summary>
+    /// <summary>
+    /// The protocol that a value of <c>Config.protocol</c> stands for. It is empty for a list or a map.
+    /// </summary>
     internal static string TextOf(object? value) =>
         value switch
         {
@@ -52,7 +59,10 @@ public static class ProxyProtocol
             _ => GoText(value),
         };
 
-    /// <summary>Finds the key as <see cref="ProxySettings.Find"/> does, but without decoding the other settings, which may be malformed.</summary>
+    /// <summary>
+    /// Finds the key as <see cref="ProxySettings.Find"/> does, but without decoding the other settings, which may be
+    /// malformed.
+    /// </summary>
     private static ReadOnlySpan<byte> FieldIn(EncodedRecord config)
     {
         var field = config.Field("protocol"u8);

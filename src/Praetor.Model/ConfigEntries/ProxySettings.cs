@@ -3,10 +3,15 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>Reads the free-form settings of a proxy, and writes typed fields into them. Empty fields are not written.</summary>
+/// <summary>
+/// Reads the free-form settings of a proxy, and writes typed fields into them. Empty fields are not written.
+/// </summary>
 public static class ProxySettings
 {
-    /// <summary>The value of a key, or null. As in Consul, the key may be written in any case, and the exact spelling takes precedence.</summary>
+    /// <summary>
+    /// The value of a key, or null. As in Consul, the key may be written in any case, and the exact spelling takes
+    /// precedence.
+    /// </summary>
     public static object? Find(IReadOnlyDictionary<string, object?>? config, string key) =>
         config is null || config.ContainsKey(key)
             ? config?[key]

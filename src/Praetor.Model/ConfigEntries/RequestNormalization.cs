@@ -17,7 +17,9 @@ public sealed partial record MeshIncomingHttp
     public RequestNormalization? RequestNormalization { get; init; }
 }
 
-/// <summary>How a proxy changes a request before intentions decide on it. Paths are normalized also without this record.</summary>
+/// <summary>
+/// How a proxy changes a request before intentions decide on it. Paths are normalized also without this record.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

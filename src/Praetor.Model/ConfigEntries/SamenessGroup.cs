@@ -5,7 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The entry <c>sameness-group</c>: clusters in which equal names mean the same service. The fields are those of Consul's Go client:
+/// The entry <c>sameness-group</c>: clusters in which equal names mean the same service. The fields are those of
+/// Consul's Go client:
 /// the free edition refuses the kind, so no recording has one.
 /// </summary>
 [WireRecord]
@@ -36,8 +37,12 @@ public sealed partial record SamenessGroup : ConfigEntryRecord, IConfigEntryReco
     /// <summary>The clusters of the group, in order of preference. This field is required.</summary>
     public IReadOnlyList<SamenessGroupMember>? Members { get; init; }
 
-    /// <summary>The names of the members' peerings in the order of preference; the empty name is this cluster.</summary>
-    /// <remarks>In lower case: peerings are found in any case, so two spellings must not count as two members.</remarks>
+    /// <summary>
+    /// The names of the members' peerings in the order of preference; the empty name is this cluster.
+    /// </summary>
+    /// <remarks>
+    /// In lower case: peerings are found in any case, so two spellings must not count as two members.
+    /// </remarks>
     public IEnumerable<string> Clusters() =>
         (IncludeLocal ? [""] : Enumerable.Empty<string>())
             .Concat((Members ?? []).Select(static it => NameCase.Lower(it.Peer)))

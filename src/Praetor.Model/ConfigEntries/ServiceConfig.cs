@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// Asks what configuration entries say about a service's proxy (<c>ConfigEntry.ResolveServiceConfig</c>). What the proxy's own
-/// registration says is merged by the caller, but for the fields that decide about its upstreams.
+/// Asks what configuration entries say about a service's proxy (<c>ConfigEntry.ResolveServiceConfig</c>). What the
+/// proxy's own registration says is merged by the caller, but for the fields that decide about its upstreams.
 /// </summary>
 [WireRecord]
 public sealed partial record ServiceConfigRequest : QueryOptions, IServerRequest

@@ -6,7 +6,9 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The entry <c>service-defaults</c>: what applies to all instances of a service and to their proxies.</summary>
+/// <summary>
+/// The entry <c>service-defaults</c>: what applies to all instances of a service and to their proxies.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

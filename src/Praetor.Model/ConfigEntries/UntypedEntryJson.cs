@@ -6,8 +6,8 @@ using Praetor.Model.Json;
 namespace Praetor.Model.ConfigEntries;
 
 /// <summary>
-/// The JSON of entries whose kind has no record, and of fields that no record has. It is made from the msgpack alone, which does not
-/// say which members Consul leaves out when they are empty, so all empty ones are left out.
+/// The JSON of entries whose kind has no record, and of fields that no record has. It is made from the msgpack alone,
+/// which does not say which members Consul leaves out when they are empty, so all empty ones are left out.
 /// </summary>
 internal static class UntypedEntryJson
 {
@@ -60,7 +60,9 @@ internal static class UntypedEntryJson
         reader.Leave();
     }
 
-    /// <summary>A few maps of Consul have the name of a service as their key, which is a record with one field.</summary>
+    /// <summary>
+    /// A few maps of Consul have the name of a service as their key, which is a record with one field.
+    /// </summary>
     private static string NameOf(ref MsgPackReader reader)
     {
         if (reader.NextKind == MsgPackKind.Raw)

@@ -40,7 +40,8 @@ public sealed partial record UpstreamConfiguration
                 : upstream.Fault();
             if (fault is not null)
             {
-                // Consul writes the partition and the namespace before the name, with colons between them; both are empty.
+                // Consul writes the partition and the namespace before the name, with colons between them; both are
+                // empty.
                 yield return $"error in upstream override for :{upstream.Name}:{upstream.Peer} {fault}";
             }
         }
@@ -174,7 +175,9 @@ public sealed partial record UpstreamConfig
         );
 }
 
-/// <summary>The limits of a proxy for the connections and requests to a service. Null is Envoy's default, and 0 allows none.</summary>
+/// <summary>
+/// The limits of a proxy for the connections and requests to a service. Null is Envoy's default, and 0 allows none.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [FilterRecord]

@@ -68,7 +68,9 @@ public sealed partial record AgentReport
     /// <summary>The estimated memory of the replicated state, in bytes; 0 for a client agent.</summary>
     public long StateBytes { get; init; }
 
-    /// <summary>The quota of the state, in bytes; 0 if the quota is switched off. The leader's quota is in effect.</summary>
+    /// <summary>
+    /// The quota of the state, in bytes; 0 if the quota is switched off. The leader's quota is in effect.
+    /// </summary>
     public long StateQuotaBytes { get; init; }
 
     /// <summary>Null unless the agent is under memory pressure or has recently rejected requests.</summary>

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Diagnosis;
 
-/// <summary>A datacenter as one agent finds it: the answer of <c>/v1/praetor/status</c> (docs/reference/praetor-api.md).</summary>
+/// <summary>
+/// A datacenter as one agent finds it: the answer of <c>/v1/praetor/status</c> (docs/reference/praetor-api.md).
+/// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record ClusterStatus
 {

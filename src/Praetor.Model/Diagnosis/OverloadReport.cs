@@ -22,7 +22,10 @@ public sealed partial record OverloadReport
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record RejectedRequests
 {
-    /// <summary><c>size_limit</c>, <c>proxy_size</c>, <c>state_quota</c>, <c>queue_timeout</c>, <c>request_memory</c> or <c>memory_pressure</c>.</summary>
+    /// <summary>
+    /// <c>size_limit</c>, <c>proxy_size</c>, <c>state_quota</c>, <c>queue_timeout</c>, <c>request_memory</c> or
+    /// <c>memory_pressure</c>.
+    /// </summary>
     public string Reason { get; init; } = "";
 
     /// <summary>The number of requests.</summary>

@@ -5,8 +5,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Encoded;
 
 /// <summary>
-/// Copies msgpack values with their maps in the order of their keys. Go writes a map in an order that differs each time; two servers
-/// that restored snapshots of different servers would otherwise hold different bytes for equal records.
+/// Copies msgpack values with their maps in the order of their keys. Go writes a map in an order that differs each
+/// time; two servers that restored snapshots of different servers would otherwise hold different bytes for equal
+/// records.
 /// </summary>
 internal static class CanonicalMsgPack
 {
@@ -39,7 +40,9 @@ internal static class CanonicalMsgPack
         }
     }
 
-    /// <summary>Whether a map at any depth of the next value, which <see cref="Copy"/> has written, has a text twice as its key.</summary>
+    /// <summary>
+    /// Whether a map at any depth of the next value, which <see cref="Copy"/> has written, has a text twice as its key.
+    /// </summary>
     public static bool HasRepeatedKey(ref MsgPackReader reader)
     {
         var kind = reader.NextKind;
@@ -73,7 +76,9 @@ internal static class CanonicalMsgPack
         return false;
     }
 
-    /// <summary>Most maps are in order already, so the pairs are copied as they come, and moved only if they must be.</summary>
+    /// <summary>
+    /// Most maps are in order already, so the pairs are copied as they come, and moved only if they must be.
+    /// </summary>
     private static void CopyMap(ref MsgPackReader reader, ReadOnlySpan<byte> source, ArrayBufferWriter<byte> output)
     {
         var pairs = new Pair[reader.EnterMap()];
@@ -100,7 +105,8 @@ internal static class CanonicalMsgPack
         var keyEnd = output.WrittenCount;
         Copy(ref reader, source, output);
 
-        // A text sorts by its bytes without the header, which holds its length. Some maps of Consul have structs as keys.
+        // A text sorts by its bytes without the header, which holds its length. Some maps of Consul have structs as
+        // keys.
         var orderStart = key.NextKind == MsgPackKind.Raw ? keyEnd - key.ReadRaw().Length : start;
         return new Pair(orderStart..keyEnd, start..output.WrittenCount);
     }
@@ -124,7 +130,10 @@ internal static class CanonicalMsgPack
     /// <summary>Where in the output a key with its value is, and the bytes by which it sorts.</summary>
     private readonly record struct Pair(Range Order, Range Encoded)
     {
-        /// <summary>Keys that are there twice need an order too: otherwise the same record could have different bytes on two servers.</summary>
+        /// <summary>
+        /// Keys that are there twice need an order too: otherwise the same record could have different bytes on two
+        /// servers.
+        /// </summary>
         public int CompareTo(Pair other, ReadOnlySpan<byte> output) =>
             output[Order].SequenceCompareTo(output[other.Order]) is var order && order != 0
                 ? order

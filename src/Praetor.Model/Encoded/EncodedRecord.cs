@@ -5,18 +5,19 @@ namespace Praetor.Model.Encoded;
 
 /// <summary>
 /// A record of Consul that is kept in its msgpack form. Single fields are read and replaced and all others are carried
-/// along, so that nothing is lost, also no field that only a newer Consul knows. Only this project names fields: the others use the typed
-/// records of <see cref="StoredRecord{T}"/> and <see cref="ConfigEntries.ConfigEntry"/>.
+/// along, so that nothing is lost, also no field that only a newer Consul knows. Only this project names fields: the
+/// others use the typed records of <see cref="StoredRecord{T}"/> and <see cref="ConfigEntries.ConfigEntry"/>.
 /// </summary>
 /// <remarks>
-/// Maps are put in the order of their keys, at every depth: equal records have equal bytes, whichever server encoded them. Field
-/// names are given as UTF-8. Looking one up walks over the fields before it; records have 5 to 25.
+/// Maps are put in the order of their keys, at every depth: equal records have equal bytes, whichever server encoded
+/// them. Field names are given as UTF-8. Looking one up walks over the fields before it; records have 5 to 25.
 /// </remarks>
 public sealed class EncodedRecord : IRaftIndexed
 {
     private readonly byte[] _encoded;
 
-    // The last result of As. Threads may race to set it: each stores an immutable record that was decoded from the same bytes.
+    // The last result of As. Threads may race to set it: each stores an immutable record that was decoded from the same
+    // bytes.
     private object? _decoded;
 
     private EncodedRecord(byte[] encoded) => _encoded = encoded;
@@ -30,7 +31,10 @@ public sealed class EncodedRecord : IRaftIndexed
     /// <inheritdoc/>
     public ulong ModifyIndex => Number("ModifyIndex"u8);
 
-    /// <summary>The field <c>Name</c>. It is looked up once: rules ask for it in loops, and a megabyte of other fields may stand before it.</summary>
+    /// <summary>
+    /// The field <c>Name</c>. It is looked up once: rules ask for it in loops, and a megabyte of other fields may stand
+    /// before it.
+    /// </summary>
     internal string Name => field ??= Text("Name"u8);
 
     /// <summary>The record as a msgpack map.</summary>
@@ -62,7 +66,10 @@ public sealed class EncodedRecord : IRaftIndexed
     public static EncodedRecord Of<T>(T record)
         where T : IWireRecord<T> => Decode(WireRecords.Encode(record));
 
-    /// <summary>The fields as a typed record, without those that it does not have. The first call decodes; later ones return that object.</summary>
+    /// <summary>
+    /// The fields as a typed record, without those that it does not have. The first call decodes; later ones return
+    /// that object.
+    /// </summary>
     /// <exception cref="WireFormatException">A field has another type than in the record.</exception>
     public T As<T>()
         where T : class, IWireRecord<T>
@@ -75,7 +82,9 @@ public sealed class EncodedRecord : IRaftIndexed
         return record;
     }
 
-    /// <summary>About how much memory the record takes once it is decoded too, which doubles the length of texts.</summary>
+    /// <summary>
+    /// About how much memory the record takes once it is decoded too, which doubles the length of texts.
+    /// </summary>
     public long HeapBytes()
     {
         var extent = new MsgPackExtent();
@@ -207,7 +216,9 @@ public sealed class EncodedRecord : IRaftIndexed
         return changed;
     }
 
-    /// <summary>The fields that another record does not have, whatever their values; <see cref="Empty"/> if there are none.</summary>
+    /// <summary>
+    /// The fields that another record does not have, whatever their values; <see cref="Empty"/> if there are none.
+    /// </summary>
     public EncodedRecord Without(EncodedRecord other)
     {
         var known = other.Fields().Select(static field => field.Name).ToHashSet(StringComparer.Ordinal);

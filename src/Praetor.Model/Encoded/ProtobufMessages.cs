@@ -24,7 +24,10 @@ public static class ProtobufMessages
         }
     }
 
-    /// <summary>Sorts the pairs of a map. Go writes them in an order that differs each time, and equal records must have equal bytes.</summary>
+    /// <summary>
+    /// Sorts the pairs of a map. Go writes them in an order that differs each time, and equal records must have equal
+    /// bytes.
+    /// </summary>
     public static void SortBy<T>(this RepeatedField<T> pairs, Func<T, string> key)
     {
         var sorted = pairs.OrderBy(key, StringComparer.Ordinal).ToList();

@@ -4,8 +4,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Encoded;
 
 /// <summary>
-/// A typed record together with the bytes that it came in. Code reads <see cref="Value"/>; the log, snapshots and state hashes get the
-/// bytes, so fields that only a newer Consul knows are kept, and fields that an older one did not write are not added.
+/// A typed record together with the bytes that it came in. Code reads <see cref="Value"/>; the log, snapshots and state
+/// hashes get the bytes, so fields that only a newer Consul knows are kept, and fields that an older one did not write
+/// are not added.
 /// </summary>
 /// <typeparam name="T">The record. It is decoded once, when this object is made.</typeparam>
 public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentRecord<StoredRecord<T>>
@@ -38,8 +39,8 @@ public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentReco
     public void WriteMsgPack(ref MsgPackWriter writer) => writer.WriteEncoded(Content.Encoded);
 
     /// <summary>
-    /// The record with the fields in which <paramref name="changed"/> differs from <see cref="Value"/>. Such a field is replaced as a whole,
-    /// with any unknown fields within it; all others keep their bytes.
+    /// The record with the fields in which <paramref name="changed"/> differs from <see cref="Value"/>. Such a field is
+    /// replaced as a whole, with any unknown fields within it; all others keep their bytes.
     /// </summary>
     public StoredRecord<T> With(T changed) =>
         changed.Equals(Value)

@@ -4,8 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Events;
 
 /// <summary>
-/// The form in which a user event travels between agents. By hand, since Consul writes it in the newer msgpack and under
-/// short names, unlike everything else: it has to fit into 512 bytes.
+/// The form in which a user event travels between agents. By hand, since Consul writes it in the newer msgpack and
+/// under short names, unlike everything else: it has to fit into 512 bytes.
 /// </summary>
 public static class UserEventCodec
 {
@@ -14,7 +14,9 @@ public static class UserEventCodec
     private const string ServiceFilter = "sf";
     private const string TagFilter = "tf";
 
-    /// <summary>The event's bytes: keys in byte order, what is empty left out. Its time is the pool's, and not among them.</summary>
+    /// <summary>
+    /// The event's bytes: keys in byte order, what is empty left out. Its time is the pool's, and not among them.
+    /// </summary>
     public static byte[] Encode(UserEvent it)
     {
         var output = new ArrayBufferWriter<byte>(256);

@@ -8,7 +8,10 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The built-in extensions of Envoy's configuration: their names, the records of their arguments, and what makes them valid.</summary>
+/// <summary>
+/// The built-in extensions of Envoy's configuration: their names, the records of their arguments, and what makes them
+/// valid.
+/// </summary>
 public static partial class EnvoyExtensionRules
 {
     public const string ExtAuthz = "builtin/ext-authz";
@@ -24,7 +27,10 @@ public static partial class EnvoyExtensionRules
 
     private const string Lambda = "builtin/aws/lambda";
 
-    /// <summary>The arguments of an extension as the record of its name. Keys are found without regard to case, and unknown ones are ignored.</summary>
+    /// <summary>
+    /// The arguments of an extension as the record of its name. Keys are found without regard to case, and unknown ones
+    /// are ignored.
+    /// </summary>
     /// <param name="extension">From an entry or a registration; it need not be valid.</param>
     /// <param name="fault">What is wrong, in Consul's words; null if nothing is.</param>
     /// <returns>Null if there is a fault.</returns>
@@ -99,7 +105,10 @@ public static partial class EnvoyExtensionRules
         }
     }
 
-    /// <summary>One constraint of https://pkg.go.dev/github.com/hashicorp/go-version. No group gives back what it has matched, so the time is linear.</summary>
+    /// <summary>
+    /// One constraint of https://pkg.go.dev/github.com/hashicorp/go-version. No group gives back what it has matched,
+    /// so the time is linear.
+    /// </summary>
     [GeneratedRegex(
         @"^(?>\s*)(?:!=|>=|<=|~>|[=<>])?(?>\s*)v?(?>[0-9]+(?:\.[0-9]+)*)(?>[-+A-Za-z~][-+.0-9A-Za-z~]*)?(?>\s*)$"
     )]

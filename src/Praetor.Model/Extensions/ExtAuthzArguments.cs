@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The arguments of <c>builtin/ext-authz</c>, which asks a service whether a request or connection is allowed.</summary>
+/// <summary>
+/// The arguments of <c>builtin/ext-authz</c>, which asks a service whether a request or connection is allowed.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record ExtAuthzArguments : IExtensionArguments
@@ -40,7 +42,9 @@ public sealed partial record ExtAuthzArguments : IExtensionArguments
 [ShapedRecord]
 public sealed partial record FilterPlace
 {
-    /// <summary><c>First</c>, <c>Last</c>, or <c>Before</c> or <c>After</c> with <c>FirstMatch</c> or <c>LastMatch</c>.</summary>
+    /// <summary>
+    /// <c>First</c>, <c>Last</c>, or <c>Before</c> or <c>After</c> with <c>FirstMatch</c> or <c>LastMatch</c>.
+    /// </summary>
     public string Location { get; init; } = "";
 
     /// <summary>The filter that a match is looked for by.</summary>

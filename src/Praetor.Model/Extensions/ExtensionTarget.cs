@@ -19,7 +19,9 @@ public sealed partial record ExtensionTarget
     /// <summary>A Go duration; empty for the default of the extension.</summary>
     public string Timeout { get; init; } = "";
 
-    /// <summary>The host and the port of <see cref="Uri"/>, without a scheme and brackets; null if it has no port.</summary>
+    /// <summary>
+    /// The host and the port of <see cref="Uri"/>, without a scheme and brackets; null if it has no port.
+    /// </summary>
     public (string Host, int Port)? Address()
     {
         var address = Uri[(Uri.IndexOf("://", StringComparison.Ordinal) is var scheme and >= 0 ? scheme + 3 : 0)..];
@@ -31,7 +33,9 @@ public sealed partial record ExtensionTarget
             : null;
     }
 
-    /// <summary>For the target of the service in a field of <c>Config</c>, which has either a name or an address.</summary>
+    /// <summary>
+    /// For the target of the service in a field of <c>Config</c>, which has either a name or an address.
+    /// </summary>
     internal static string? FaultOf(string field, ExtensionTarget? target)
     {
         var faults = target is null

@@ -4,7 +4,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The arguments of <c>builtin/fault-injection</c>, which delays, aborts or slows a share of the HTTP requests.</summary>
+/// <summary>
+/// The arguments of <c>builtin/fault-injection</c>, which delays, aborts or slows a share of the HTTP requests.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record FaultInjectionArguments : IExtensionArguments
@@ -44,7 +46,9 @@ public sealed partial record FaultInjectionArguments : IExtensionArguments
         percentage is null or (> 0 and <= 100) ? null : $"{field}.Percentage must be above 0 and at most 100";
 }
 
-/// <summary>What happens to requests. At least one field is set, and each draws its share of the requests by itself.</summary>
+/// <summary>
+/// What happens to requests. At least one field is set, and each draws its share of the requests by itself.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record InjectedFaults

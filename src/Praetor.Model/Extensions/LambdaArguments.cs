@@ -3,7 +3,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The arguments of <c>builtin/aws/lambda</c>. Praetor validates and stores them, but cannot apply the extension to a proxy.</summary>
+/// <summary>
+/// The arguments of <c>builtin/aws/lambda</c>. Praetor validates and stores them, but cannot apply the extension to a
+/// proxy.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record LambdaArguments : IExtensionArguments

@@ -4,7 +4,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The arguments of <c>builtin/otel-access-logging</c>, which sends access logs to a collector of OpenTelemetry.</summary>
+/// <summary>
+/// The arguments of <c>builtin/otel-access-logging</c>, which sends access logs to a collector of OpenTelemetry.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record OtelLogArguments : IExtensionArguments

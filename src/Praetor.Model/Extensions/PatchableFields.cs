@@ -1,8 +1,9 @@
 namespace Praetor.Model.Extensions;
 
 /// <summary>
-/// The fields of Envoy's resources with which the path of a patch may begin. A service's own token can write patches, so these are the fields
-/// that tune a resource. The others say where traffic goes, how it is secured or what filters it, or can name a file, a server or code.
+/// The fields of Envoy's resources with which the path of a patch may begin. A service's own token can write patches,
+/// so these are the fields that tune a resource. The others say where traffic goes, how it is secured or what filters
+/// it, or can name a file, a server or code.
 /// </summary>
 public static class PatchableFields
 {

@@ -6,7 +6,9 @@ using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Model.Extensions;
 
-/// <summary>The arguments of <c>builtin/property-override</c>, which sets and clears fields of Envoy's resources.</summary>
+/// <summary>
+/// The arguments of <c>builtin/property-override</c>, which sets and clears fields of Envoy's resources.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record PropertyOverrideArguments : IExtensionArguments
@@ -18,7 +20,9 @@ public sealed partial record PropertyOverrideArguments : IExtensionArguments
 
     public IReadOnlyList<ResourcePatch>? Patches { get; init; }
 
-    /// <summary>Only the first field of a path is checked here; the rest, and the value, where the resource is made.</summary>
+    /// <summary>
+    /// Only the first field of a path is checked here; the rest, and the value, where the resource is made.
+    /// </summary>
     public string? Fault() =>
         Patches is not { Count: > 0 } patches
             ? "at least one patch is required"

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Journal;
 
-/// <summary>One thing that happened to one object. docs/reference/praetor-api.md lists the fields and actions of each kind.</summary>
+/// <summary>
+/// One thing that happened to one object. docs/reference/praetor-api.md lists the fields and actions of each kind.
+/// </summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record JournalEvent

@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Journal;
 
-/// <summary>The keys whose values the journal keeps. The longest prefix that matches decides; without one, no value is kept.</summary>
+/// <summary>
+/// The keys whose values the journal keeps. The longest prefix that matches decides; without one, no value is kept.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record JournalPrefixes

@@ -46,8 +46,12 @@ public static class GoJson
     /// The record in a client's body. What follows the first value is ignored, as in Consul.
     /// </summary>
     /// <param name="body">The whole body; the caller has limited its length.</param>
-    /// <param name="defaults">What the record holds where the body says nothing, or null; an empty record if left out.</param>
-    /// <exception cref="JsonFormatException">The body has no such record; the message is Go's, to be shown to the client.</exception>
+    /// <param name="defaults">
+    /// What the record holds where the body says nothing, or null; an empty record if left out.
+    /// </param>
+    /// <exception cref="JsonFormatException">
+    /// The body has no such record; the message is Go's, to be shown to the client.
+    /// </exception>
     public static T Decode<T>(ReadOnlySpan<byte> body, T? defaults = default)
         where T : IJsonRecord<T>
     {
@@ -59,7 +63,9 @@ public static class GoJson
     /// <summary>The list in a client's body; null for <c>null</c>.</summary>
     /// <param name="body">The whole body; the caller has bounded it.</param>
     /// <param name="goType">Go's name of the list's type, for errors: <c>api.TxnOps</c>.</param>
-    /// <exception cref="JsonFormatException">The body has no such list; the message is Go's, to be shown to the client.</exception>
+    /// <exception cref="JsonFormatException">
+    /// The body has no such list; the message is Go's, to be shown to the client.
+    /// </exception>
     public static IReadOnlyList<T>? DecodeList<T>(ReadOnlySpan<byte> body, string goType)
         where T : IJsonRecord<T>
     {
@@ -71,7 +77,9 @@ public static class GoJson
     /// <summary>Decodes a body that is not a record, such as a map of lists, with the given reader.</summary>
     /// <param name="body">The whole body; the caller has bounded it.</param>
     /// <param name="read">Reads the value at the reader's current token.</param>
-    /// <exception cref="JsonFormatException">It breaks JSON's grammar, or the reader refuses it; the message is Go's.</exception>
+    /// <exception cref="JsonFormatException">
+    /// It breaks JSON's grammar, or the reader refuses it; the message is Go's.
+    /// </exception>
     public static T DecodeWith<T>(ReadOnlySpan<byte> body, JsonReadValue<T> read)
     {
         var reader = new Utf8JsonReader(GoJsonGrammar.FirstValue(body), Reading);

@@ -110,8 +110,8 @@ public static class JsonRead
         : throw NumberMismatch(ref reader, goType);
 
     /// <summary>
-    /// A duration where Consul accepts a text or a number. Null keeps the default. So does a value of any other type, but a lock
-    /// delay becomes zero.
+    /// A duration where Consul accepts a text or a number. Null keeps the default. So does a value of any other type,
+    /// but a lock delay becomes zero.
     /// </summary>
     public static GoDuration Duration(ref Utf8JsonReader reader, DurationForm form, GoDuration defaults)
     {
@@ -133,7 +133,8 @@ public static class JsonRead
                 return form == DurationForm.LockDelay ? default : defaults;
         }
 
-        // Consul looks at the value and not at its form: "-1s" and "500ns" are below 1000 too. The product wraps around.
+        // Consul looks at the value and not at its form: "-1s" and "500ns" are below 1000 too. The product wraps
+        // around.
         return form == DurationForm.LockDelay && read.Nanoseconds < 1000
             ? new GoDuration(unchecked(read.Nanoseconds * NanosecondsPerSecond))
             : read;
@@ -163,7 +164,9 @@ public static class JsonRead
         }
     }
 
-    /// <summary>A floating point number as a whole one; out of range it is the smallest, as Go makes it on x86-64.</summary>
+    /// <summary>
+    /// A floating point number as a whole one; out of range it is the smallest, as Go makes it on x86-64.
+    /// </summary>
     private static long Truncated(double number) =>
         number is >= long.MinValue and < -(double)long.MinValue ? (long)number : long.MinValue;
 

@@ -21,7 +21,9 @@ public static class JsonWrite
         writer.WriteBase64StringValue(value);
     }
 
-    /// <summary>Appends a number of 32 bits with the shortest digits that identify it among those: 33.33, not 33.33000183105469.</summary>
+    /// <summary>
+    /// Appends a number of 32 bits with the shortest digits that identify it among those: 33.33, not 33.33000183105469.
+    /// </summary>
     /// <exception cref="JsonFormatException">It is infinite or no number.</exception>
     public static void Real(Utf8JsonWriter writer, float value) =>
         Real(writer, double.Parse(value.ToString("R", CultureInfo.InvariantCulture), CultureInfo.InvariantCulture));
@@ -44,7 +46,9 @@ public static class JsonWrite
         }
     }
 
-    /// <summary>Appends a tree without a declared type; see <see cref="MsgPackDynamic"/> for what it may hold.</summary>
+    /// <summary>
+    /// Appends a tree without a declared type; see <see cref="MsgPackDynamic"/> for what it may hold.
+    /// </summary>
     public static void Dynamic(Utf8JsonWriter writer, object? value)
     {
         switch (value)

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Keyrings;
 
-/// <summary>Has all members of all pools do something with their gossip keys (<c>Internal.KeyringOperation</c>).</summary>
+/// <summary>
+/// Has all members of all pools do something with their gossip keys (<c>Internal.KeyringOperation</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record KeyringRequest : QueryOptions, IServerRequest
 {

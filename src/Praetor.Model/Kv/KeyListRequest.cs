@@ -14,7 +14,10 @@ public sealed partial record KeyListRequest : QueryOptions, IServerRequest
     /// <summary>What the keys begin with.</summary>
     public ByteString Prefix { get; init; }
 
-    /// <summary>After the prefix, keys are cut behind its first occurrence; empty for whole keys. (Consul spells it <c>Seperator</c>.)</summary>
+    /// <summary>
+    /// After the prefix, keys are cut behind its first occurrence; empty for whole keys. (Consul spells it
+    /// <c>Seperator</c>.)
+    /// </summary>
     [FieldName("Seperator")]
     public ByteString Separator { get; init; }
 }

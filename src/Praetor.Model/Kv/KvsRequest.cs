@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Kv;
 
-/// <summary>Changes the key/value store (<c>KVS.Apply</c>, log entry 2). The reply says whether a condition held.</summary>
+/// <summary>
+/// Changes the key/value store (<c>KVS.Apply</c>, log entry 2). The reply says whether a condition held.
+/// </summary>
 [WireRecord]
 public sealed partial record KvsRequest : WriteRequest, IServerRequest
 {

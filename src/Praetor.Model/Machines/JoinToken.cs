@@ -10,7 +10,9 @@ public sealed record JoinToken
     /// <summary>No address begins so, which tells <c>join TOKEN</c> from <c>join ADDRESS</c>.</summary>
     public const string Prefix = "praetor1+";
 
-    /// <summary>The role that its bearer asks for. The servers decide by <see cref="MachineTokens.AccessorOfJoin"/>.</summary>
+    /// <summary>
+    /// The role that its bearer asks for. The servers decide by <see cref="MachineTokens.AccessorOfJoin"/>.
+    /// </summary>
     public required bool IsForServers { get; init; }
 
     public required string Datacenter { get; init; }

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Machines;
 
-/// <summary>The methods of <c>join TOKEN</c>, which a caller without a certificate may use. Consul does not have them.</summary>
+/// <summary>
+/// The methods of <c>join TOKEN</c>, which a caller without a certificate may use. Consul does not have them.
+/// </summary>
 public static class MachineMethods
 {
     internal static readonly MethodFamily Family = new();
@@ -23,7 +25,10 @@ public static class MachineMethods
     public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
 }
 
-/// <summary>What a new machine asks to be. Its token is the secret of a <see cref="JoinToken"/>. Empty for <c>Machine.Authorities</c>.</summary>
+/// <summary>
+/// What a new machine asks to be. Its token is the secret of a <see cref="JoinToken"/>. Empty for
+/// <c>Machine.Authorities</c>.
+/// </summary>
 [WireRecord]
 public sealed partial record MachineRequest : WriteRequest
 {
@@ -31,7 +36,9 @@ public sealed partial record MachineRequest : WriteRequest
 
     public bool IsServer { get; init; }
 
-    /// <summary>For the log. Each server that receives the request appends the sender's IP address after a comma.</summary>
+    /// <summary>
+    /// For the log. Each server that receives the request appends the sender's IP address after a comma.
+    /// </summary>
     public string Source { get; init; } = "";
 }
 

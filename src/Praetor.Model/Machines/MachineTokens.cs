@@ -6,8 +6,8 @@ using Praetor.Model.Acl;
 namespace Praetor.Model.Machines;
 
 /// <summary>
-/// Join tokens and machines are stored as ordinary ACL tokens, and recognised by their accessors. Only a caller with <c>acl:write</c> can choose
-/// an accessor, and neither an update nor a clone can take one over.
+/// Join tokens and machines are stored as ordinary ACL tokens, and recognised by their accessors. Only a caller with
+/// <c>acl:write</c> can choose an accessor, and neither an update nor a clone can take one over.
 /// </summary>
 public static class MachineTokens
 {
@@ -44,7 +44,9 @@ public static class MachineTokens
             ExpirationTtl = lifetime,
         };
 
-    /// <summary>How many machines a stored join token admits: the last word of its description, or else the default of the role.</summary>
+    /// <summary>
+    /// How many machines a stored join token admits: the last word of its description, or else the default of the role.
+    /// </summary>
     public static int CountOf(AclToken join, bool isServer) =>
         int.TryParse(join.Description.Split(' ')[^1], NumberStyles.None, CultureInfo.InvariantCulture, out var count)
             ? Math.Min(count, CountMax)

@@ -2,12 +2,16 @@ using System.Buffers;
 
 namespace Praetor.Model.Membership;
 
-/// <summary>The version of Consul that a member of a gossip pool announces, by which others decide what it understands.</summary>
+/// <summary>
+/// The version of Consul that a member of a gossip pool announces, by which others decide what it understands.
+/// </summary>
 public static class MemberVersion
 {
     private static readonly SearchValues<char> VersionCharacters = SearchValues.Create("0123456789.");
 
-    /// <summary>The numbers at the start of the tag <c>build</c>, as in "1.16.4+ent:f8cda0a9"; null if there are none.</summary>
+    /// <summary>
+    /// The numbers at the start of the tag <c>build</c>, as in "1.16.4+ent:f8cda0a9"; null if there are none.
+    /// </summary>
     public static Version? Of(IReadOnlyDictionary<string, string> tags)
     {
         var build = TextOf(tags).AsSpan();
@@ -15,7 +19,10 @@ public static class MemberVersion
         return Version.TryParse(end < 0 ? build : build[..end], out var version) ? version : null;
     }
 
-    /// <summary>The tag <c>build</c> without the colon and what follows it (the revision, or our own version), as in "1.16.4+ent".</summary>
+    /// <summary>
+    /// The tag <c>build</c> without the colon and what follows it (the revision, or our own version), as in
+    /// "1.16.4+ent".
+    /// </summary>
     public static string TextOf(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Split(':')[0];
 

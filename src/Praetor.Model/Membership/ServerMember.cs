@@ -32,7 +32,9 @@ public sealed record ServerMember
     /// <summary>The version of Consul that it announces; null if that cannot be read.</summary>
     public Version? Version { get; init; }
 
-    /// <summary>Whether it can apply the log entries of federation states (the tag <c>ft_fs</c>, since Consul 1.8).</summary>
+    /// <summary>
+    /// Whether it can apply the log entries of federation states (the tag <c>ft_fs</c>, since Consul 1.8).
+    /// </summary>
     public bool KnowsFederationStates { get; init; }
 
     /// <summary>Whether it answers pre-votes: Praetor's servers do, Consul 1.16's close the connection.</summary>

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Log entry 21, which changes nothing. Its index becomes that of a leaf, so that clients can wait for a newer one.</summary>
+/// <summary>
+/// Log entry 21, which changes nothing. Its index becomes that of a leaf, so that clients can wait for a newer one.
+/// </summary>
 [WireRecord]
 public sealed partial record CALeafRequest : WriteRequest
 {

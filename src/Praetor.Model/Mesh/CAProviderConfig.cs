@@ -4,7 +4,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>The <see cref="CAConfiguration.Config"/> of the built-in provider, with types. Vault has the same keys, but for key and root.</summary>
+/// <summary>
+/// The <see cref="CAConfiguration.Config"/> of the built-in provider, with types. Vault has the same keys, but for key
+/// and root.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record CAProviderConfig

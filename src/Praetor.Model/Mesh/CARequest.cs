@@ -4,7 +4,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>Changes the state of the certificate authority (log entry 13), or asks for another configuration. The operation says which fields count.</summary>
+/// <summary>
+/// Changes the state of the certificate authority (log entry 13), or asks for another configuration. The operation says
+/// which fields count.
+/// </summary>
 [WireRecord]
 public sealed partial record CARequest : WriteRequest, IServerRequest
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>What a call from one service to another depends on: the answer of <c>/v1/praetor/mesh/explain</c>.</summary>
+/// <summary>
+/// What a call from one service to another depends on: the answer of <c>/v1/praetor/mesh/explain</c>.
+/// </summary>
 [JsonRecord]
 public sealed partial record CallExplanation
 {
@@ -20,7 +22,9 @@ public sealed partial record CallStep
     /// </summary>
     public string Status { get; init; } = "";
 
-    /// <summary>A fixed name for scripts and translations, such as <c>intention-denies</c>. Its first word names the condition.</summary>
+    /// <summary>
+    /// A fixed name for scripts and translations, such as <c>intention-denies</c>. Its first word names the condition.
+    /// </summary>
     public string Kind { get; init; } = "";
 
     /// <summary>

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>The body of <c>POST /v1/agent/connect/authorize</c>: a connection whose certificate the caller has verified.</summary>
+/// <summary>
+/// The body of <c>POST /v1/agent/connect/authorize</c>: a connection whose certificate the caller has verified.
+/// </summary>
 [JsonRecord]
 public sealed partial record ConnectAuthorizeRequest
 {

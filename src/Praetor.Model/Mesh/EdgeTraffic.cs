@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>What the built-in proxies have observed between two services. Rates are requests and new TCP connections a second.</summary>
+/// <summary>
+/// What the built-in proxies have observed between two services. Rates are requests and new TCP connections a second.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record EdgeTraffic

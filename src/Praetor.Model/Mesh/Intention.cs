@@ -8,8 +8,8 @@ using Praetor.Model.ConfigEntries.Intentions;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// An intention with both of its ends: a row of the table from before Consul 1.9, and the form in which Consul's methods answer one
-/// <see cref="IntentionSource"/> of an entry.
+/// An intention with both of its ends: a row of the table from before Consul 1.9, and the form in which Consul's
+/// methods answer one <see cref="IntentionSource"/> of an entry.
 /// </summary>
 [WireRecord]
 [JsonRecord(DecodesItself = true, Ignores = ["DefaultAddr", "DefaultPort"])]
@@ -103,7 +103,9 @@ public sealed partial record Intention : IRaftIndexed
     /// <summary>The Raft index at which the object was last changed.</summary>
     public ulong ModifyIndex { get; init; }
 
-    /// <summary>The intention with the <see cref="Hash"/> that Consul gives it: over these fields, joined without separators.</summary>
+    /// <summary>
+    /// The intention with the <see cref="Hash"/> that Consul gives it: over these fields, joined without separators.
+    /// </summary>
     public Intention WithHash()
     {
         var precedence = new byte[sizeof(long)];

@@ -3,8 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Mesh;
 
 /// <summary>
-/// An intention in the body of an HTTP request. The servers set its timestamps, so Consul does not parse those of the client.
-/// For example, consuldotnet sends <c>0001-01-01T00:00:00</c>, which has no time zone.
+/// An intention in the body of an HTTP request. The servers set its timestamps, so Consul does not parse those of the
+/// client. For example, consuldotnet sends <c>0001-01-01T00:00:00</c>, which has no time zone.
 /// </summary>
 [JsonRecord(
     GoType = "structs.Intention",

@@ -9,7 +9,9 @@ public sealed partial record IntentionListRequest : QueryOptions, IServerRequest
 {
     public string Datacenter { get; init; } = "";
 
-    /// <summary>Whether the table from before Consul 1.9 is listed. A secondary datacenter waits until it is empty.</summary>
+    /// <summary>
+    /// Whether the table from before Consul 1.9 is listed. A secondary datacenter waits until it is empty.
+    /// </summary>
     public bool Legacy { get; init; }
 }
 
@@ -29,7 +31,9 @@ public sealed partial record IntentionQueryRequest : QueryOptions, IServerReques
     public IntentionQueryCheck? Check { get; init; }
 }
 
-/// <summary>A source and a destination. Their namespaces and partitions have no effect in the community edition.</summary>
+/// <summary>
+/// A source and a destination. Their namespaces and partitions have no effect in the community edition.
+/// </summary>
 public abstract record IntentionEnds
 {
     public string SourceNS { get; init; } = "";
@@ -70,7 +74,9 @@ public sealed partial record IntentionQueryMatch
     public const string BySource = "source";
     public const string ByDestination = "destination";
 
-    /// <summary>Which end of the intentions the services are: <see cref="BySource"/> or <see cref="ByDestination"/>.</summary>
+    /// <summary>
+    /// Which end of the intentions the services are: <see cref="BySource"/> or <see cref="ByDestination"/>.
+    /// </summary>
     public string Type { get; init; } = "";
 
     public IReadOnlyList<IntentionMatchEntry>? Entries { get; init; }
@@ -78,7 +84,10 @@ public sealed partial record IntentionQueryMatch
     /// <summary>Has no effect in the community edition.</summary>
     public bool WithSamenessGroups { get; init; }
 
-    /// <summary>It names the namespace, as Consul's agents do: without one, a server of Consul 1.7 finds no intention, and so no deny.</summary>
+    /// <summary>
+    /// It names the namespace, as Consul's agents do: without one, a server of Consul 1.7 finds no intention, and so no
+    /// deny.
+    /// </summary>
     public static IntentionQueryMatch OfDestination(string service) =>
         new() { Type = ByDestination, Entries = [new() { Namespace = Intention.DefaultNamespace, Name = service }] };
 }
@@ -101,7 +110,9 @@ public sealed partial record IndexedIntentions : QueryMeta
 {
     public IReadOnlyList<Intention>? Intentions { get; init; }
 
-    /// <summary>Where a list is from: <c>config</c> entries or the <c>legacy</c> table. Empty for a single intention.</summary>
+    /// <summary>
+    /// Where a list is from: <c>config</c> entries or the <c>legacy</c> table. Empty for a single intention.
+    /// </summary>
     public string DataOrigin { get; init; } = "";
 }
 
@@ -109,7 +120,9 @@ public sealed partial record IndexedIntentions : QueryMeta
 [WireRecord]
 public sealed partial record IndexedIntentionMatches : QueryMeta
 {
-    /// <summary>For each service of the request its intentions, in the order in which they decide; null or empty for none.</summary>
+    /// <summary>
+    /// For each service of the request its intentions, in the order in which they decide; null or empty for none.
+    /// </summary>
     public IReadOnlyList<IReadOnlyList<Intention>?>? Matches { get; init; }
 }
 

@@ -37,7 +37,9 @@ public sealed partial record IntentionRequest : WriteRequest, IServerRequest
     public IntentionMutation? Mutation { get; init; }
 }
 
-/// <summary>Changes one source of a <c>service-intentions</c> entry, which is named by its ID or by the two services.</summary>
+/// <summary>
+/// Changes one source of a <c>service-intentions</c> entry, which is named by its ID or by the two services.
+/// </summary>
 [WireRecord]
 public sealed partial record IntentionMutation
 {

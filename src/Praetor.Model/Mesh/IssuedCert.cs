@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>A leaf certificate of the mesh. Servers do not store it; its indexes are those of a <see cref="CALeafRequest"/>.</summary>
+/// <summary>
+/// A leaf certificate of the mesh. Servers do not store it; its indexes are those of a <see cref="CALeafRequest"/>.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record IssuedCert : IRaftIndexed

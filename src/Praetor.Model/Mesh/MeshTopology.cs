@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>The services of a mesh and the calls between them: the answer of <c>/v1/praetor/mesh/topology</c>.</summary>
+/// <summary>
+/// The services of a mesh and the calls between them: the answer of <c>/v1/praetor/mesh/topology</c>.
+/// </summary>
 [JsonRecord]
 public sealed partial record MeshTopology
 {
@@ -33,7 +35,9 @@ public sealed partial record MeshService
     public int Healthy { get; init; }
 }
 
-/// <summary>A pair of services that an upstream, a gateway or an intention names, or between which a proxy has observed calls.</summary>
+/// <summary>
+/// A pair of services that an upstream, a gateway or an intention names, or between which a proxy has observed calls.
+/// </summary>
 [JsonRecord]
 public sealed partial record MeshEdge
 {

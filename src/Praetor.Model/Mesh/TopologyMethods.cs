@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>The methods that say which service reaches which, and through which gateways. Proxies are configured from them.</summary>
+/// <summary>
+/// The methods that say which service reaches which, and through which gateways. Proxies are configured from them.
+/// </summary>
 public static class TopologyMethods
 {
     internal static readonly MethodFamily Family = new();
@@ -21,7 +23,9 @@ public static class TopologyMethods
         IndexedServiceList
     >("Internal.IntentionUpstreamsDestination");
 
-    /// <summary>The instances of the gateways of <see cref="ServiceSpecificRequest.ServiceKind"/> that serve a service.</summary>
+    /// <summary>
+    /// The instances of the gateways of <see cref="ServiceSpecificRequest.ServiceKind"/> that serve a service.
+    /// </summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> ServiceGateways = Family.Add<
         ServiceSpecificRequest,
         IndexedCheckServiceNodes

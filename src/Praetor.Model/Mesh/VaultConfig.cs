@@ -3,7 +3,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Mesh;
 
-/// <summary>The keys of <see cref="CAConfiguration.Config"/> that only the provider <c>vault</c> has. Empty texts stand for none.</summary>
+/// <summary>
+/// The keys of <see cref="CAConfiguration.Config"/> that only the provider <c>vault</c> has. Empty texts stand for
+/// none.
+/// </summary>
 [WireRecord]
 [ShapedRecord]
 public sealed partial record VaultConfig

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>The configuration of autopilot, by which the leader checks the health of servers, promotes them and removes them.</summary>
+/// <summary>
+/// The configuration of autopilot, by which the leader checks the health of servers, promotes them and removes them.
+/// </summary>
 [WireRecord]
 [JsonRecord(GoType = "api.AutopilotConfiguration")]
 public sealed partial record AutopilotConfig : IRaftIndexed

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>Everything that autopilot knows of the servers, as servers exchange it (<c>Operator.AutopilotState</c>).</summary>
+/// <summary>
+/// Everything that autopilot knows of the servers, as servers exchange it (<c>Operator.AutopilotState</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record AutopilotState
 {

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>What the state has that a server of Consul 1.16 would stop at, drop or ignore (<c>Praetor.DowngradeReport</c>).</summary>
+/// <summary>
+/// What the state has that a server of Consul 1.16 would stop at, drop or ignore (<c>Praetor.DowngradeReport</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record DowngradeReport : QueryMeta
 {

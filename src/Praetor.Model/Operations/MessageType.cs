@@ -1,6 +1,8 @@
 namespace Praetor.Model.Operations;
 
-/// <summary>The first byte of each log entry and each snapshot record: what follows it. The numbers are Consul's.</summary>
+/// <summary>
+/// The first byte of each log entry and each snapshot record: what follows it. The numbers are Consul's.
+/// </summary>
 public enum MessageType : byte
 {
     Register = 0,
@@ -66,7 +68,10 @@ public enum MessageType : byte
     ResourceOperation = 42,
     UpdateVirtualIP = 43,
 
-    /// <summary>Our own, and only in the log: an event of the journal that changes no record. The last number below Consul Enterprise's.</summary>
+    /// <summary>
+    /// Our own, and only in the log: an event of the journal that changes no record. The last number below Consul
+    /// Enterprise's.
+    /// </summary>
     Journal = 63,
 }
 

@@ -4,7 +4,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Operations;
 
 /// <summary>
-/// Removes a server from the Raft group (<c>Operator.RaftRemovePeerByID</c> and <c>ByAddress</c>), or gives it the leadership.
+/// Removes a server from the Raft group (<c>Operator.RaftRemovePeerByID</c> and <c>ByAddress</c>), or gives it the
+/// leadership.
 /// </summary>
 [WireRecord]
 public sealed partial record RaftPeerRequest : WriteRequest, IServerRequest

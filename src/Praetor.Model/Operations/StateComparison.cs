@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>The hashes of the states of all servers of a Raft group at one index. Praetor's own: Consul does not have it.</summary>
+/// <summary>
+/// The hashes of the states of all servers of a Raft group at one index. Praetor's own: Consul does not have it.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record StateComparison

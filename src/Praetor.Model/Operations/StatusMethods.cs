@@ -53,8 +53,8 @@ public static class StatusMethods
     >("Praetor.RaftServerIDs", WireCodecs.List(WireCodecs.Text));
 
     /// <summary>
-    /// The index that a follower must have applied to answer a consistent read; fails at once on a server that does not lead. Praetor's own.
-    /// Needs no token, as <see cref="RaftStats"/>.
+    /// The index that a follower must have applied to answer a consistent read; fails at once on a server that does not
+    /// lead. Praetor's own. Needs no token, as <see cref="RaftStats"/>.
     /// </summary>
     public static readonly RpcMethod<DCSpecificRequest, ulong> ReadIndex = Family.Add<DCSpecificRequest, ulong>(
         "Praetor.ReadIndex",

@@ -22,7 +22,9 @@ public sealed record PeerOpen : PeerMessage
     public RemoteInfo? Remote { get; init; }
 }
 
-/// <summary>The first one of a type subscribes to it. Each later one answers a response: an ACK, or with an error a NACK.</summary>
+/// <summary>
+/// The first one of a type subscribes to it. Each later one answers a response: an ACK, or with an error a NACK.
+/// </summary>
 /// <param name="Url">The type of resource: one of <see cref="ResourceUrls"/>, if the sender is right.</param>
 public sealed record PeerRequest(string Url) : PeerMessage
 {

@@ -3,7 +3,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Model.Peerings;
 
-/// <summary>A peering as agents and clients read it: the stored record with the state of its stream. It has no secret.</summary>
+/// <summary>
+/// A peering as agents and clients read it: the stored record with the state of its stream. It has no secret.
+/// </summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringDetails : IRaftIndexed

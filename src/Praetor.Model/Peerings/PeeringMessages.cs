@@ -5,7 +5,10 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Model.Peerings;
 
-/// <summary>Converts between the records of peerings and the messages of the state and of gRPC. An empty list becomes null, as in Go.</summary>
+/// <summary>
+/// Converts between the records of peerings and the messages of the state and of gRPC. An empty list becomes null, as
+/// in Go.
+/// </summary>
 public static class PeeringMessages
 {
     private static readonly long EpochSeconds = GoTime.From(DateTimeOffset.UnixEpoch).Seconds;

@@ -3,17 +3,21 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.Peerings;
 
 /// <summary>
-/// The methods for peerings. Consul has them by gRPC only, where each is a method of the same name. A peering belongs to one datacenter, so
-/// no request names one.
+/// The methods for peerings. Consul has them by gRPC only, where each is a method of the same name. A peering belongs
+/// to one datacenter, so no request names one.
 /// </summary>
 public static class PeeringMethods
 {
-    /// <summary>The limit of a request, in bytes: enough for the largest metadata and a token with dozens of roots.</summary>
+    /// <summary>
+    /// The limit of a request, in bytes: enough for the largest metadata and a token with dozens of roots.
+    /// </summary>
     public const int RequestLengthMax = 128 * 1024;
 
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Creates the peering if it is new, and a token with which another cluster can establish it once.</summary>
+    /// <summary>
+    /// Creates the peering if it is new, and a token with which another cluster can establish it once.
+    /// </summary>
     public static readonly RpcMethod<PeeringTokenRequest, PeeringTokenReply> GenerateToken = Family.AddGrpc<
         PeeringTokenRequest,
         PeeringTokenReply
@@ -41,7 +45,9 @@ public static class PeeringMethods
         "Peering.PeeringWrite"
     );
 
-    /// <summary>Marks the peering with the name for deletion. The leader then removes what was imported, and the record.</summary>
+    /// <summary>
+    /// Marks the peering with the name for deletion. The leader then removes what was imported, and the record.
+    /// </summary>
     public static readonly RpcMethod<PeeringChange, EmptyReply> Delete = Family.AddGrpc<PeeringChange, EmptyReply>(
         "Peering.PeeringDelete"
     );

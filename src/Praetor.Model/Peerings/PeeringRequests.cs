@@ -39,7 +39,10 @@ public sealed partial record EstablishPeeringRequest : WriteRequest
     public IReadOnlyDictionary<string, string>? Meta { get; init; }
 }
 
-/// <summary>The request of <see cref="PeeringMethods.Write"/>, and of <see cref="PeeringMethods.Delete"/>, where only the name counts.</summary>
+/// <summary>
+/// The request of <see cref="PeeringMethods.Write"/>, and of <see cref="PeeringMethods.Delete"/>, where only the name
+/// counts.
+/// </summary>
 [WireRecord]
 public sealed partial record PeeringChange : WriteRequest
 {

@@ -7,7 +7,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Peerings;
 
-/// <summary>What one cluster gives another to establish a peering: where its servers are, how to recognize them, and a secret that works once.</summary>
+/// <summary>
+/// What one cluster gives another to establish a peering: where its servers are, how to recognize them, and a secret
+/// that works once.
+/// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringToken
 {
@@ -53,7 +56,9 @@ public sealed partial record PeeringToken
     /// <summary>The text that an operator carries to the other cluster: its JSON in base64.</summary>
     public string Encode() => Convert.ToBase64String(GoJson.Encode(this, GoJson.Compact));
 
-    /// <summary>Consul's error text if something is missing or no address; null otherwise. The certificates are not read.</summary>
+    /// <summary>
+    /// Consul's error text if something is missing or no address; null otherwise. The certificates are not read.
+    /// </summary>
     public string? Fault()
     {
         string[] addresses = [.. ServerAddresses ?? [], .. ManualServerAddresses ?? []];
@@ -76,7 +81,9 @@ public sealed partial record PeeringToken
         && (text[0] == '[' || !host.Contains(':', StringComparison.Ordinal));
 }
 
-/// <summary>Where the cluster is that made a token. Unlike <see cref="PeeringRemote"/> it always has all its members.</summary>
+/// <summary>
+/// Where the cluster is that made a token. Unlike <see cref="PeeringRemote"/> it always has all its members.
+/// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record PeeringTokenRemote
 {

@@ -51,7 +51,9 @@ public sealed partial record TrustBundle : IRaftIndexed
 [WireRecord]
 public sealed partial record TrustBundleQuery : QueryOptions
 {
-    /// <summary>The service behind a sidecar, or the name of a mesh gateway. The caller needs the right to write it.</summary>
+    /// <summary>
+    /// The service behind a sidecar, or the name of a mesh gateway. The caller needs the right to write it.
+    /// </summary>
     public string ServiceName { get; init; } = "";
 
     /// <summary><c>mesh-gateway</c>, or empty.</summary>

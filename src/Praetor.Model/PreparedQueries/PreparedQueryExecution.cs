@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.PreparedQueries;
 
-/// <summary>Executes a query, or asks how a template is rendered (<c>PreparedQuery.Execute</c>, <c>PreparedQuery.Explain</c>).</summary>
+/// <summary>
+/// Executes a query, or asks how a template is rendered (<c>PreparedQuery.Execute</c>, <c>PreparedQuery.Explain</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record PreparedQueryExecuteRequest : QueryOptions, IServerRequest
 {

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.PreparedQueries;
 
-/// <summary>Creates, changes or deletes a prepared query (<c>PreparedQuery.Apply</c>, log entry 7). The reply is its ID.</summary>
+/// <summary>
+/// Creates, changes or deletes a prepared query (<c>PreparedQuery.Apply</c>, log entry 7). The reply is its ID.
+/// </summary>
 [WireRecord]
 public sealed partial record PreparedQueryRequest : WriteRequest, IServerRequest
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.PreparedQueries;
 
-/// <summary>Which instances of a service a prepared query finds, in which order, and where it looks if there are none.</summary>
+/// <summary>
+/// Which instances of a service a prepared query finds, in which order, and where it looks if there are none.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record ServiceQuery

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>A proxy's access log as Envoy's message <c>AccessLog</c> in JSON, for the admin interface in a bootstrap.</summary>
+/// <summary>
+/// A proxy's access log as Envoy's message <c>AccessLog</c> in JSON, for the admin interface in a bootstrap.
+/// </summary>
 public static class AccessLogJson
 {
     private const string TypePrefix = "type.googleapis.com/envoy.extensions.access_loggers.";

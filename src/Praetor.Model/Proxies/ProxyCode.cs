@@ -7,9 +7,10 @@ using Praetor.Model.Extensions;
 namespace Praetor.Model.Proxies;
 
 /// <summary>
-/// Finds the settings that run code in a proxy or replace a part of its configuration: Lua, Wasm, the keys <c>envoy_…_json</c>, and the file
-/// of the access log. With them a caller could read or write the proxy's files and switch intentions off, so they need <c>mesh:write</c>. Each
-/// setting is one text with its key and its value, and equal settings give equal texts.
+/// Finds the settings that run code in a proxy or replace a part of its configuration: Lua, Wasm, the keys
+/// <c>envoy_…_json</c>, and the file of the access log. With them a caller could read or write the proxy's files and
+/// switch intentions off, so they need <c>mesh:write</c>. Each setting is one text with its key and its value, and
+/// equal settings give equal texts.
 /// </summary>
 public static class ProxyCode
 {

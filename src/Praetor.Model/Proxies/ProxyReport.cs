@@ -7,10 +7,15 @@ namespace Praetor.Model.Proxies;
 [WireRecord]
 public sealed partial record ProxyReport : WriteRequest, IServerRequest
 {
-    /// <summary>The largest sum of <see cref="ProxyStatus.Size"/> without traffic: that of about 5,000 proxies. The proxies with traffic may take as much again.</summary>
+    /// <summary>
+    /// The largest sum of <see cref="ProxyStatus.Size"/> without traffic: that of about 5,000 proxies. The proxies with
+    /// traffic may take as much again.
+    /// </summary>
     public const int SizeMax = 2 * 1024 * 1024;
 
-    /// <summary>How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls a second.</summary>
+    /// <summary>
+    /// How often an unchanged report is sent again, for a new leader. 5,000 agents make 170 calls a second.
+    /// </summary>
     public static readonly TimeSpan RepeatInterval = TimeSpan.FromSeconds(30);
 
     public string Datacenter { get; init; } = "";

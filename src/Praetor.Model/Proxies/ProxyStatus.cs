@@ -60,7 +60,10 @@ public sealed partial record ProxyStatus
     /// <summary>The expiry time of the last leaf certificate that a sidecar has acknowledged.</summary>
     public GoTime ValidBefore { get; init; } = GoTime.Zero;
 
-    /// <summary>What a built-in proxy has last reported; null for nothing. Readers get only sums, which have rights of their own.</summary>
+    /// <summary>
+    /// What a built-in proxy has last reported; null for nothing. Readers get only sums, which have rights of their
+    /// own.
+    /// </summary>
     [JsonField(Ignore = true)]
     public IReadOnlyList<CallCount>? Traffic { get; init; }
 

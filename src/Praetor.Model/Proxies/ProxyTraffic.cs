@@ -3,15 +3,17 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Proxies;
 
 /// <summary>
-/// What a built-in proxy has counted since it started. The proxy sends it on its xDS stream, as a request of <see cref="TypeUrl"/> whose node has
-/// the text in its metadata, under the same name.
+/// What a built-in proxy has counted since it started. The proxy sends it on its xDS stream, as a request of
+/// <see cref="TypeUrl"/> whose node has the text in its metadata, under the same name.
 /// </summary>
 [WireRecord]
 public sealed partial record ProxyTraffic
 {
     public const string TypeUrl = "praetor.ProxyTraffic";
 
-    /// <summary>The identifier in the responses of an agent that takes such requests. Consul's agents get none.</summary>
+    /// <summary>
+    /// The identifier in the responses of an agent that takes such requests. Consul's agents get none.
+    /// </summary>
     public const string ControlPlane = "praetor";
 
     /// <summary>Enough for several hundred callers and upstreams of one service.</summary>
@@ -46,7 +48,10 @@ public sealed partial record ProxyTraffic
     public string ToText() => Convert.ToBase64String(WireRecords.Encode(this));
 }
 
-/// <summary>The requests and TCP connections between a proxy's own service, which it cannot name here, and one other, with one outcome.</summary>
+/// <summary>
+/// The requests and TCP connections between a proxy's own service, which it cannot name here, and one other, with one
+/// outcome.
+/// </summary>
 [WireRecord]
 public sealed partial record CallCount
 {

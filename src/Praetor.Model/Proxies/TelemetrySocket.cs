@@ -4,10 +4,16 @@ using System.Text;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>The Unix socket on which Envoy sends its metrics to its own listener for the telemetry collector. Bootstrap and xDS must agree on it.</summary>
+/// <summary>
+/// The Unix socket on which Envoy sends its metrics to its own listener for the telemetry collector. Bootstrap and xDS
+/// must agree on it.
+/// </summary>
 public static class TelemetrySocket
 {
-    /// <summary>The keys of a proxy's configuration that name the folder; the second is the older name. The first that is set counts.</summary>
+    /// <summary>
+    /// The keys of a proxy's configuration that name the folder; the second is the older name. The first that is set
+    /// counts.
+    /// </summary>
     private static readonly string[] Keys =
     [
         "envoy_telemetry_collector_bind_socket_dir",

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.Model.Proxies;
 
-/// <summary>JSON that a user wrote into a text of a proxy's configuration, as nodes that can be placed in another document.</summary>
+/// <summary>
+/// JSON that a user wrote into a text of a proxy's configuration, as nodes that can be placed in another document.
+/// </summary>
 public static class UserJson
 {
     // Envoy refuses a repeated member too.

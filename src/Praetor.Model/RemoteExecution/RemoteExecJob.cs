@@ -19,6 +19,9 @@ public sealed partial record RemoteExecJob
     [JsonField(OmitEmpty = true)]
     public byte[]? Script { get; init; }
 
-    /// <summary>How long <c>consul exec</c> waits for a node that reports nothing: a command without output reports that it still runs.</summary>
+    /// <summary>
+    /// How long <c>consul exec</c> waits for a node that reports nothing: a command without output reports that it
+    /// still runs.
+    /// </summary>
     public GoDuration Wait { get; init; }
 }

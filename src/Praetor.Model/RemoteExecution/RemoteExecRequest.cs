@@ -3,8 +3,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.RemoteExecution;
 
 /// <summary>
-/// The payload of the event <c>_rexec</c>, with which <c>consul exec</c> has agents run a command. What is to be run and what came of it are
-/// entries of the key/value store below <c>PREFIX/SESSION/</c>, which the session deletes when it ends.
+/// The payload of the event <c>_rexec</c>, with which <c>consul exec</c> has agents run a command. What is to be run
+/// and what came of it are entries of the key/value store below <c>PREFIX/SESSION/</c>, which the session deletes when
+/// it ends.
 /// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record RemoteExecRequest
@@ -21,6 +22,8 @@ public sealed partial record RemoteExecRequest
     /// <summary>The key of the <see cref="RemoteExecJob"/>.</summary>
     public string JobKey => $"{Prefix}/{Session}/job";
 
-    /// <summary>The key of something that a node reports: <c>ack</c>, <c>out/00000</c> and so on, <c>exit</c>.</summary>
+    /// <summary>
+    /// The key of something that a node reports: <c>ack</c>, <c>out/00000</c> and so on, <c>exit</c>.
+    /// </summary>
     public string ReportKey(string node, string report) => $"{Prefix}/{Session}/{node}/{report}";
 }

@@ -2,7 +2,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>Collects the methods of one feature for <see cref="ServerMethods"/>, while the fields that declare them are initialized.</summary>
+/// <summary>
+/// Collects the methods of one feature for <see cref="ServerMethods"/>, while the fields that declare them are
+/// initialized.
+/// </summary>
 internal sealed class MethodFamily
 {
     private readonly List<RpcMethod> _methods = [];

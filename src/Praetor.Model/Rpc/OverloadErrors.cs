@@ -2,7 +2,9 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>The errors of the fair queue. Those that a retry can cure begin with Consul's text for a rate limit.</summary>
+/// <summary>
+/// The errors of the fair queue. Those that a retry can cure begin with Consul's text for a rate limit.
+/// </summary>
 public static class OverloadErrors
 {
     private const string Prefix = WellKnownErrors.RateLimited + ": ";
@@ -29,7 +31,9 @@ public static class OverloadErrors
         return bytes > claim.BytesMax ? RpcError.Invalid(WellKnownErrors.ReplyTooLong) : NoMemory;
     }
 
-    /// <summary>Whether the text is that of an error which a retry can cure, without the prefix of a forwarding server.</summary>
+    /// <summary>
+    /// Whether the text is that of an error which a retry can cure, without the prefix of a forwarding server.
+    /// </summary>
     public static bool IsRetryable(string text) => text.StartsWith(Prefix, StringComparison.Ordinal);
 
     private static RpcError Overloaded(string cause) => new(RpcErrorKind.RateLimited, Prefix + cause);

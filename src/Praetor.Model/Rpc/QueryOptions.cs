@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Rpc;
 
-/// <summary>Part of every read: the caller's token, how fresh the answer must be, and how long to wait for a change.</summary>
+/// <summary>
+/// Part of every read: the caller's token, how fresh the answer must be, and how long to wait for a change.
+/// </summary>
 public abstract record QueryOptions : IServerRequest
 {
     /// <summary>The secret of the caller's token; empty for the anonymous token.</summary>
@@ -49,8 +51,8 @@ public abstract record QueryOptions : IServerRequest
     public bool AllowNotModifiedResponse { get; init; }
 
     /// <summary>
-    /// Asks the leader not to wait if the result's index is below <see cref="MinQueryIndex"/>, as it is after the servers were rebuilt. Consul
-    /// lacks this field and ignores it.
+    /// Asks the leader not to wait if the result's index is below <see cref="MinQueryIndex"/>, as it is after the
+    /// servers were rebuilt. Consul lacks this field and ignores it.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public bool ReturnIfIndexIsLower { get; init; }

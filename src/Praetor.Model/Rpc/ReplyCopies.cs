@@ -3,8 +3,8 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// The memory of the large replies that an agent has received from a server. Unlike local replies they share nothing with the state, so
-/// code that keeps one counts it for a budget. From any thread.
+/// The memory of the large replies that an agent has received from a server. Unlike local replies they share nothing
+/// with the state, so code that keeps one counts it for a budget. From any thread.
 /// </summary>
 public static class ReplyCopies
 {

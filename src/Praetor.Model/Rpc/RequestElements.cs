@@ -3,8 +3,9 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// Limits the elements of all lists and maps in a request from the server port. A request is decoded before its token is known, and one byte can
-/// decode to a record of 160 bytes. Not for log entries, snapshots or replies: what a cluster has stored must stay readable.
+/// Limits the elements of all lists and maps in a request from the server port. A request is decoded before its token
+/// is known, and one byte can decode to a record of 160 bytes. Not for log entries, snapshots or replies: what a
+/// cluster has stored must stay readable.
 /// </summary>
 internal static class RequestElements
 {

@@ -69,7 +69,9 @@ public enum RpcErrorKind
     /// <summary>The token does not allow the request, or is unknown.</summary>
     PermissionDenied,
 
-    /// <summary>No leader is known, or the leadership was lost before the write was committed. A later try may succeed.</summary>
+    /// <summary>
+    /// No leader is known, or the leadership was lost before the write was committed. A later try may succeed.
+    /// </summary>
     NoLeader,
 
     /// <summary>No server can be reached, or no server of the requested datacenter.</summary>

@@ -17,7 +17,10 @@ public abstract class RpcMethod
     /// <summary>Whether its request has <see cref="QueryOptions"/>, and so may wait for a change.</summary>
     public bool IsRead { get; private protected init; }
 
-    /// <summary>Whether agents and servers send it to each other by gRPC, the only way in which Consul has it. Its name is then Praetor's own.</summary>
+    /// <summary>
+    /// Whether agents and servers send it to each other by gRPC, the only way in which Consul has it. Its name is then
+    /// Praetor's own.
+    /// </summary>
     public bool IsGrpc { get; internal init; }
 
     /// <summary>Calls the visitor with the types of the request and the reply.</summary>
@@ -42,8 +45,9 @@ public interface IRpcMethodVisitor<out TResult>
 /// <typeparam name="TReply">What is answered.</typeparam>
 public sealed class RpcMethod<TRequest, TReply> : RpcMethod
 {
-    // Budgets count a request as it arrived, so it must not be much longer when it is forwarded or logged. This is enough for two checks
-    // with binary output. A request with more is not refused: an agent of Consul could then not report the status of such checks.
+    // Budgets count a request as it arrived, so it must not be much longer when it is forwarded or logged. This is
+    // enough for two checks with binary output. A request with more is not refused: an agent of Consul could then not
+    // report the status of such checks.
     private const int TextGrowthMax = 16 * 1024;
 
     internal RpcMethod(string name, WireCodec<TRequest> request, WireCodec<TReply> reply)
@@ -64,7 +68,8 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     /// <inheritdoc/>
     public override long MemoryOf(object reply)
     {
-        // Counted by its pieces, a short tag has only 20 of its 32 bytes, and the codec of instances with checks writes them in one piece.
+        // Counted by its pieces, a short tag has only 20 of its 32 bytes, and the codec of instances with checks writes
+        // them in one piece.
         switch (reply)
         {
             case IndexedCheckServiceNodes instances:

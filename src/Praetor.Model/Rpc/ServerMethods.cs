@@ -20,8 +20,8 @@ using Praetor.Model.Transactions;
 namespace Praetor.Model.Rpc;
 
 /// <summary>
-/// The catalogue of what servers answer. Each feature declares its methods beside their records: names, requests and replies are
-/// Consul's, except where it says otherwise.
+/// The catalogue of what servers answer. Each feature declares its methods beside their records: names, requests and
+/// replies are Consul's, except where it says otherwise.
 /// </summary>
 public static class ServerMethods
 {

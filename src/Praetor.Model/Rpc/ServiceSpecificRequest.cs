@@ -34,8 +34,8 @@ public sealed partial record ServiceSpecificRequest : QueryOptions, IServerReque
     public string ServiceAddress { get; init; } = "";
 
     /// <summary>
-    /// Whether the server may ignore tagged addresses when it looks for <see cref="ServiceAddress"/>, and so use an index instead of reading
-    /// all services. Consul lacks this field and ignores it.
+    /// Whether the server may ignore tagged addresses when it looks for <see cref="ServiceAddress"/>, and so use an
+    /// index instead of reading all services. Consul lacks this field and ignores it.
     /// </summary>
     [WireField(OmitEmpty = true)]
     public bool IgnoreTaggedAddresses { get; init; }

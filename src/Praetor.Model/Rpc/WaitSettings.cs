@@ -16,7 +16,9 @@ public readonly record struct WaitSettings(TimeSpan Default, TimeSpan Max)
             : wait;
     }
 
-    /// <summary>A wait time plus up to a sixteenth, so that clients which began to wait together do not all return together.</summary>
+    /// <summary>
+    /// A wait time plus up to a sixteenth, so that clients which began to wait together do not all return together.
+    /// </summary>
     /// <param name="wait">The wait time.</param>
     /// <param name="share">How much of the sixteenth is added, from 0 to 1.</param>
     public static TimeSpan WithJitter(TimeSpan wait, double share) =>

@@ -30,7 +30,10 @@ public static class WellKnownErrors
     /// <summary>No intention has the ID, or the source and destination, that was asked for.</summary>
     public const string IntentionNotFound = "Intention not found";
 
-    /// <summary>Begins the answer to the removal of a service that the catalog does not have, unless the token may write the node.</summary>
+    /// <summary>
+    /// Begins the answer to the removal of a service that the catalog does not have, unless the token may write the
+    /// node.
+    /// </summary>
     public const string UnknownServiceId = "Unknown service ID";
 
     /// <summary>Begins the same answer for a check.</summary>
@@ -49,7 +52,9 @@ public static class WellKnownErrors
     /// <summary>ACLs are asked for where they are off.</summary>
     public const string AclDisabled = "ACL support disabled";
 
-    /// <summary>A secondary datacenter that does not replicate tokens has no local ones, and so no auth methods.</summary>
+    /// <summary>
+    /// A secondary datacenter that does not replicate tokens has no local ones, and so no auth methods.
+    /// </summary>
     public const string LoginNeedsReplication = "Token replication is required for auth methods to function";
 
     /// <summary>The server's configuration turns the mesh off.</summary>
@@ -58,7 +63,9 @@ public static class WellKnownErrors
     /// <summary>The datacenter has no active root yet.</summary>
     public const string CANotInitialized = "CA has not finished initializing";
 
-    /// <summary>The configuration or the roots of the certificate authority have changed since they were read.</summary>
+    /// <summary>
+    /// The configuration or the roots of the certificate authority have changed since they were read.
+    /// </summary>
     public const string CAConfigurationChanged = "ModifyIndex did not match existing";
 
     /// <summary>A new configuration of the certificate authority has another <c>State</c>.</summary>

@@ -4,8 +4,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Model.Services;
 
 /// <summary>
-/// A check within <see cref="AgentServiceHealth"/> and as clients send it in a transaction: like <see cref="HealthCheck"/>, but
-/// with other members.
+/// A check within <see cref="AgentServiceHealth"/> and as clients send it in a transaction: like
+/// <see cref="HealthCheck"/>, but with other members.
 /// </summary>
 [JsonRecord(GoType = "api.HealthCheck")]
 public sealed partial record AgentHealthCheck

@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Services;
 
-/// <summary>How a check is done, within <see cref="AgentHealthCheck"/>: its JSON has every member, also the empty ones.</summary>
+/// <summary>
+/// How a check is done, within <see cref="AgentHealthCheck"/>: its JSON has every member, also the empty ones.
+/// </summary>
 [JsonRecord(GoType = "api.HealthCheckDefinition", DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record AgentHealthCheckDefinition
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Services;
 
-/// <summary>What a TTL check last reported, kept on disk in Consul's form: <c>checks/state/SHA-256 of the ID</c>.</summary>
+/// <summary>
+/// What a TTL check last reported, kept on disk in Consul's form: <c>checks/state/SHA-256 of the ID</c>.
+/// </summary>
 [JsonRecord(GoType = "agent.persistedCheckState", IgnoresUnknown = true)]
 public sealed partial record PersistedCheckState
 {

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Sessions;
 
-/// <summary>Reads or renews one session (<c>Session.Get</c>, <c>Session.Renew</c>), or reads all (<c>Session.List</c>).</summary>
+/// <summary>
+/// Reads or renews one session (<c>Session.Get</c>, <c>Session.Renew</c>), or reads all (<c>Session.List</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record SessionSpecificRequest : QueryOptions, IServerRequest
 {

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Snapshots;
 
-/// <summary>Asks a server to save or restore the state of a datacenter. On the wire it has a connection of its own.</summary>
+/// <summary>
+/// Asks a server to save or restore the state of a datacenter. On the wire it has a connection of its own.
+/// </summary>
 [WireRecord]
 public sealed partial record SnapshotRequest
 {

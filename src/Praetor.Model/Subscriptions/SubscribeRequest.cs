@@ -5,7 +5,9 @@ namespace Praetor.Model.Subscriptions;
 /// <summary>Asks a server for the instances of a service and for each change of them from then on.</summary>
 public sealed record SubscribeRequest
 {
-    /// <summary>What is followed, see <see cref="SubscriptionTopic"/>; a number that this version does not know is kept.</summary>
+    /// <summary>
+    /// What is followed, see <see cref="SubscriptionTopic"/>; a number that this version does not know is kept.
+    /// </summary>
     public SubscriptionTopic Topic { get; init; }
 
     /// <summary>The service's name; empty if the request names none.</summary>
@@ -26,7 +28,10 @@ public sealed record SubscribeRequest
     /// <summary>Where the request is to be answered; empty for the server's own datacenter.</summary>
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The address whose share of the budgets the subscription uses. It is not sent: the server that receives the request sets it.</summary>
+    /// <summary>
+    /// The address whose share of the budgets the subscription uses. It is not sent: the server that receives the
+    /// request sets it.
+    /// </summary>
     public IPAddress? Client { get; init; }
 }
 

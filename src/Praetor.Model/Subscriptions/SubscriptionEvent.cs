@@ -10,11 +10,15 @@ namespace Praetor.Model.Subscriptions;
 public abstract record SubscriptionEvent;
 
 /// <summary>Instances as they are now.</summary>
-/// <param name="Index">The Raft index of the change; in a snapshot, the index that a blocking query answers with.</param>
+/// <param name="Index">
+/// The Raft index of the change; in a snapshot, the index that a blocking query answers with.
+/// </param>
 /// <param name="Changes">The instances that one log entry changed, by node and ID; one instance in a snapshot.</param>
 public sealed record InstancesChanged(ulong Index, IReadOnlyList<InstanceChange> Changes) : SubscriptionEvent
 {
-    /// <summary>Whether the changes are sent as a batch. A batch stays one when the caller may read only one of its instances.</summary>
+    /// <summary>
+    /// Whether the changes are sent as a batch. A batch stays one when the caller may read only one of its instances.
+    /// </summary>
     public bool IsBatch { get; init; } = Changes.Count > 1;
 }
 
@@ -25,13 +29,18 @@ public sealed record EntriesChanged(ulong Index, IReadOnlyList<(ConfigEntry Entr
 /// <summary>Names of ordinary services that got their first instance, or lost their last.</summary>
 public sealed record NamesChanged(ulong Index, IReadOnlyList<(string Name, bool IsGone)> Changes) : SubscriptionEvent;
 
-/// <summary>An event of a server that has entries or names, as its protobuf message. No agent reads it; a server forwards it to its subscriber.</summary>
+/// <summary>
+/// An event of a server that has entries or names, as its protobuf message. No agent reads it; a server forwards it to
+/// its subscriber.
+/// </summary>
 public sealed record UnreadEvent(ReadOnlyMemory<byte> Message) : SubscriptionEvent;
 
 /// <summary>The instances so far are all there were at this index.</summary>
 public sealed record SnapshotEnd(ulong Index) : SubscriptionEvent;
 
-/// <summary>The subscription cannot continue at the index that was asked for: the caller must forget what it has.</summary>
+/// <summary>
+/// The subscription cannot continue at the index that was asked for: the caller must forget what it has.
+/// </summary>
 public sealed record SnapshotBegin : SubscriptionEvent;
 
 /// <summary>The server ended the subscription.</summary>

@@ -4,7 +4,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Summaries;
 
-/// <summary>Asks for the totals of the catalog, and for its services and nodes in the worst state (<c>Praetor.CatalogSummary</c>).</summary>
+/// <summary>
+/// Asks for the totals of the catalog, and for its services and nodes in the worst state
+/// (<c>Praetor.CatalogSummary</c>).
+/// </summary>
 [WireRecord]
 public sealed partial record CatalogSummaryRequest : QueryOptions, IServerRequest
 {
@@ -26,7 +29,9 @@ public sealed partial record IndexedCatalogSummary : QueryMeta
     public CatalogSummary Summary { get; init; } = CatalogSummary.Empty;
 }
 
-/// <summary>The part of a datacenter's own catalog that the caller may read. Rows are ordered by damage, then by name.</summary>
+/// <summary>
+/// The part of a datacenter's own catalog that the caller may read. Rows are ordered by damage, then by name.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record CatalogSummary

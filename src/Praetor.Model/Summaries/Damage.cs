@@ -17,8 +17,8 @@ internal static class Damage
     public const string SerfHealth = "serfHealth";
 
     /// <summary>
-    /// The check that explains why a node or an instance does not pass; null if it does. Maintenance comes first, because failures are
-    /// expected during it. Then comes a failed agent, whose other checks are out of date.
+    /// The check that explains why a node or an instance does not pass; null if it does. Maintenance comes first,
+    /// because failures are expected during it. Then comes a failed agent, whose other checks are out of date.
     /// </summary>
     public static HealthCheck? CauseOf(IEnumerable<HealthCheck>? checks) =>
         JoinedChecks
@@ -32,7 +32,9 @@ internal static class Damage
         : HealthStatus.IsMaintenanceCheck(cause.CheckID) ? Severity.Maintenance
         : Severity.Critical;
 
-    /// <summary>A service is critical only if it is down: an instance has failed, and DNS has none left to answer with.</summary>
+    /// <summary>
+    /// A service is critical only if it is down: an instance has failed, and DNS has none left to answer with.
+    /// </summary>
     public static Severity OfService(StateCounts instances) =>
         instances switch
         {

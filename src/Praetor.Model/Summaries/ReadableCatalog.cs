@@ -24,7 +24,8 @@ public sealed class ReadableCatalog(
     private const int ValuesMax = 32;
     private const int OutputLengthMax = 512;
 
-    // The state hands out the same list until an instance in it changes, so a change costs one service and not the catalog.
+    // The state hands out the same list until an instance in it changes, so a change costs one service and not the
+    // catalog.
     private static readonly ConditionalWeakTable<IReadOnlyList<CheckServiceNode>, ServiceRow> Rows = [];
 
     public static string? FaultOf(CatalogSummaryRequest request) =>

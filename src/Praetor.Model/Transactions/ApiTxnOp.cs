@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Transactions;
 
-/// <summary>One operation as clients send it: it has exactly one of the members; an operation without any is skipped.</summary>
+/// <summary>
+/// One operation as clients send it: it has exactly one of the members; an operation without any is skipped.
+/// </summary>
 [JsonRecord(GoType = "api.TxnOp")]
 public sealed partial record ApiTxnOp
 {

@@ -1,9 +1,14 @@
 namespace Praetor.Model.Watches;
 
-/// <summary>What a watch reads: of the command <c>watch</c>, and of the <c>watches</c> in configuration files.</summary>
+/// <summary>
+/// What a watch reads: of the command <c>watch</c>, and of the <c>watches</c> in configuration files.
+/// </summary>
 public sealed record WatchQuery
 {
-    /// <summary>The kind: <c>key</c>, <c>keyprefix</c>, <c>services</c>, <c>nodes</c>, <c>service</c>, <c>checks</c>, <c>event</c> and so on.</summary>
+    /// <summary>
+    /// The kind: <c>key</c>, <c>keyprefix</c>, <c>services</c>, <c>nodes</c>, <c>service</c>, <c>checks</c>,
+    /// <c>event</c> and so on.
+    /// </summary>
     public required string Type { get; init; }
 
     /// <summary>The key, for the type <c>key</c>.</summary>

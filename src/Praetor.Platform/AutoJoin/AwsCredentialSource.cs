@@ -6,18 +6,21 @@ using Amazon.Util;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Finds credentials with the AWS SDK, in the order of AWS's own programs: keys in the environment, a web identity, a profile, the role of the
-/// container, the role of the machine. The SDK's default chain is not used: it keeps timers and file watchers until the process ends, and
-/// calls STS with the framework's trust in certificates.
+/// Finds credentials with the AWS SDK, in the order of AWS's own programs: keys in the environment, a web identity, a
+/// profile, the role of the container, the role of the machine. The SDK's default chain is not used: it keeps timers
+/// and file watchers until the process ends, and calls STS with the framework's trust in certificates.
 /// </summary>
-/// <param name="environment">Gives a variable, or null. The SDK reads those of containers and machines from the process.</param>
+/// <param name="environment">
+/// Gives a variable, or null. The SDK reads those of containers and machines from the process.
+/// </param>
 internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, string?> environment)
 {
     // As for other calls of a provider; the SDK gives up on an absent metadata service after about half of it.
     private static readonly TimeSpan SearchTimeMax = TimeSpan.FromSeconds(30);
 
-    // The SDK reads ~/.aws for its own settings. After a line that it refuses, such as `[default] # mine`, all its clients fail until the process
-    // ends, so it is then told to look elsewhere. Profiles are read by AwsProfiles. Every user of the SDK makes a source before a client.
+    // The SDK reads ~/.aws for its own settings. After a line that it refuses, such as `[default] # mine`, all its
+    // clients fail until the process ends, so it is then told to look elsewhere. Profiles are read by AwsProfiles.
+    // Every user of the SDK makes a source before a client.
     static AwsCredentialSource()
     {
         try
@@ -86,7 +89,9 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             : throw new AutoJoinException("the instance has no IAM role, or its metadata service does not respond");
     }
 
-    /// <summary>The SDK takes no handler for these services, so it would decide itself which certificate to trust.</summary>
+    /// <summary>
+    /// The SDK takes no handler for these services, so it would decide itself which certificate to trust.
+    /// </summary>
     private static void RefuseHttps(string? url)
     {
         if (url is not null && new Uri(url).Scheme != "http")
@@ -102,7 +107,9 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             ? new(Path.GetFullPath(file), Variable("AWS_ROLE_ARN"), Variable("AWS_ROLE_SESSION_NAME"))
             : null;
 
-    /// <summary>Null if the profile has only settings, such as a region, or if none is named and there is no default one.</summary>
+    /// <summary>
+    /// Null if the profile has only settings, such as a region, or if none is named and there is no default one.
+    /// </summary>
     private AWSCredentials? Profile()
     {
         // Without HOME, as in a service of root, the SDK would look in the working directory.
@@ -146,7 +153,10 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             ? null
             : new();
 
-    /// <summary>Takes the roles that a source names, so that the SDK needs no client of its own for them. The SDK has refused cycles.</summary>
+    /// <summary>
+    /// Takes the roles that a source names, so that the SDK needs no client of its own for them. The SDK has refused
+    /// cycles.
+    /// </summary>
     private async Task<AWSCredentials> ResolveAsync(AWSCredentials source, CancellationToken cancellationToken)
     {
         switch (source)

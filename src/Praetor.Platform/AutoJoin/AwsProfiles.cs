@@ -3,18 +3,23 @@ using Amazon.Runtime.CredentialManagement;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// The profiles of AWS's two shared files, read as the AWS command reads them: https://docs.aws.amazon.com/sdkref/latest/guide/file-format.html.
-/// The SDK's own reader refuses or skips profiles that the command takes, and the search would then go on to another identity.
+/// The profiles of AWS's two shared files, read as the AWS command reads them:
+/// https://docs.aws.amazon.com/sdkref/latest/guide/file-format.html. The SDK's own reader refuses or skips profiles
+/// that the command takes, and the search would then go on to another identity.
 /// </summary>
 internal sealed class AwsProfiles : ICredentialProfileSource
 {
-    // Added to the name of a profile that is the source of its own role, for its keys alone. No section has a bracket in its name.
+    // Added to the name of a profile that is the source of its own role, for its keys alone. No section has a bracket
+    // in its name.
     private const string OwnKeys = "]keys";
 
     private readonly Dictionary<(string Profile, string Key), string> _settings = [];
     private readonly HashSet<string> _names = new(StringComparer.Ordinal);
 
-    /// <summary>Reads both files; a setting among the credentials wins. A file that is missing or cannot be read has no profiles.</summary>
+    /// <summary>
+    /// Reads both files; a setting among the credentials wins. A file that is missing or cannot be read has no
+    /// profiles.
+    /// </summary>
     /// <exception cref="AutoJoinException">A line is no section, setting or comment.</exception>
     public AwsProfiles(string configFile, string credentialsFile)
     {
@@ -38,7 +43,9 @@ internal sealed class AwsProfiles : ICredentialProfileSource
         return _names.Contains(name);
     }
 
-    /// <summary>Only the settings of one way to credentials: the SDK knows a kind of profile by exactly those.</summary>
+    /// <summary>
+    /// Only the settings of one way to credentials: the SDK knows a kind of profile by exactly those.
+    /// </summary>
     private CredentialProfileOptions OptionsOf(string name, bool mayBeRole)
     {
         if (mayBeRole && Setting("role_arn") is { } role)

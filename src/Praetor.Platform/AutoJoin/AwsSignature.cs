@@ -4,8 +4,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Signs requests by AWS Signature Version 4, with the steps of the SDK's signer. Its shorter <c>AWSSigV4Signer</c> always adds the header
-/// <c>X-Amz-Content-SHA256</c>, which only S3 needs and which would become part of the bearer tokens of <c>login</c>.
+/// Signs requests by AWS Signature Version 4, with the steps of the SDK's signer. Its shorter <c>AWSSigV4Signer</c>
+/// always adds the header <c>X-Amz-Content-SHA256</c>, which only S3 needs and which would become part of the bearer
+/// tokens of <c>login</c>.
 /// </summary>
 /// <param name="credentials">The key.</param>
 /// <param name="region">The region of the service.</param>

@@ -4,7 +4,10 @@ using Amazon.SecurityToken;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Gets the temporary keys of a role from STS, with the SDK's client over our connections. Failures are the SDK's exceptions.</summary>
+/// <summary>
+/// Gets the temporary keys of a role from STS, with the SDK's client over our connections. Failures are the SDK's
+/// exceptions.
+/// </summary>
 /// <param name="network">Sends the requests, and decides which certificates are trusted.</param>
 /// <param name="region">The region whose STS is asked.</param>
 /// <param name="endpoint">The URL of STS; null for that of the region.</param>

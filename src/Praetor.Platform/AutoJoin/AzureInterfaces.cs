@@ -3,11 +3,14 @@ using System.Text.Json;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Network interfaces with a tag, <c>provider=azure tag_name=... tag_value=... subscription_id=...</c>, or those of a scale set,
-/// <c>resource_group=... vm_scale_set=...</c>. Without a client's secret, the identity of the machine is used.
+/// Network interfaces with a tag, <c>provider=azure tag_name=... tag_value=... subscription_id=...</c>, or those of a
+/// scale set, <c>resource_group=... vm_scale_set=...</c>. Without a client's secret, the identity of the machine is
+/// used.
 /// </summary>
 /// <param name="api">Sends the requests.</param>
-/// <param name="tokenOf">Gets a token for an entry and the address of an API, as <see cref="AzureTokens"/> does.</param>
+/// <param name="tokenOf">
+/// Gets a token for an entry and the address of an API, as <see cref="AzureTokens"/> does.
+/// </param>
 internal sealed class AzureInterfaces(CloudApi api, Func<JoinQuery, string, CancellationToken, Task<string>> tokenOf)
     : IJoinProvider
 {

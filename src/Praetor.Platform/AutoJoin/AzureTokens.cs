@@ -4,12 +4,17 @@ using Azure.Identity;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Gets access tokens from Microsoft Entra ID: for the client with a secret that an entry names, or else for the identity of the machine.</summary>
+/// <summary>
+/// Gets access tokens from Microsoft Entra ID: for the client with a secret that an entry names, or else for the
+/// identity of the machine.
+/// </summary>
 /// <param name="network">Sends the requests.</param>
 internal sealed class AzureTokens(HttpMessageInvoker network)
 {
     /// <summary>A token for the API at an address.</summary>
-    /// <exception cref="AutoJoinException">A parameter is missing or malformed, there is no answer, or it is a refusal.</exception>
+    /// <exception cref="AutoJoinException">
+    /// A parameter is missing or malformed, there is no answer, or it is a refusal.
+    /// </exception>
     public async Task<string> GetAsync(JoinQuery query, string api, CancellationToken cancellationToken)
     {
         using var responses = new BoundedResponses(network, CloudApi.ResponseBytesMax);

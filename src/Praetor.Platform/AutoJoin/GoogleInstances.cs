@@ -3,7 +3,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Running instances with a network tag: <c>provider=gce tag_value=... project_name=... zone_pattern=...</c>.</summary>
+/// <summary>
+/// Running instances with a network tag: <c>provider=gce tag_value=... project_name=... zone_pattern=...</c>.
+/// </summary>
 internal sealed class GoogleInstances(CloudApi api, GoogleTokens tokens) : IJoinProvider
 {
     private const string ZonePrefix = "zones/";

@@ -6,7 +6,9 @@ using System.Text.Json;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Access tokens for Google Cloud: of the service account in <c>credentials_file</c>, or of the machine's own.</summary>
+/// <summary>
+/// Access tokens for Google Cloud: of the service account in <c>credentials_file</c>, or of the machine's own.
+/// </summary>
 internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
 {
     // https://cloud.google.com/compute/docs/metadata/querying-metadata
@@ -49,7 +51,10 @@ internal sealed class GoogleTokens(CloudApi api, TimeProvider time)
         }
     }
 
-    /// <summary>The account proves itself with a signed text: https://developers.google.com/identity/protocols/oauth2/service-account.</summary>
+    /// <summary>
+    /// The account proves itself with a signed text:
+    /// https://developers.google.com/identity/protocols/oauth2/service-account.
+    /// </summary>
     private HttpRequestMessage OfAccount(JsonElement account)
     {
         var address = account.TextAt("token_uri");

@@ -7,6 +7,8 @@ public interface IJoinProvider
     /// <exception cref="AutoJoinException">The query is wrong, or the API refuses or does not answer.</exception>
     Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken);
 
-    /// <summary>Which feature of the query Praetor does not support; null if it supports all of them. It sends no request.</summary>
+    /// <summary>
+    /// Which feature of the query Praetor does not support; null if it supports all of them. It sends no request.
+    /// </summary>
     string? FaultOf(JoinQuery query) => null;
 }

@@ -1,8 +1,9 @@
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Finds the agents to join at a provider, for entries of <c>retry_join</c> such as <c>provider=aws tag_key=consul tag_value=server</c>. The
-/// parameters are those of Consul: https://developer.hashicorp.com/consul/docs/install/cloud-auto-join.
+/// Finds the agents to join at a provider, for entries of <c>retry_join</c> such as
+/// <c>provider=aws tag_key=consul tag_value=server</c>. The parameters are those of Consul:
+/// https://developer.hashicorp.com/consul/docs/install/cloud-auto-join.
 /// </summary>
 public sealed class JoinProviders
 {

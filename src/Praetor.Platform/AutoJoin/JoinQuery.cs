@@ -3,8 +3,8 @@ using System.Text;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// An entry of <c>retry_join</c> that names a provider: <c>provider=aws tag_key=consul tag_value="a b"</c>. In quotes, a backslash makes the next
-/// character a part of the value.
+/// An entry of <c>retry_join</c> that names a provider: <c>provider=aws tag_key=consul tag_value="a b"</c>. In quotes,
+/// a backslash makes the next character a part of the value.
 /// </summary>
 public sealed class JoinQuery
 {

@@ -2,7 +2,9 @@ using System.Text.Json;
 
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Reads members of answers that may be missing: nothing is known about a provider's answer until it is read.</summary>
+/// <summary>
+/// Reads members of answers that may be missing: nothing is known about a provider's answer until it is read.
+/// </summary>
 internal static class JsonAccess
 {
     /// <summary>The member at a path; an undefined element if there is none.</summary>

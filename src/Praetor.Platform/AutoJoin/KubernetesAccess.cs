@@ -17,7 +17,10 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
     // https://kubernetes.io/docs/tasks/run-application/access-api-from-pod/
     private const string AccountFolder = "/var/run/secrets/kubernetes.io/serviceaccount";
 
-    /// <summary>Reads the file that <c>kubeconfig</c> or the environment names, or else the account of the pod in which the agent runs.</summary>
+    /// <summary>
+    /// Reads the file that <c>kubeconfig</c> or the environment names, or else the account of the pod in which the
+    /// agent runs.
+    /// </summary>
     /// <exception cref="AutoJoinException">There is neither, or a file cannot be used.</exception>
     internal static KubernetesAccess Find(JoinQuery query, Func<string, string?> environment)
     {
@@ -62,7 +65,10 @@ internal sealed record KubernetesAccess(Uri Server, TlsClient Tls, string Token)
         return new KubernetesAccess(server, tls, File.ReadAllText(AccountFolder + "/token").Trim());
     }
 
-    /// <summary>The library only parses the file: its own configuration would decide which certificates are trusted, and run programs.</summary>
+    /// <summary>
+    /// The library only parses the file: its own configuration would decide which certificates are trusted, and run
+    /// programs.
+    /// </summary>
     private static KubernetesAccess OfFile(string file)
     {
         using var stream = new MemoryStream(File.ReadAllBytes(file));

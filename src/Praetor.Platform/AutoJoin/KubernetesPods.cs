@@ -5,8 +5,9 @@ using Praetor.Certificates.Connections;
 namespace Praetor.Platform.AutoJoin;
 
 /// <summary>
-/// Running pods: <c>provider=k8s label_selector="app=consul,component=server"</c>. Their annotation <c>consul.hashicorp.com/auto-join-port</c> may
-/// name a port of a container, by name or number; with <c>host_network=true</c> the address and port of the host are joined.
+/// Running pods: <c>provider=k8s label_selector="app=consul,component=server"</c>. Their annotation
+/// <c>consul.hashicorp.com/auto-join-port</c> may name a port of a container, by name or number; with
+/// <c>host_network=true</c> the address and port of the host are joined.
 /// </summary>
 /// <param name="environment">Tells where the API server is.</param>
 /// <param name="connect">Makes a client that trusts this server.</param>

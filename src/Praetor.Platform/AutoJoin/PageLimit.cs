@@ -1,6 +1,8 @@
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Counts the pages of an answer. A provider whose pages always name a next one would be asked forever.</summary>
+/// <summary>
+/// Counts the pages of an answer. A provider whose pages always name a next one would be asked forever.
+/// </summary>
 internal struct PageLimit
 {
     // Providers put 500 machines or more on a page.

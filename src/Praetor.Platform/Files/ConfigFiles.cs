@@ -5,7 +5,10 @@ namespace Praetor.Platform.Files;
 /// <summary>Configuration files on the machine's own disk.</summary>
 public sealed class ConfigFiles : IConfigFiles
 {
-    /// <summary>Most bytes in one file. Far above any configuration; a device or a log given by mistake is refused instead of read forever.</summary>
+    /// <summary>
+    /// Most bytes in one file. Far above any configuration; a device or a log given by mistake is refused instead of
+    /// read forever.
+    /// </summary>
     public const int SizeMax = 64 * 1024 * 1024;
 
     /// <inheritdoc/>

@@ -1,8 +1,8 @@
 namespace Praetor.Platform.Files;
 
 /// <summary>
-/// Finds changes of files and folders by looking at them now and then. Notices of the kernel (inotify) would miss folders that are replaced
-/// through a symbolic link, as Kubernetes does it, and files on network disks.
+/// Finds changes of files and folders by looking at them now and then. Notices of the kernel (inotify) would miss
+/// folders that are replaced through a symbolic link, as Kubernetes does it, and files on network disks.
 /// </summary>
 /// <param name="paths">Files, and folders whose files count, without those in folders below.</param>
 public sealed class FileChanges(IReadOnlyList<string> paths)
@@ -11,8 +11,8 @@ public sealed class FileChanges(IReadOnlyList<string> paths)
     private bool _isSettled = true;
 
     /// <summary>
-    /// Looks once. Several files are often replaced one after the other, so a change is reported when nothing more has changed since the
-    /// last look.
+    /// Looks once. Several files are often replaced one after the other, so a change is reported when nothing more has
+    /// changed since the last look.
     /// </summary>
     public bool HaveSettled()
     {

@@ -11,7 +11,10 @@ public static partial class FileLinks
     // PATH_MAX of Linux, which is above that of macOS.
     private const int PathBytesMax = 4096;
 
-    /// <summary>Gives a file a second name, which replaces a file of that name. Where the file system has no hard links, it is a copy.</summary>
+    /// <summary>
+    /// Gives a file a second name, which replaces a file of that name. Where the file system has no hard links, it is a
+    /// copy.
+    /// </summary>
     /// <exception cref="IOException">Neither can be made.</exception>
     public static void LinkOrCopy(string existing, string name)
     {
@@ -22,8 +25,12 @@ public static partial class FileLinks
         }
     }
 
-    /// <summary>The absolute path without symbolic links, <c>.</c> and <c>..</c>, as the kernel resolves them.</summary>
-    /// <exception cref="IOException">A part of the path does not exist, may not be searched, or is no UTF-8.</exception>
+    /// <summary>
+    /// The absolute path without symbolic links, <c>.</c> and <c>..</c>, as the kernel resolves them.
+    /// </summary>
+    /// <exception cref="IOException">
+    /// A part of the path does not exist, may not be searched, or is no UTF-8.
+    /// </exception>
     public static string Resolve(string path)
     {
         if (OperatingSystem.IsWindows())
@@ -47,7 +54,9 @@ public static partial class FileLinks
             : throw new IOException($"{path} resolves to a name that is not valid UTF-8");
     }
 
-    /// <summary>The resolved path of an open file, whatever links led to it. Null except on Linux, which alone tells it.</summary>
+    /// <summary>
+    /// The resolved path of an open file, whatever links led to it. Null except on Linux, which alone tells it.
+    /// </summary>
     /// <exception cref="IOException">/proc is not mounted.</exception>
     public static string? PathOf(SafeFileHandle file) =>
         OperatingSystem.IsLinux()

@@ -4,7 +4,9 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Praetor.Platform.Files;
 
-/// <summary>The numbers of the user and the group that own a file; null leaves one as it is. On Windows files have neither.</summary>
+/// <summary>
+/// The numbers of the user and the group that own a file; null leaves one as it is. On Windows files have neither.
+/// </summary>
 public readonly partial record struct FileOwner(uint? User, uint? Group)
 {
     // To chown, -1 means that the user or group stays.
@@ -18,8 +20,8 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
     /// <summary>The present owner of a file, with links followed; nulls if there is no such file.</summary>
     public static FileOwner Of(string path)
     {
-        // The structure of stat(2) differs between systems and processors. That of .NET's own wrapper is the same everywhere: it
-        // begins with flags, mode, user and group, and has less than half of this size.
+        // The structure of stat(2) differs between systems and processors. That of .NET's own wrapper is the same
+        // everywhere: it begins with flags, mode, user and group, and has less than half of this size.
         var status = new uint[64];
         return !OperatingSystem.IsWindows() && Status(path, status) == 0
             ? new FileOwner(status[2], status[3])
@@ -45,7 +47,9 @@ public readonly partial record struct FileOwner(uint? User, uint? Group)
         }
     }
 
-    /// <summary>Reads the system's own table, as Consul does: names that only a directory service knows need their number.</summary>
+    /// <summary>
+    /// Reads the system's own table, as Consul does: names that only a directory service knows need their number.
+    /// </summary>
     private static uint? NumberOf(string name, string table, string kind)
     {
         if (name.Length == 0)

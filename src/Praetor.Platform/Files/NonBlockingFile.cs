@@ -3,7 +3,10 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Praetor.Platform.Files;
 
-/// <summary>Opens a path at which another user may put a named pipe or a device. .NET would wait in open(2) or read(2), where nothing cancels it.</summary>
+/// <summary>
+/// Opens a path at which another user may put a named pipe or a device. .NET would wait in open(2) or read(2), where
+/// nothing cancels it.
+/// </summary>
 public static partial class NonBlockingFile
 {
     private const int NoEntry = 2;
@@ -17,8 +20,8 @@ public static partial class NonBlockingFile
     private static readonly int Appending = 0x1 | (OperatingSystem.IsMacOS() ? 0x8 : 0x400);
 
     /// <summary>
-    /// Opens a file to which other processes may append too; .NET's <see cref="FileMode.Append"/> would overwrite their bytes. A missing file is
-    /// created, for its owner and its group to read.
+    /// Opens a file to which other processes may append too; .NET's <see cref="FileMode.Append"/> would overwrite their
+    /// bytes. A missing file is created, for its owner and its group to read.
     /// </summary>
     /// <inheritdoc cref="OpenRead"/>
     public static FileStream OpenAppend(string path)
@@ -44,8 +47,13 @@ public static partial class NonBlockingFile
         return new FileStream(HandleOf(Path.GetFullPath(path), Flags | Appending), FileAccess.Write, bufferSize: 0);
     }
 
-    /// <summary>Opens a file without a buffer. A device that has positions, such as /dev/null, is opened too; a read that would wait fails.</summary>
-    /// <exception cref="IOException">It is a pipe or a terminal, or is missing (<see cref="FileNotFoundException"/>).</exception>
+    /// <summary>
+    /// Opens a file without a buffer. A device that has positions, such as /dev/null, is opened too; a read that would
+    /// wait fails.
+    /// </summary>
+    /// <exception cref="IOException">
+    /// It is a pipe or a terminal, or is missing (<see cref="FileNotFoundException"/>).
+    /// </exception>
     /// <exception cref="UnauthorizedAccessException">It may not be read, or is a folder.</exception>
     /// <exception cref="ArgumentException">The path is empty or has a NUL.</exception>
     public static FileStream OpenRead(string path)

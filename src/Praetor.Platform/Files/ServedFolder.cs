@@ -1,6 +1,8 @@
 namespace Praetor.Platform.Files;
 
-/// <summary>A folder whose files everybody may read by HTTP. No path leads out of it, also not through a symbolic link.</summary>
+/// <summary>
+/// A folder whose files everybody may read by HTTP. No path leads out of it, also not through a symbolic link.
+/// </summary>
 /// <param name="root">The folder.</param>
 public sealed class ServedFolder(string root)
 {

@@ -1,6 +1,8 @@
 namespace Praetor.Platform.Files;
 
-/// <summary>Decides who may connect to a Unix socket, which the system takes from the owner and mode of its file.</summary>
+/// <summary>
+/// Decides who may connect to a Unix socket, which the system takes from the owner and mode of its file.
+/// </summary>
 public static class SocketFile
 {
     private const UnixFileMode ModeMax = (UnixFileMode)0xfff;

@@ -5,8 +5,8 @@ using Praetor.Foundation.Ids;
 namespace Praetor.Platform.Ids;
 
 /// <summary>
-/// The kernel's secure randomness, by getrandom(2). The framework's generator takes it from there too, but loads OpenSSL for it, which is
-/// 4 MiB of memory that an agent without TLS does not need.
+/// The kernel's secure randomness, by getrandom(2). The framework's generator takes it from there too, but loads
+/// OpenSSL for it, which is 4 MiB of memory that an agent without TLS does not need.
 /// </summary>
 public sealed partial class SystemEntropy : IEntropy
 {

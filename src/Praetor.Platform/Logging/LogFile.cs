@@ -5,8 +5,9 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Platform.Logging;
 
 /// <summary>
-/// A log file that is replaced when it is too large or too old. The current file always has the configured name; a replaced one gets
-/// the time into its name, in nanoseconds: <c>consul-1693400777323096000.log</c>. A pipe or a device is never replaced. Not thread-safe.
+/// A log file that is replaced when it is too large or too old. The current file always has the configured name; a
+/// replaced one gets the time into its name, in nanoseconds: <c>consul-1693400777323096000.log</c>. A pipe or a device
+/// is never replaced. Not thread-safe.
 /// </summary>
 public sealed class LogFile : IDisposable
 {
@@ -52,7 +53,9 @@ public sealed class LogFile : IDisposable
     }
 
     /// <summary>Appends text to the current file, as UTF-8.</summary>
-    /// <exception cref="IOException">The disk is full or fails, or the file cannot be replaced. The next write tries again.</exception>
+    /// <exception cref="IOException">
+    /// The disk is full or fails, or the file cannot be replaced. The next write tries again.
+    /// </exception>
     public void Write(string text)
     {
         try
@@ -122,8 +125,9 @@ public sealed class LogFile : IDisposable
 
     private void SeekToEndOfCurrent()
     {
-        // Another program may have deleted, renamed or truncated the file. .NET does not tell a file's inode, so size and time identify
-        // the file. Opening it for each write would be simpler, but would lose the log when the process has no descriptor left.
+        // Another program may have deleted, renamed or truncated the file. .NET does not tell a file's inode, so size
+        // and time identify the file. Opening it for each write would be simpler, but would lose the log when the
+        // process has no descriptor left.
         var named = new FileInfo(_current);
         named = named.LinkTarget is null ? named : named.ResolveLinkTarget(returnFinalTarget: true) as FileInfo;
         if (

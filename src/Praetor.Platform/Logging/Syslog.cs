@@ -15,8 +15,8 @@ public enum SyslogSeverity
 }
 
 /// <summary>
-/// Sends messages to the machine's syslog daemon through its socket, in the format that all of them read (RFC 3164). It never waits: what the
-/// daemon has no room for is lost. Not thread-safe.
+/// Sends messages to the machine's syslog daemon through its socket, in the format that all of them read (RFC 3164). It
+/// never waits: what the daemon has no room for is lost. Not thread-safe.
 /// </summary>
 /// <param name="facility">The number of the facility, see <see cref="Foundation.Logging.SyslogFacility"/>.</param>
 /// <param name="time">The clock of the messages.</param>
@@ -34,7 +34,9 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
     public string Tag { get; init; } = "consul";
 
     /// <summary>Sends one line to the local syslog daemon.</summary>
-    /// <exception cref="SocketException">The daemon does not run or has no room. The next message tries again.</exception>
+    /// <exception cref="SocketException">
+    /// The daemon does not run or has no room. The next message tries again.
+    /// </exception>
     public void Send(SyslogSeverity severity, string line)
     {
         var now = time.GetLocalNow();

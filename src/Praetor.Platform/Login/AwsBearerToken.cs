@@ -8,7 +8,9 @@ using Praetor.Platform.Network;
 
 namespace Praetor.Platform.Login;
 
-/// <summary>Makes the bearer token for an auth method of the type <c>aws-iam</c>, in the form of <see cref="AwsLoginFormat"/>.</summary>
+/// <summary>
+/// Makes the bearer token for an auth method of the type <c>aws-iam</c>, in the form of <see cref="AwsLoginFormat"/>.
+/// </summary>
 public static class AwsBearerToken
 {
     private const string CallerQuery = "Action=GetCallerIdentity&Version=2011-06-15";
@@ -71,7 +73,9 @@ public static class AwsBearerToken
         return await new AwsCredentialSource(tokens, Environment.GetEnvironmentVariable).FindAsync(cancellationToken);
     }
 
-    /// <summary>The global endpoint unless one is named, because servers use that one unless the auth method names another.</summary>
+    /// <summary>
+    /// The global endpoint unless one is named, because servers use that one unless the auth method names another.
+    /// </summary>
     private static (Uri Endpoint, string Region) StsOf(AwsLoginOptions options)
     {
         if (options.StsEndpoint.Length == 0)

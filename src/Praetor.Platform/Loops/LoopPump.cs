@@ -5,7 +5,9 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Platform.Loops;
 
-/// <summary>A SynchronizationContext that runs continuations on one thread, and a timer's callback between them.</summary>
+/// <summary>
+/// A SynchronizationContext that runs continuations on one thread, and a timer's callback between them.
+/// </summary>
 [SuppressMessage(
     "Design",
     "CA1001",
@@ -13,7 +15,8 @@ namespace Praetor.Platform.Loops;
 )]
 internal sealed class LoopPump : SynchronizationContext
 {
-    // Set outside the lock. After Monitor.Pulse the woken thread often preempts the caller, and then waits for the lock that it holds.
+    // Set outside the lock. After Monitor.Pulse the woken thread often preempts the caller, and then waits for the lock
+    // that it holds.
     private readonly AutoResetEvent _hasWork = new(initialState: false);
 
     // Of the loop's thread.
@@ -92,7 +95,9 @@ internal sealed class LoopPump : SynchronizationContext
         private long _setAt;
         private TimeSpan? _delay;
 
-        /// <summary>Null if it is not set. Rounded up: a thread that wakes too early finds nothing to do, and wakes again.</summary>
+        /// <summary>
+        /// Null if it is not set. Rounded up: a thread that wakes too early finds nothing to do, and wakes again.
+        /// </summary>
         public int? MillisecondsLeft =>
             _delay - Stopwatch.GetElapsedTime(_setAt) is { } left
                 ? (int)Math.Clamp(Math.Ceiling(left.TotalMilliseconds), 0, int.MaxValue)

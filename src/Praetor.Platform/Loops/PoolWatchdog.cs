@@ -1,8 +1,9 @@
 namespace Praetor.Platform.Loops;
 
 /// <summary>
-/// Adds threads to the thread pool when long calls occupy all of them. .NET itself waits for seconds while the processors are busy,
-/// and no other call is answered meanwhile. More threads from the start would make short calls slower.
+/// Adds threads to the thread pool when long calls occupy all of them. .NET itself waits for seconds while the
+/// processors are busy, and no other call is answered meanwhile. More threads from the start would make short calls
+/// slower.
 /// </summary>
 public static class PoolWatchdog
 {
@@ -20,7 +21,9 @@ public static class PoolWatchdog
     public static Task RunAsync(CancellationToken stopping) =>
         new DedicatedThreads().RunAsync("pool-watchdog", WatchAsync, stopping);
 
-    /// <summary>How many threads are added after an interval, and for how many intervals there has been no stall.</summary>
+    /// <summary>
+    /// How many threads are added after an interval, and for how many intervals there has been no stall.
+    /// </summary>
     internal static (int Added, long Quiet) Next((int Added, long Quiet) before, bool isStalled, int processors) =>
         isStalled
             ? (Math.Min(before.Added + (ThreadsAdded * processors), ThreadsMax * processors), 0)

@@ -1,10 +1,14 @@
 namespace Praetor.Platform.Loops;
 
-/// <summary>The system's clock with timers that wake the process once, and never early. Callbacks run on the thread pool. From any thread.</summary>
+/// <summary>
+/// The system's clock with timers that wake the process once, and never early. Callbacks run on the thread pool. From
+/// any thread.
+/// </summary>
 /// <remarks>
-/// For the server, whose loops set a timer every few seconds. The timers of .NET follow a clock with ticks of some milliseconds, so they
-/// fire early and are set again; and they wake the thread pool for timers that were changed, and to sort their lists. That was more than half
-/// of the timer wake-ups of an idle server. Unlike those, these timers do not carry the execution context.
+/// For the server, whose loops set a timer every few seconds. The timers of .NET follow a clock with ticks of some
+/// milliseconds, so they fire early and are set again; and they wake the thread pool for timers that were changed, and
+/// to sort their lists. That was more than half of the timer wake-ups of an idle server. Unlike those, these timers do
+/// not carry the execution context.
 /// </remarks>
 public sealed class PreciseClock : TimeProvider
 {
@@ -127,7 +131,9 @@ public sealed class PreciseClock : TimeProvider
             }
         }
 
-        /// <summary>Also waits for callbacks that are running, so that the caller can dispose of what they use.</summary>
+        /// <summary>
+        /// Also waits for callbacks that are running, so that the caller can dispose of what they use.
+        /// </summary>
         public ValueTask DisposeAsync()
         {
             Dispose();

@@ -2,13 +2,18 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>Records how long collections stopped the process. .NET has only their sum, so that those between two readings get their mean.</summary>
+/// <summary>
+/// Records how long collections stopped the process. .NET has only their sum, so that those between two readings get
+/// their mean.
+/// </summary>
 internal sealed class CollectorPauses(Histogram<double> pauses, Func<TimeSpan, double> inUnit)
 {
     private int _collections;
     private TimeSpan _paused;
 
-    /// <summary>Records the new pauses, and returns how many collections there were since the start. One caller at a time.</summary>
+    /// <summary>
+    /// Records the new pauses, and returns how many collections there were since the start. One caller at a time.
+    /// </summary>
     public long Read()
     {
         var (collections, paused) = (GC.CollectionCount(0), GC.GetTotalPauseDuration());

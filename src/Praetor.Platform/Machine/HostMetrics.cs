@@ -2,7 +2,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>Measures the machine: processors, memory and the disk with the agent's data (<c>telemetry.enable_host_metrics</c>).</summary>
+/// <summary>
+/// Measures the machine: processors, memory and the disk with the agent's data (<c>telemetry.enable_host_metrics</c>).
+/// </summary>
 public sealed class HostMetrics : IDisposable
 {
     // The order of the times in /proc/stat: see proc(5).
@@ -38,7 +40,8 @@ public sealed class HostMetrics : IDisposable
 
     private void AddKernelGauges()
     {
-        // The first of them reads the times, for the others too: gauges are read in the order in which they were created.
+        // The first of them reads the times, for the others too: gauges are read in the order in which they were
+        // created.
         Add(
             "host.cpu.total",
             "Percent of CPU time spent neither idle nor waiting for I/O",

@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Praetor.Platform.Machine;
 
-/// <summary>Reads the files of <c>/proc</c> and <c>/etc</c> that describe the machine. What is missing is empty or zero.</summary>
+/// <summary>
+/// Reads the files of <c>/proc</c> and <c>/etc</c> that describe the machine. What is missing is empty or zero.
+/// </summary>
 internal static class KernelFile
 {
     /// <summary>The whole text without space around it; empty if it cannot be read.</summary>

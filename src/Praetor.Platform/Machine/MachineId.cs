@@ -18,8 +18,8 @@ public static class MachineId
     public static string Find() => Read(Product) ?? Read(System) ?? Read(Boot) ?? "";
 
     /// <summary>
-    /// A node's ID for a machine. The machine's ID is hashed, as Consul does, because those of one manufacturer or cloud may differ in a
-    /// few bits only.
+    /// A node's ID for a machine. The machine's ID is hashed, as Consul does, because those of one manufacturer or
+    /// cloud may differ in a few bits only.
     /// </summary>
     /// <param name="machineId">What <see cref="Find"/> returned.</param>
     public static string ToNodeId(string machineId) =>

@@ -5,8 +5,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// What operators want to know of the machine when an agent has a problem: memory, processors, system and disk. The names are those
-/// of the Go library gopsutil, since the tools that read this know them.
+/// What operators want to know of the machine when an agent has a problem: memory, processors, system and disk. The
+/// names are those of the Go library gopsutil, since the tools that read this know them.
 /// </summary>
 public static class MachineReport
 {

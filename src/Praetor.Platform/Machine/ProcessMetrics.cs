@@ -6,8 +6,8 @@ using Praetor.Platform.Processes;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// The metrics that Prometheus' library for Go adds to every program, for the dashboards that show them: of the process, and of the runtime
-/// where .NET has the same number. What .NET does not have is no number.
+/// The metrics that Prometheus' library for Go adds to every program, for the dashboards that show them: of the
+/// process, and of the runtime where .NET has the same number. What .NET does not have is no number.
 /// </summary>
 public sealed class ProcessMetrics : IDisposable
 {

@@ -3,8 +3,8 @@ using System.Diagnostics.Metrics;
 namespace Praetor.Platform.Machine;
 
 /// <summary>
-/// Measures the memory, the garbage collector and the threads of this process, under the names that Consul has for those of Go. Numbers that
-/// .NET does not have, such as how many objects there are, are left out.
+/// Measures the memory, the garbage collector and the threads of this process, under the names that Consul has for
+/// those of Go. Numbers that .NET does not have, such as how many objects there are, are left out.
 /// </summary>
 public sealed class RuntimeMetrics : IDisposable
 {

@@ -12,7 +12,9 @@ internal static partial class InterfaceFlags
     /// <summary>IFF_POINTOPOINT of Linux and macOS.</summary>
     public const int PointToPoint = 0x10;
 
-    /// <summary>The flags by getifaddrs(3). Windows has none, so there they follow from the type of the interface.</summary>
+    /// <summary>
+    /// The flags by getifaddrs(3). Windows has none, so there they follow from the type of the interface.
+    /// </summary>
     /// <exception cref="NetworkInformationException">The system refuses to list the interfaces.</exception>
     public static Func<NetworkInterface, int> Read()
     {

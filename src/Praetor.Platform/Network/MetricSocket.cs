@@ -5,8 +5,8 @@ using System.Net.Sockets;
 namespace Praetor.Platform.Network;
 
 /// <summary>
-/// A socket to a server of metrics. It connects when there is something to send, and again after each failure, so that the server may start later
-/// or move to another address. One caller at a time.
+/// A socket to a server of metrics. It connects when there is something to send, and again after each failure, so that
+/// the server may start later or move to another address. One caller at a time.
 /// </summary>
 /// <param name="address">Host and port, or <c>unix://</c> and a path.</param>
 /// <param name="usesTcp">Whether it sends a stream and not packets; not for a path.</param>
@@ -98,8 +98,8 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
     public void Dispose() => _socket?.Dispose();
 
     /// <summary>
-    /// IPv4 first: packets are sent to the first address, whether a server is there or not, and for <c>localhost</c> most servers of metrics are
-    /// at 127.0.0.1 alone.
+    /// IPv4 first: packets are sent to the first address, whether a server is there or not, and for <c>localhost</c>
+    /// most servers of metrics are at 127.0.0.1 alone.
     /// </summary>
     private static async ValueTask<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
         IPAddress.TryParse(host, out var literal)

@@ -87,8 +87,8 @@ public sealed class SocketTransport : ITransport
 
     /// <inheritdoc/>
     /// <remarks>
-    /// Blocks the thread. An asynchronous receive would register the socket with the runtime, which then wakes three threads for each packet
-    /// that arrives and for each that is sent.
+    /// Blocks the thread. An asynchronous receive would register the socket with the runtime, which then wakes three
+    /// threads for each packet that arrives and for each that is sent.
     /// </remarks>
     public async ValueTask<ReceivedPacket> ReceiveAsync(Memory<byte> buffer, CancellationToken cancellationToken)
     {
@@ -111,7 +111,8 @@ public sealed class SocketTransport : ITransport
                             or SocketError.WouldBlock
                 )
             {
-                // An ICMP error for a packet that we sent, or a packet that is larger than the buffer or has a wrong checksum.
+                // An ICMP error for a packet that we sent, or a packet that is larger than the buffer or has a wrong
+                // checksum.
             }
             catch (SocketException)
             {

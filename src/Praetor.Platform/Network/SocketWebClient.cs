@@ -6,7 +6,10 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>Sends each request on a connection of its own: logins and signatures are rare, and nothing stays in memory between them.</summary>
+/// <summary>
+/// Sends each request on a connection of its own: logins and signatures are rare, and nothing stays in memory between
+/// them.
+/// </summary>
 /// <param name="time">Measures the time limit.</param>
 public sealed class SocketWebClient(TimeProvider time) : IWebClient
 {

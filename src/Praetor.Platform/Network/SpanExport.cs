@@ -9,8 +9,8 @@ using Praetor.Foundation.Diagnostics;
 namespace Praetor.Platform.Network;
 
 /// <summary>
-/// Records <see cref="Spans"/> and sends them to a collector with OpenTelemetry's SDK, which has a thread for it, until disposed.
-/// A request that fails is not repeated. One instance in a process.
+/// Records <see cref="Spans"/> and sends them to a collector with OpenTelemetry's SDK, which has a thread for it, until
+/// disposed. A request that fails is not repeated. One instance in a process.
 /// </summary>
 public sealed class SpanExport : IDisposable
 {
@@ -20,7 +20,8 @@ public sealed class SpanExport : IDisposable
     // Traces are looked at while one debugs.
     private const int IntervalMilliseconds = 1000;
 
-    // Enough to send the last spans to a collector that works. The SDK would delay the agent's stop by five seconds for one that does not.
+    // Enough to send the last spans to a collector that works. The SDK would delay the agent's stop by five seconds for
+    // one that does not.
     private const int StopMillisecondsMax = 250;
 
     private readonly Meter _meter;
@@ -32,7 +33,9 @@ public sealed class SpanExport : IDisposable
     /// <param name="resource">What the spans are of: attributes by name.</param>
     /// <param name="meters">Where dropped spans are counted.</param>
     /// <param name="failed">Gets the reason of each request that fails, on the SDK's thread.</param>
-    /// <exception cref="NotSupportedException">A variable <c>OTEL_DOTNET_...</c> asks for what the SDK cannot do.</exception>
+    /// <exception cref="NotSupportedException">
+    /// A variable <c>OTEL_DOTNET_...</c> asks for what the SDK cannot do.
+    /// </exception>
     public SpanExport(
         Uri address,
         IReadOnlyDictionary<string, string> resource,
@@ -108,7 +111,9 @@ public sealed class SpanExport : IDisposable
         return drops;
     }
 
-    /// <summary>The SDK reports a failed request only to an event source, which the agent's log does not read.</summary>
+    /// <summary>
+    /// The SDK reports a failed request only to an event source, which the agent's log does not read.
+    /// </summary>
     private sealed class ReportingHandler(Action<string> failed) : DelegatingHandler(TlsClient.Default.Handler())
     {
         protected override HttpResponseMessage Send(HttpRequestMessage request, CancellationToken cancellationToken)

@@ -4,7 +4,9 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Network;
 
-/// <summary>The operating system's resolver, which asks again over TCP where an answer is too long for a packet.</summary>
+/// <summary>
+/// The operating system's resolver, which asks again over TCP where an answer is too long for a packet.
+/// </summary>
 public sealed class SystemResolver : INameResolver
 {
     /// <inheritdoc/>

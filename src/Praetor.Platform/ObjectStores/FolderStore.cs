@@ -7,8 +7,9 @@ namespace Praetor.Platform.ObjectStores;
 
 /// <summary>Keeps backups in a folder of this machine, which only their owner can read.</summary>
 /// <remarks>
-/// A call to the file system cannot be cancelled, and on a network mount it can block forever. So each operation runs on its own thread, and
-/// the caller abandons an operation that hangs. The next operation waits for the abandoned one, so that such threads do not add up.
+/// A call to the file system cannot be cancelled, and on a network mount it can block forever. So each operation runs
+/// on its own thread, and the caller abandons an operation that hangs. The next operation waits for the abandoned one,
+/// so that such threads do not add up.
 /// </remarks>
 internal sealed class FolderStore(string folder) : IBackupStore
 {
@@ -20,7 +21,10 @@ internal sealed class FolderStore(string folder) : IBackupStore
     // Completes when the thread of the last operation is done. It never fails.
     private Task _lastOperation = Task.CompletedTask;
 
-    /// <summary>The timeout for listing, opening and deleting. The transfer of a file's content may take as long as the caller allows.</summary>
+    /// <summary>
+    /// The timeout for listing, opening and deleting. The transfer of a file's content may take as long as the caller
+    /// allows.
+    /// </summary>
     internal TimeSpan ResponseTimeMax { get; init; } = TimeSpan.FromSeconds(30);
 
     public Task<IReadOnlyList<StoredFile>> ListAsync(CancellationToken cancellationToken) =>
@@ -106,14 +110,18 @@ internal sealed class FolderStore(string folder) : IBackupStore
         }
     }
 
-    /// <summary>In one step: another user who may write the folder could otherwise put a file of theirs in its place.</summary>
+    /// <summary>
+    /// In one step: another user who may write the folder could otherwise put a file of theirs in its place.
+    /// </summary>
     private FileStream CreatePrivately(string name)
     {
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
         return new FileStream(Path.Combine(folder, name), options.WithMode(FileModes.Private));
     }
 
-    /// <summary>Runs an operation on its own thread, and gives every failure of the file system the type that the seam promises.</summary>
+    /// <summary>
+    /// Runs an operation on its own thread, and gives every failure of the file system the type that the seam promises.
+    /// </summary>
     /// <param name="work">Calls its first argument when it has opened a file, which ends the timeout.</param>
     /// <param name="cancellationToken">Abandons the operation.</param>
     private async Task<T> WithFilesAsync<T>(

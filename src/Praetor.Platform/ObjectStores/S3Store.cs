@@ -12,7 +12,8 @@ using Praetor.Platform.AutoJoin;
 namespace Praetor.Platform.ObjectStores;
 
 /// <summary>
-/// Keeps backups in a bucket of S3 or of a compatible store, with the AWS SDK over our connections. Each operation has a client of its own:
+/// Keeps backups in a bucket of S3 or of a compatible store, with the AWS SDK over our connections. Each operation has
+/// a client of its own:
 /// an hour passes between two backups, in which temporary credentials end.
 /// </summary>
 internal sealed class S3Store(BackupPlace place) : IBackupStore
@@ -130,7 +131,9 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         }
     }
 
-    /// <summary>The SDK has no common type for its failures, and a store can answer anything: none of it may end a server.</summary>
+    /// <summary>
+    /// The SDK has no common type for its failures, and a store can answer anything: none of it may end a server.
+    /// </summary>
     private static bool IsOfSdk(Exception failure) =>
         failure is not (IOException or SnapshotArchiveException or InvariantException);
 
@@ -154,7 +157,8 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
             ForcePathStyle = place.ForcesPathStyle,
             HttpClientFactory = new Connections(handler),
             MaxErrorRetry = 2,
-            // Many compatible stores refuse the SDK's checksums. The signature covers each part, and the backup is read back.
+            // Many compatible stores refuse the SDK's checksums. The signature covers each part, and the backup is read
+            // back.
             RequestChecksumCalculation = RequestChecksumCalculation.WHEN_REQUIRED,
             ResponseChecksumValidation = ResponseChecksumValidation.WHEN_REQUIRED,
         };

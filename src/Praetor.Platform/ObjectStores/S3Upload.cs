@@ -6,8 +6,9 @@ using Praetor.Foundation.Backups;
 namespace Praetor.Platform.ObjectStores;
 
 /// <summary>
-/// Streams one object of unknown length to S3, a part at a time: https://docs.aws.amazon.com/AmazonS3/latest/userguide/mpuoverview.html.
-/// The object appears only when the last part is stored. Failures are the SDK's exceptions, or the writer's.
+/// Streams one object of unknown length to S3, a part at a time:
+/// https://docs.aws.amazon.com/AmazonS3/latest/userguide/mpuoverview.html. The object appears only when the last part
+/// is stored. Failures are the SDK's exceptions, or the writer's.
 /// </summary>
 internal sealed class S3Upload(IAmazonS3 s3, BackupPlace place, string key)
 {
@@ -57,7 +58,9 @@ internal sealed class S3Upload(IAmazonS3 s3, BackupPlace place, string key)
         }
     }
 
-    /// <summary>A failure of the writer reaches the reader through the pipe, and one of the reader cancels the writer.</summary>
+    /// <summary>
+    /// A failure of the writer reaches the reader through the pipe, and one of the reader cancels the writer.
+    /// </summary>
     private async Task<List<PartETag>> SendAllAsync(
         string upload,
         Func<Stream, CancellationToken, Task> write,

@@ -3,8 +3,9 @@ using System.Runtime.InteropServices;
 namespace Praetor.Platform.Processes;
 
 /// <summary>
-/// How many file descriptors this process may have. Shells and systemd start processes with a soft limit of 1,024, for the sake
-/// of programs that use select(2), and leave it to the others to raise it up to the hard limit. Go programs do so at start.
+/// How many file descriptors this process may have. Shells and systemd start processes with a soft limit of 1,024, for
+/// the sake of programs that use select(2), and leave it to the others to raise it up to the hard limit. Go programs do
+/// so at start.
 /// </summary>
 public static partial class OpenFileLimit
 {
@@ -18,8 +19,8 @@ public static partial class OpenFileLimit
             : null;
 
     /// <summary>
-    /// Raises the soft limit to the hard one. Called once, by the agent and the renderer of templates, before it opens anything. Where the system refuses,
-    /// the soft limit stays, and <see cref="Current"/> says so.
+    /// Raises the soft limit to the hard one. Called once, by the agent and the renderer of templates, before it opens
+    /// anything. Where the system refuses, the soft limit stays, and <see cref="Current"/> says so.
     /// </summary>
     public static void Raise()
     {

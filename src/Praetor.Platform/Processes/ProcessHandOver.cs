@@ -6,9 +6,10 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Processes;
 
 /// <summary>
-/// Runs another program in the place of this one, with a file of secrets that other users cannot read. On Unix the program replaces this process,
-/// so it gets the signals and gives the exit code; the file has no name and is inherited. Windows cannot do either: there the program is a child,
-/// and the file is in the user's temporary folder until the child ends.
+/// Runs another program in the place of this one, with a file of secrets that other users cannot read. On Unix the
+/// program replaces this process, so it gets the signals and gives the exit code; the file has no name and is
+/// inherited. Windows cannot do either: there the program is a child, and the file is in the user's temporary folder
+/// until the child ends.
 /// </summary>
 public static partial class ProcessHandOver
 {
@@ -63,7 +64,8 @@ public static partial class ProcessHandOver
             File.WriteAllBytes(path, content);
             var command = commandOf(path);
 
-            // The console sends Ctrl-C to the child too. This process stays, to delete the file and to pass the exit code on.
+            // The console sends Ctrl-C to the child too. This process stays, to delete the file and to pass the exit
+            // code on.
             using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, static it => it.Cancel = true);
             using var child = Process.Start(command[0], command.Skip(1));
             child.WaitForExit();

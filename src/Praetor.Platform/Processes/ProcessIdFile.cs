@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Praetor.Platform.Processes;
 
-/// <summary>The file in which an operator's scripts find the agent's process. It exists until the agent has ended.</summary>
+/// <summary>
+/// The file in which an operator's scripts find the agent's process. It exists until the agent has ended.
+/// </summary>
 public sealed class ProcessIdFile : IDisposable
 {
     private readonly string _path;

@@ -13,28 +13,33 @@ public static partial class ProcessTree
     private const int ResumeOnLinux = 18;
     private const int SuspendOnLinux = 19;
 
-    // For all processes of a tree together. A process stops as soon as it is scheduled, unless it waits for a disk or a network file system.
+    // For all processes of a tree together. A process stops as soon as it is scheduled, unless it waits for a disk or a
+    // network file system.
     private static readonly TimeSpan SuspendingMax = TimeSpan.FromSeconds(1);
 
     // Only a parent can wait for the end of a process; the others are polled.
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     /// <summary>
-    /// Asks a process and its descendants to end: a shell does not forward SIGTERM to the command that it runs. Does nothing on Windows, where no
-    /// such request exists.
+    /// Asks a process and its descendants to end: a shell does not forward SIGTERM to the command that it runs. Does
+    /// nothing on Windows, where no such request exists.
     /// </summary>
-    /// <param name="id">The process. It must not have been waited for, or the number may be that of another one.</param>
+    /// <param name="id">
+    /// The process. It must not have been waited for, or the number may be that of another one.
+    /// </param>
     public static void RequestEnd(int id) => SignalSuspended(id, Terminate);
 
     /// <summary>
-    /// Asks a process and its descendants to end, and waits for all of them: a shell ends at once, while the command that it runs may need
-    /// time or ignore the request. Those that are left after the timeout are killed.
+    /// Asks a process and its descendants to end, and waits for all of them: a shell ends at once, while the command
+    /// that it runs may need time or ignore the request. Those that are left after the timeout are killed.
     /// </summary>
     public static Task EndAsync(Process process, TimeSpan timeout) =>
         EndAsync(process, timeout, Terminate, withDescendants: true);
 
     /// <summary>The same with a signal of the caller's choice.</summary>
-    /// <param name="withDescendants">Whether they get the signal and are waited for. After the timeout they are killed in any case.</param>
+    /// <param name="withDescendants">
+    /// Whether they get the signal and are waited for. After the timeout they are killed in any case.
+    /// </param>
     public static async Task EndAsync(Process process, TimeSpan timeout, int signal, bool withDescendants)
     {
         var running = withDescendants ? SignalSuspended(process.Id, signal) : Signal([process.Id], signal);
@@ -54,13 +59,16 @@ public static partial class ProcessTree
         await process.WaitForExitAsync(CancellationToken.None);
     }
 
-    /// <summary>Sends a signal, by its number, to a process that has not been waited for. Does nothing on Windows.</summary>
+    /// <summary>
+    /// Sends a signal, by its number, to a process that has not been waited for. Does nothing on Windows.
+    /// </summary>
     public static void Signal(int id, int signal, bool withDescendants) =>
         Signal(withDescendants ? TreeOf(id) : [id], signal);
 
     /// <summary>
-    /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its children were listed,
-    /// and that command would get no signal. A process group would need none of this, but .NET cannot start one.
+    /// Signals a tree while it is suspended, and gives its processes. A running shell could start a command after its
+    /// children were listed, and that command would get no signal. A process group would need none of this, but .NET
+    /// cannot start one.
     /// </summary>
     private static List<int> SignalSuspended(int root, int signal)
     {
@@ -104,7 +112,8 @@ public static partial class ProcessTree
     // Read before a signal: the children of a process that has ended are no longer known as its own.
     private static List<int> TreeOf(int id) => [id, .. ChildrenOf(id).SelectMany(TreeOf)];
 
-    // Each thread lists the children that it has started. Linux only; elsewhere there are no such files, and just the process itself is asked.
+    // Each thread lists the children that it has started. Linux only; elsewhere there are no such files, and just the
+    // process itself is asked.
     private static List<int> ChildrenOf(int id) =>
         [
             .. KernelFile
@@ -117,7 +126,8 @@ public static partial class ProcessTree
 
     private static bool HasEnded(int id) => StateOf(id) == 'Z';
 
-    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet; a missing process counts as one.
+    // The state follows the name, which is in parentheses. A zombie (Z) has ended and was not waited for yet; a missing
+    // process counts as one.
     private static char StateOf(int id) =>
         KernelFile.Text($"/proc/{id}/stat").Split(')')[^1] is [' ', var state, ..] ? state : 'Z';
 

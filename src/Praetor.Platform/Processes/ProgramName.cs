@@ -2,7 +2,9 @@ using Praetor.Platform.Machine;
 
 namespace Praetor.Platform.Processes;
 
-/// <summary>The name under which this process was started, which is that of the link if it was started through one.</summary>
+/// <summary>
+/// The name under which this process was started, which is that of the link if it was started through one.
+/// </summary>
 public static class ProgramName
 {
     /// <summary>The name, without folder and extension.</summary>

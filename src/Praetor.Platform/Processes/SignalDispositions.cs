@@ -11,8 +11,9 @@ public static partial class SignalDispositions
     private const nint Default = 0;
 
     /// <summary>
-    /// Undoes what the parent process ignored: a shell ignores SIGINT for background jobs, and nohup ignores SIGHUP. .NET leaves
-    /// an ignored signal ignored even where a handler is registered, so this runs before the first registration.
+    /// Undoes what the parent process ignored: a shell ignores SIGINT for background jobs, and nohup ignores SIGHUP.
+    /// .NET leaves an ignored signal ignored even where a handler is registered, so this runs before the first
+    /// registration.
     /// </summary>
     public static void RestoreDefaults()
     {
@@ -21,8 +22,8 @@ public static partial class SignalDispositions
             _ = Signal(Hangup, Default);
             _ = Signal(Interrupt, Default);
 
-            // .NET ignores SIGPIPE, and commands would inherit that: a loop that writes into "head" would never end. A handler is not
-            // inherited. It must be native code without an effect.
+            // .NET ignores SIGPIPE, and commands would inherit that: a loop that writes into "head" would never end. A
+            // handler is not inherited. It must be native code without an effect.
             _ = Signal(BrokenPipe, NativeLibrary.GetExport(NativeLibrary.GetMainProgramHandle(), "getpid"));
         }
     }

@@ -4,7 +4,9 @@ using Microsoft.Extensions.Hosting.WindowsServices;
 
 namespace Praetor.Platform.Processes;
 
-/// <summary>Reports the state of this process to the service control manager of Windows, and takes its request to stop.</summary>
+/// <summary>
+/// Reports the state of this process to the service control manager of Windows, and takes its request to stop.
+/// </summary>
 [SupportedOSPlatform("windows")]
 public sealed class WindowsService : ServiceBase
 {
@@ -21,7 +23,9 @@ public sealed class WindowsService : ServiceBase
     // Windows ignores the name of a service that has a process of its own.
     private WindowsService() => (ServiceName, CanShutdown, AutoLog) = ("Consul", true, false);
 
-    /// <summary>Runs a program: as a service if the service control manager started this process, and directly otherwise.</summary>
+    /// <summary>
+    /// Runs a program: as a service if the service control manager started this process, and directly otherwise.
+    /// </summary>
     /// <param name="program">Returns the exit code.</param>
     /// <param name="stop">Asks the program to end; called at most once.</param>
     public static Task<int> RunAsync(Func<Task<int>> program, Action stop) =>
@@ -44,7 +48,8 @@ public sealed class WindowsService : ServiceBase
 
     private async Task<int> ServeAsync(Func<Task<int>> program, Action stop)
     {
-        // Run returns when the service has stopped, or if the service control manager cannot be reached. It disposes of the service.
+        // Run returns when the service has stopped, or if the service control manager cannot be reached. It disposes of
+        // the service.
         var dispatching = Task.Factory.StartNew(
             () => Run(this),
             CancellationToken.None,
@@ -67,7 +72,8 @@ public sealed class WindowsService : ServiceBase
         var exitCode = await running;
         _ended.Set();
 
-        // A server that stops without leaving has exit code 1. Reported as a failure, it would be restarted by the recovery actions.
+        // A server that stops without leaving has exit code 1. Reported as a failure, it would be restarted by the
+        // recovery actions.
         if (!isStopRequested)
         {
             ExitCode = exitCode == 0 ? 0 : ProcessAborted;

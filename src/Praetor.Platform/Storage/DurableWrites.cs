@@ -4,8 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// Makes files and folders durable with the call that each system has for it. On Linux that is fdatasync for a file, which spares the write
-/// of its times. On macOS it is F_FULLFSYNC, because fsync leaves the data in the drive's cache. On Windows it is FlushFileBuffers.
+/// Makes files and folders durable with the call that each system has for it. On Linux that is fdatasync for a file,
+/// which spares the write of its times. On macOS it is F_FULLFSYNC, because fsync leaves the data in the drive's cache.
+/// On Windows it is FlushFileBuffers.
 /// </summary>
 public static partial class DurableWrites
 {
@@ -50,7 +51,10 @@ public static partial class DurableWrites
         Flush(handle, "fsync", Sync);
     }
 
-    /// <summary>Only Linux has a call for it. Its result is ignored: the sync that follows writes what is left, and reports failures.</summary>
+    /// <summary>
+    /// Only Linux has a call for it. Its result is ignored: the sync that follows writes what is left, and reports
+    /// failures.
+    /// </summary>
     internal static void StartWriteBack(SafeFileHandle handle)
     {
         if (OperatingSystem.IsLinux())
@@ -103,7 +107,8 @@ public static partial class DurableWrites
         nint template
     );
 
-    // fcntl and open get their fixed arguments only: macOS on arm64 passes the variable ones in a way that .NET does not.
+    // fcntl and open get their fixed arguments only: macOS on arm64 passes the variable ones in a way that .NET does
+    // not.
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static partial int Control(SafeFileHandle handle, int command);
 

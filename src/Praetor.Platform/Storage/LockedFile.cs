@@ -4,8 +4,9 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// Opens a file with an exclusive lock, which the kernel drops with the process: a sharing mode on Windows, and flock(2) elsewhere. The executable
-/// turns off the flock that .NET takes for every file (Praetor.csproj), so <see cref="FileShare.None"/> alone would lock nothing there.
+/// Opens a file with an exclusive lock, which the kernel drops with the process: a sharing mode on Windows, and
+/// flock(2) elsewhere. The executable turns off the flock that .NET takes for every file (Praetor.csproj), so
+/// <see cref="FileShare.None"/> alone would lock nothing there.
 /// </summary>
 internal static partial class LockedFile
 {

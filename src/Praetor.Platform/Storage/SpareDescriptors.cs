@@ -3,7 +3,8 @@ using Microsoft.Win32.SafeHandles;
 namespace Praetor.Platform.Storage;
 
 /// <summary>
-/// File descriptors held back for the disk. Where the process has no more, one of them is given up and the call is made again:
+/// File descriptors held back for the disk. Where the process has no more, one of them is given up and the call is made
+/// again:
 /// a burst of connections must not keep the Raft log from opening its next segment, which would end the process.
 /// </summary>
 internal sealed class SpareDescriptors

@@ -5,9 +5,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// Owns the agent's certificates. Everything that speaks TLS takes the current ones for each handshake, so that connections made after a
-/// reload use the new ones, and open connections stay. Files that cannot be used change nothing. The log says when a certificate is near
-/// its end, or past it.
+/// Owns the agent's certificates. Everything that speaks TLS takes the current ones for each handshake, so that
+/// connections made after a reload use the new ones, and open connections stay. Files that cannot be used change
+/// nothing. The log says when a certificate is near its end, or past it.
 /// </summary>
 public sealed partial class AgentCertificates(
     TlsProfiles profiles,
@@ -15,7 +15,8 @@ public sealed partial class AgentCertificates(
     ILogger<AgentCertificates> logger
 )
 {
-    // Reading the few files takes microseconds. A watch by inotify would miss folders that are replaced through a symbolic link.
+    // Reading the few files takes microseconds. A watch by inotify would miss folders that are replaced through a
+    // symbolic link.
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
 
     // Only a reload of the configuration can name files, and it loads them itself.
@@ -38,13 +39,17 @@ public sealed partial class AgentCertificates(
     public TlsProfiles Current => Volatile.Read(ref _current);
 
     /// <summary>Reads the files of a new configuration, for <see cref="Use"/>. From any thread.</summary>
-    /// <exception cref="TlsFileException">They cannot be used, or a certificate that is not valid now would replace one that is.</exception>
+    /// <exception cref="TlsFileException">
+    /// They cannot be used, or a certificate that is not valid now would replace one that is.
+    /// </exception>
     public TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings));
 
     /// <summary>Replaces the certificates in use. From any thread.</summary>
     public void Use(TlsProfiles next) => Volatile.Write(ref _current, next);
 
-    /// <summary>Loads the files again when they have changed, and warns of certificates that expire, until stopping.</summary>
+    /// <summary>
+    /// Loads the files again when they have changed, and warns of certificates that expire, until stopping.
+    /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -56,8 +61,9 @@ public sealed partial class AgentCertificates(
     }
 
     /// <summary>
-    /// One round of <see cref="RunAsync"/>. A certificate and its key are replaced one after the other, so changed files are loaded when
-    /// they are the same in two rounds. Refused files are tried in every round, since a certificate may become valid later.
+    /// One round of <see cref="RunAsync"/>. A certificate and its key are replaced one after the other, so changed
+    /// files are loaded when they are the same in two rounds. Refused files are tried in every round, since a
+    /// certificate may become valid later.
     /// </summary>
     internal void CheckFiles()
     {
@@ -77,7 +83,10 @@ public sealed partial class AgentCertificates(
         }
     }
 
-    /// <summary>Logs what is wrong with the certificates in use: at once when it begins, and what concerns their validity again each hour.</summary>
+    /// <summary>
+    /// Logs what is wrong with the certificates in use: at once when it begins, and what concerns their validity again
+    /// each hour.
+    /// </summary>
     internal void Report()
     {
         var (current, now) = (Current, time.GetUtcNow());

@@ -5,8 +5,9 @@ using Praetor.Certificates.Trust;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// What the mesh's authority adds to the certificates of an agent's files, with <c>auto_encrypt</c> or <c>auto_config</c>: in a client agent its
-/// own certificate, and in a server the roots of the clients' certificates. It stays when the files are reloaded. From any thread.
+/// What the mesh's authority adds to the certificates of an agent's files, with <c>auto_encrypt</c> or
+/// <c>auto_config</c>: in a client agent its own certificate, and in a server the roots of the clients' certificates.
+/// It stays when the files are reloaded. From any thread.
 /// </summary>
 public sealed class MeshTls
 {
@@ -25,10 +26,14 @@ public sealed class MeshTls
     public void Use(string certificatePem, string keyPem, bool verifiesServerName) =>
         _own = new OwnLeaf(OwnCertificate.FromPem(certificatePem, keyPem), verifiesServerName);
 
-    /// <summary>Accepts clients of the server port under the roots that a function gives, in PEM. It is asked in each handshake.</summary>
+    /// <summary>
+    /// Accepts clients of the server port under the roots that a function gives, in PEM. It is asked in each handshake.
+    /// </summary>
     public void TrustClientsOf(Func<string> roots) => _roots = roots;
 
-    /// <summary>The authorities of client agents at this moment; null for none. They never vouch for a server.</summary>
+    /// <summary>
+    /// The authorities of client agents at this moment; null for none. They never vouch for a server.
+    /// </summary>
     internal CertificateTrust? ClientTrust()
     {
         var (pem, parsed) = (_roots?.Invoke() ?? "", _parsed);

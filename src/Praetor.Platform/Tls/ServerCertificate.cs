@@ -12,8 +12,9 @@ using Praetor.Platform.Storage;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// Issues and renews the certificate of a server that has the key of its authority. It needs no other server, so a cluster whose certificates have
-/// all expired still starts. Certificate and key are one file, which is replaced at once; <see cref="AgentCertificates"/> then loads it.
+/// Issues and renews the certificate of a server that has the key of its authority. It needs no other server, so a
+/// cluster whose certificates have all expired still starts. Certificate and key are one file, which is replaced at
+/// once; <see cref="AgentCertificates"/> then loads it.
 /// </summary>
 /// <param name="files">Names the authority and the file to write.</param>
 /// <param name="caKey">The key of the first authority, in PEM.</param>
@@ -45,7 +46,9 @@ public sealed partial class ServerCertificate(
         }
     }
 
-    /// <summary>Writes a new certificate if the present one is missing, would be refused, or ends soon. A failure is logged.</summary>
+    /// <summary>
+    /// Writes a new certificate if the present one is missing, would be refused, or ends soon. A failure is logged.
+    /// </summary>
     public async Task RenewIfDueAsync()
     {
         try

@@ -6,8 +6,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.Platform.Tls;
 
 /// <summary>
-/// The content of all files that a configuration names, read at one time: a certificate and its key are of the same moment, and two
-/// readings are compared to find out whether anything has changed. Files behind a symbolic link that is switched (Kubernetes secrets) are found too.
+/// The content of all files that a configuration names, read at one time: a certificate and its key are of the same
+/// moment, and two readings are compared to find out whether anything has changed. Files behind a symbolic link that is
+/// switched (Kubernetes secrets) are found too.
 /// </summary>
 internal sealed class TlsFiles
 {

@@ -9,7 +9,10 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
 
-/// <summary>The loaded certificates and the rules for the TLS connections of one protocol. Immutable but for its <see cref="MeshTls"/>; from any thread.</summary>
+/// <summary>
+/// The loaded certificates and the rules for the TLS connections of one protocol. Immutable but for its
+/// <see cref="MeshTls"/>; from any thread.
+/// </summary>
 public sealed class TlsProfile
 {
     private static readonly TlsCipherSuite[] NewestSuites =
@@ -24,7 +27,9 @@ public sealed class TlsProfile
     private readonly List<string> _skipped = [];
     private OwnCertificate? _ofFile;
 
-    /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
+    /// <exception cref="TlsFileException">
+    /// A file is missing or wrong, or one is needed that is not configured.
+    /// </exception>
     internal TlsProfile(TlsProtocolSettings settings, TlsFiles files, MeshTls mesh)
     {
         if (FaultOf(settings) is { } fault)
@@ -54,13 +59,20 @@ public sealed class TlsProfile
     /// <summary>The authorities that peers' certificates must be signed by; null if none are configured.</summary>
     public CertificateTrust? CACertificates { get; }
 
-    /// <summary>The first certificate to expire between the agent's own and its authority; null without certificates.</summary>
+    /// <summary>
+    /// The first certificate to expire between the agent's own and its authority; null without certificates.
+    /// </summary>
     public ChainExpiry? Expiry { get; }
 
-    /// <summary>The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.</summary>
+    /// <summary>
+    /// The damaged certificates in the files of the authorities, each with file and reason. They are not trusted.
+    /// </summary>
     internal IReadOnlyList<string> Skipped => _skipped;
 
-    /// <summary>Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh's authority, and so is no server.</summary>
+    /// <summary>
+    /// Whether the client of a connection from <c>AcceptAsync</c> is trusted only by the mesh's authority, and so is no
+    /// server.
+    /// </summary>
     public static bool IsOfMesh(SslStream connection) => connection is not AcceptedStream { IsOfMesh: false };
 
     /// <summary>The same rules with a certificate in the place of that of a file.</summary>
@@ -71,18 +83,26 @@ public sealed class TlsProfile
         return other;
     }
 
-    /// <summary>Does the server's side of a handshake on the server port or the gRPC port, where <see cref="MeshTls"/> may vouch for a client too.</summary>
+    /// <summary>
+    /// Does the server's side of a handshake on the server port or the gRPC port, where <see cref="MeshTls"/> may vouch
+    /// for a client too.
+    /// </summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocols">What the client may choose by ALPN; a client that asks for none is accepted too.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
-    /// <exception cref="IOException">The handshake failed, or the client has no trusted certificate although it must.</exception>
+    /// <exception cref="IOException">
+    /// The handshake failed, or the client has no trusted certificate although it must.
+    /// </exception>
     public ValueTask<SslStream> AcceptAsync(
         Stream connection,
         IReadOnlyList<SslApplicationProtocol> protocols,
         CancellationToken cancellationToken
     ) => AcceptAsync(connection, protocols, Settings.VerifiesIncoming, cancellationToken);
 
-    /// <summary>The same, but the client must have a trusted certificate whatever the rules say. Needs <see cref="CACertificates"/>.</summary>
+    /// <summary>
+    /// The same, but the client must have a trusted certificate whatever the rules say. Needs
+    /// <see cref="CACertificates"/>.
+    /// </summary>
     public ValueTask<SslStream> AcceptVerifiedAsync(
         Stream connection,
         IReadOnlyList<SslApplicationProtocol> protocols,
@@ -116,7 +136,9 @@ public sealed class TlsProfile
         return tls;
     }
 
-    /// <summary>Does the server's side of a handshake in which the name that the client asks for (SNI) decides.</summary>
+    /// <summary>
+    /// Does the server's side of a handshake in which the name that the client asks for (SNI) decides.
+    /// </summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="protocol">What the client may choose by ALPN.</param>
     /// <param name="choose">Gives the certificate to show for a name, and whether the client must show one.</param>
@@ -145,7 +167,9 @@ public sealed class TlsProfile
         return tls;
     }
 
-    /// <summary>Does the server's side of a handshake with a client whose certificate is not asked for, whatever the rules say.</summary>
+    /// <summary>
+    /// Does the server's side of a handshake with a client whose certificate is not asked for, whatever the rules say.
+    /// </summary>
     /// <param name="connection">Owned by the result, and closed if the handshake fails.</param>
     /// <param name="cancellationToken">Ends the handshake.</param>
     /// <exception cref="IOException">The handshake failed.</exception>
@@ -174,7 +198,10 @@ public sealed class TlsProfile
         return ConnectAsync(connection, client.Options(serverName), cancellationToken);
     }
 
-    /// <summary>The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say. Needs <see cref="CACertificates"/>.</summary>
+    /// <summary>
+    /// The same with a protocol for ALPN, and the server's certificate and name are verified whatever the rules say.
+    /// Needs <see cref="CACertificates"/>.
+    /// </summary>
     public async ValueTask<SslStream> ConnectVerifiedAsync(
         Stream connection,
         string serverName,
@@ -256,7 +283,10 @@ public sealed class TlsProfile
         }
     }
 
-    /// <summary>Which files are missing for what is to be verified, in Consul's words. No setting that verifies runs without authorities.</summary>
+    /// <summary>
+    /// Which files are missing for what is to be verified, in Consul's words. No setting that verifies runs without
+    /// authorities.
+    /// </summary>
     private static string? FaultOf(TlsProtocolSettings settings) =>
         settings switch
         {

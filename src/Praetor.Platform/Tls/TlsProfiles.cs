@@ -2,7 +2,9 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Platform.Tls;
 
-/// <summary>All certificates of the agent, loaded from their files at one time. Immutable; replaced as a whole.</summary>
+/// <summary>
+/// All certificates of the agent, loaded from their files at one time. Immutable; replaced as a whole.
+/// </summary>
 public sealed class TlsProfiles
 {
     private TlsProfiles(TlsSettings settings, TlsFiles files, MeshTls mesh)
@@ -32,7 +34,9 @@ public sealed class TlsProfiles
     internal string Fingerprint { get; }
 
     /// <summary>Reads the certificates and keys that the settings name.</summary>
-    /// <exception cref="TlsFileException">A file is missing or wrong, or one is needed that is not configured.</exception>
+    /// <exception cref="TlsFileException">
+    /// A file is missing or wrong, or one is needed that is not configured.
+    /// </exception>
     public static TlsProfiles Load(TlsSettings settings) => Load(settings, TlsFiles.Read(settings), new MeshTls());
 
     internal static TlsProfiles Load(TlsSettings settings, TlsFiles files, MeshTls mesh) => new(settings, files, mesh);

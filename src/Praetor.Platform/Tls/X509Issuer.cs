@@ -125,7 +125,8 @@ public sealed class X509Issuer : ICertificateIssuer
         );
         var serial = new byte[sizeof(ulong)];
         BinaryPrimitives.WriteUInt64BigEndian(serial, terms.Serial);
-        // Not the overload that takes the issuer's certificate: it refuses a key of another type, and a leaf that outlives its issuer.
+        // Not the overload that takes the issuer's certificate: it refuses a key of another type, and a leaf that
+        // outlives its issuer.
         using var signed = request.Create(
             issuer?.SubjectName ?? request.SubjectName,
             key.Generator,

@@ -15,7 +15,10 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
 {
     private readonly DockerClient _client = DockerTransport.ClientOf(host);
 
-    /// <summary>Runs a command, and adds its standard output and standard error to the buffer in the order in which they were written.</summary>
+    /// <summary>
+    /// Runs a command, and adds its standard output and standard error to the buffer in the order in which they were
+    /// written.
+    /// </summary>
     /// <returns>The exit code.</returns>
     /// <exception cref="IOException">The engine refuses, in its own words, or its answer is damaged.</exception>
     /// <exception cref="HttpRequestException">The engine cannot be reached, or its answer is too long.</exception>
@@ -70,7 +73,8 @@ internal sealed class DockerEngine(DockerHost host) : IDisposable
         catch (IOException reset)
             when (reset.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionReset })
         {
-            // Engines end the output so now and then. A command that still runs has no exit code, and fails the check by that.
+            // Engines end the output so now and then. A command that still runs has no exit code, and fails the check
+            // by that.
         }
     }
 

@@ -7,8 +7,8 @@ namespace Praetor.Probes.Docker;
 
 /// <summary>Runs a command in a container; the exit code decides as for a command of this machine.</summary>
 /// <remarks>
-/// The engine cannot end a command that it runs in a container. After the timeout the check is critical, and the command
-/// goes on.
+/// The engine cannot end a command that it runs in a container. After the timeout the check is critical, and the
+/// command goes on.
 /// </remarks>
 /// <param name="time">The clock for the timeout.</param>
 /// <param name="host">Where the engine listens, as in <c>DOCKER_HOST</c>.</param>

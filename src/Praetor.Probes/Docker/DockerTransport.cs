@@ -8,15 +8,18 @@ namespace Praetor.Probes.Docker;
 
 /// <summary>Connects Docker.DotNet's client to a container engine.</summary>
 /// <remarks>
-/// The library's own transports read answers of any length. The one on .NET's HTTP client also waits for a command's output on a thread of
-/// the pool, and no timeout ends that wait.
+/// The library's own transports read answers of any length. The one on .NET's HTTP client also waits for a command's
+/// output on a thread of the pool, and no timeout ends that wait.
 /// </remarks>
 internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
 {
-    // Answers are some hundred bytes; only the output of a command is longer, and that is not read as a whole. A longer answer fails.
+    // Answers are some hundred bytes; only the output of a command is longer, and that is not read as a whole. A longer
+    // answer fails.
     private const int ResponseLengthMax = 65_536;
 
-    /// <summary>A client without a timeout of its own. It asks for no version of the API, so the engine uses its newest.</summary>
+    /// <summary>
+    /// A client without a timeout of its own. It asks for no version of the API, so the engine uses its newest.
+    /// </summary>
     public static DockerClient ClientOf(DockerHost host) =>
         new DockerClientBuilder<DockerHost>(new DockerTransport(), host)
             .WithEndpoint(host.Url)
@@ -35,7 +38,10 @@ internal sealed class DockerTransport : IDockerHandlerFactory<DockerHost>
     public async Task<WriteClosableStream> HijackStreamAsync(HttpContent content) =>
         new CommandStream(await content.ReadAsStreamAsync());
 
-    /// <summary>Reads each answer before the library does, except the output of a command, for which the library asks with an upgrade.</summary>
+    /// <summary>
+    /// Reads each answer before the library does, except the output of a command, for which the library asks with an
+    /// upgrade.
+    /// </summary>
     private sealed class BoundedResponses(HttpMessageHandler inner) : DelegatingHandler(inner)
     {
         protected override async Task<HttpResponseMessage> SendAsync(

@@ -3,11 +3,13 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Probes.OSServices;
 
-/// <summary>The scripts of System V's init, and of those that took its place: each tells the status of its service.</summary>
+/// <summary>
+/// The scripts of System V's init, and of those that took its place: each tells the status of its service.
+/// </summary>
 /// <param name="folder">Where they are.</param>
 /// <remarks>
-/// https://refspecs.linuxfoundation.org/LSB_5.0.0/LSB-Core-generic/LSB-Core-generic/iniscrptact.html: exit code 0 means that the
-/// service runs.
+/// https://refspecs.linuxfoundation.org/LSB_5.0.0/LSB-Core-generic/LSB-Core-generic/iniscrptact.html: exit code 0 means
+/// that the service runs.
 /// </remarks>
 internal sealed class InitScripts(string folder) : InitSystem
 {

@@ -7,7 +7,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Probes.OSServices;
 
-/// <summary>Asks the service control manager of Windows whether a service runs. Needs no rights of an administrator.</summary>
+/// <summary>
+/// Asks the service control manager of Windows whether a service runs. Needs no rights of an administrator.
+/// </summary>
 [SupportedOSPlatform("windows")]
 internal sealed class WindowsServiceProbe : ICheckProbe
 {

@@ -10,8 +10,9 @@ namespace Praetor.Proxy.Authorization;
 
 /// <summary>Envoy's RBAC rules, the form in which intentions arrive. From any thread.</summary>
 /// <remarks>
-/// The rules are evaluated in two stages. All that depends on the caller is decided once for each SPIFFE ID, and leaves a condition on requests, which for
-/// most callers is a constant. So the number of intentions adds to the cost of neither a connection nor a request.
+/// The rules are evaluated in two stages. All that depends on the caller is decided once for each SPIFFE ID, and leaves
+/// a condition on requests, which for most callers is a constant. So the number of intentions adds to the cost of
+/// neither a connection nor a request.
 /// </remarks>
 internal sealed class AccessRules
 {

@@ -5,7 +5,10 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Authorization;
 
-/// <summary>Envoy's filter <c>jwt_authn</c>. As Consul configures it, it refuses nothing and only finds the claims that the intentions then ask for.</summary>
+/// <summary>
+/// Envoy's filter <c>jwt_authn</c>. As Consul configures it, it refuses nothing and only finds the claims that the
+/// intentions then ask for.
+/// </summary>
 internal sealed class JwtFilter : IRequestFilter
 {
     private readonly Dictionary<string, JwtVerifier> _verifiers;

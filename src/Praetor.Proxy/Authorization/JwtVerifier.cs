@@ -7,7 +7,9 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Authorization;
 
-/// <summary>Verifies the JWT of one provider in requests, and gives its claims to the intentions. From any thread.</summary>
+/// <summary>
+/// Verifies the JWT of one provider in requests, and gives its claims to the intentions. From any thread.
+/// </summary>
 internal sealed class JwtVerifier
 {
     private readonly JwtProvider _provider;
@@ -51,7 +53,9 @@ internal sealed class JwtVerifier
         }
     }
 
-    /// <summary>The field in which the application gets the claims; empty for none. A client's own is always removed.</summary>
+    /// <summary>
+    /// The field in which the application gets the claims; empty for none. A client's own is always removed.
+    /// </summary>
     public string PayloadHeader => _provider.ForwardPayloadHeader;
 
     /// <summary>Null if the request has a valid token, whose claims it then has; otherwise why not.</summary>

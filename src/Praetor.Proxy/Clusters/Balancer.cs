@@ -26,7 +26,8 @@ internal sealed class Balancer
         var (divisor, total) = (members.Aggregate(0L, static (all, it) => CommonDivisor(all, it.Weight)), 0L);
         _ends = [.. members.Select(it => total += it.Weight / divisor)];
 
-        // A stride without a common divisor visits each position once in a round. Near the golden ratio, it spreads the turns of a heavy host evenly.
+        // A stride without a common divisor visits each position once in a round. Near the golden ratio, it spreads the
+        // turns of a heavy host evenly.
         for (_stride = (long)Math.Ceiling(total * 0.618); CommonDivisor(_stride, total) != 1; )
         {
             _stride++;

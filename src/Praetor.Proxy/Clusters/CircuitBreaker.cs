@@ -4,7 +4,10 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>Limits what is open at a cluster, with Envoy's defaults. A lease that is acquired is disposed when its traffic ends. From any thread.</summary>
+/// <summary>
+/// Limits what is open at a cluster, with Envoy's defaults. A lease that is acquired is disposed when its traffic ends.
+/// From any thread.
+/// </summary>
 // The limiters have no timer and no handle, and traffic uses them after their cluster has been replaced.
 #pragma warning disable CA1001
 internal sealed class CircuitBreaker
@@ -30,7 +33,9 @@ internal sealed class CircuitBreaker
 
     public RateLimitLease AdmitRetry() => _retries.AttemptAcquire();
 
-    /// <summary>A request of HTTP/1.1 needs a connection for itself, and waits for one if there is room to wait.</summary>
+    /// <summary>
+    /// A request of HTTP/1.1 needs a connection for itself, and waits for one if there is room to wait.
+    /// </summary>
     public ValueTask<RateLimitLease> AwaitConnectionAsync(CancellationToken cancellationToken) =>
         _connections.AcquireAsync(1, cancellationToken);
 

@@ -1,6 +1,9 @@
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>The name of a cluster, and what people call it. Consul's are <c>[hash~][subset.]service.namespace.datacenter.internal.trust-domain</c>.</summary>
+/// <summary>
+/// The name of a cluster, and what people call it. Consul's are
+/// <c>[hash~][subset.]service.namespace.datacenter.internal.trust-domain</c>.
+/// </summary>
 internal sealed class ClusterName
 {
     public ClusterName(string name)

@@ -5,8 +5,8 @@ using Envoy.Config.Cluster.V3;
 namespace Praetor.Proxy.Clusters;
 
 /// <summary>
-/// Consistent hashing (Karger and others, 1997): each host has points on a ring in proportion to its weight, and a key belongs to the next point.
-/// The points depend only on addresses and weights, so all proxies choose alike. Immutable.
+/// Consistent hashing (Karger and others, 1997): each host has points on a ring in proportion to its weight, and a key
+/// belongs to the next point. The points depend only on addresses and weights, so all proxies choose alike. Immutable.
 /// </summary>
 internal sealed class HashRing
 {

@@ -3,7 +3,10 @@ using System.Runtime.CompilerServices;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>One address of a cluster, with what the proxy has seen of it. It outlives changes of the other addresses, and of its own weight and health.</summary>
+/// <summary>
+/// One address of a cluster, with what the proxy has seen of it. It outlives changes of the other addresses, and of its
+/// own weight and health.
+/// </summary>
 internal sealed class Host(UpstreamCluster cluster, EndPoint address)
 {
     private static readonly StrongBox<long> Count = new();
@@ -18,8 +21,8 @@ internal sealed class Host(UpstreamCluster cluster, EndPoint address)
     public string Name { get; } = address is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{address}";
 
     /// <summary>
-    /// The beginning of the URLs of its requests, by which the HTTP client keeps its connections apart. No other host has it, so a connection that was
-    /// verified for one cluster never serves another at the same address.
+    /// The beginning of the URLs of its requests, by which the HTTP client keeps its connections apart. No other host
+    /// has it, so a connection that was verified for one cluster never serves another at the same address.
     /// </summary>
     public string Origin { get; } = $"http://host-{Interlocked.Increment(ref Count.Value)}";
 

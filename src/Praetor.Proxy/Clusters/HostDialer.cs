@@ -27,7 +27,9 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
 
     public UpstreamTls? Tls => tls;
 
-    /// <summary>Connects and does the handshake, both within the cluster's connect timeout. A host name is resolved each time.</summary>
+    /// <summary>
+    /// Connects and does the handshake, both within the cluster's connect timeout. A host name is resolved each time.
+    /// </summary>
     /// <exception cref="DialException">One of them failed.</exception>
     public async Task<Connection> DialAsync(EndPoint address, CancellationToken cancellationToken)
     {

@@ -2,11 +2,13 @@ using Envoy.Config.Cluster.V3;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>The hosts of a cluster by priority, as their health and the ejections stand at one time. Immutable.</summary>
+/// <summary>
+/// The hosts of a cluster by priority, as their health and the ejections stand at one time. Immutable.
+/// </summary>
 /// <remarks>
-/// Envoy's rules: 1. the health of a level is its healthy share times the overprovisioning factor, at most 100; 2. each level takes as much of the traffic as
-/// its health allows, and leaves the rest to the next; 3. if all levels together are below 100, one whose healthy share is below the panic
-/// threshold uses its unhealthy hosts too.
+/// Envoy's rules: 1. the health of a level is its healthy share times the overprovisioning factor, at most 100; 2. each
+/// level takes as much of the traffic as its health allows, and leaves the rest to the next; 3. if all levels together
+/// are below 100, one whose healthy share is below the panic threshold uses its unhealthy hosts too.
 /// </remarks>
 internal sealed class HostLevels
 {
@@ -58,7 +60,10 @@ internal sealed class HostLevels
     /// <summary>When the first ejected host returns.</summary>
     public TimeSpan ValidUntil { get; }
 
-    /// <summary>The item whose share of the traffic has the hash or a random number, by rule 2; the first if none is healthy; null if there is none.</summary>
+    /// <summary>
+    /// The item whose share of the traffic has the hash or a random number, by rule 2; the first if none is healthy;
+    /// null if there is none.
+    /// </summary>
     public static T? Spill<T>(ReadOnlySpan<T> items, Func<T, int> healthOf, ulong? hash, Random random)
         where T : class
     {

@@ -3,7 +3,10 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>The recent failures of one host. Its cluster's lock guards it; a success reads and resets <see cref="Failures"/> without.</summary>
+/// <summary>
+/// The recent failures of one host. Its cluster's lock guards it; a success reads and resets <see cref="Failures"/>
+/// without.
+/// </summary>
 internal sealed class OutlierRecord
 {
     public int Failures { get; set; }

@@ -10,7 +10,9 @@ using HttpProtocolOptions = Envoy.Extensions.Upstreams.Http.V3.HttpProtocolOptio
 
 namespace Praetor.Proxy.Clusters;
 
-/// <summary>A set of hosts that traffic is sent to: it chooses one, and keeps what has failed. From any thread.</summary>
+/// <summary>
+/// A set of hosts that traffic is sent to: it chooses one, and keeps what has failed. From any thread.
+/// </summary>
 internal sealed class UpstreamCluster
 {
     private const int FactorPercentDefault = 140;
@@ -110,7 +112,10 @@ internal sealed class UpstreamCluster
         }
     }
 
-    /// <summary>The host for a connection or an attempt; null if there is none. That of an aggregate belongs to one of its targets.</summary>
+    /// <summary>
+    /// The host for a connection or an attempt; null if there is none. That of an aggregate belongs to one of its
+    /// targets.
+    /// </summary>
     /// <param name="hash">That of the request; null if it has none.</param>
     /// <param name="redirectedFrom">The address that the client has dialled, if its connection was redirected.</param>
     public Host? Choose(ulong? hash, IPEndPoint? redirectedFrom)

@@ -9,7 +9,9 @@ using Yarp.ReverseProxy.Forwarder;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Sends a request once to one host. YARP copies the messages and their bodies, and calls this class for the heads.</summary>
+/// <summary>
+/// Sends a request once to one host. YARP copies the messages and their bodies, and calls this class for the heads.
+/// </summary>
 internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider time) : HttpTransformer
 {
     // A unary answer of gRPC for a client of HTTP/1.1, which must be held until its status has come.
@@ -33,7 +35,10 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     private bool _hasResponse;
     private bool _isComplete;
 
-    /// <summary>Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been asked.</summary>
+    /// <summary>
+    /// Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been
+    /// asked.
+    /// </summary>
     public async Task<LocalReply?> RunAsync(UpstreamClient client, bool speaksHttp2)
     {
         var settings = new ForwarderRequestConfig
@@ -44,7 +49,8 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         };
         var error = await client.SendAsync(_call, host, settings, this);
 
-        // An upstream of HTTP/2 may complete its answer and refuse the rest of the request (RFC 9113, section 8.1). YARP reports that as an error.
+        // An upstream of HTTP/2 may complete its answer and refuse the rest of the request (RFC 9113, section 8.1).
+        // YARP reports that as an error.
         if (error == ForwarderError.None || _isComplete)
         {
             return null;
@@ -59,7 +65,8 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             )
         )
         {
-            // The upstream's failure has cancelled the copy of the request's body, and YARP blames the client or the time.
+            // The upstream's failure has cancelled the copy of the request's body, and YARP blames the client or the
+            // time.
             (error, failure) = (ForwarderError.Request, cause);
         }
 
@@ -143,7 +150,8 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         _hasResponse = true;
         var (status, grpcStatus) = ((int)proxyResponse.StatusCode, ValueOf(proxyResponse.Headers, "grpc-status"));
 
-        // The statuses of gRPC that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable, data loss.
+        // The statuses of gRPC that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable,
+        // data loss.
         host.Cluster.Report(host, hasFailed: status >= 500 || grpcStatus is "2" or "4" or "12" or "13" or "14" or "15");
         if (
             forwarding.TryRetry(
@@ -183,7 +191,9 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         return base.TransformResponseTrailersAsync(httpContext, proxyResponse, cancellationToken);
     }
 
-    /// <summary>.NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.</summary>
+    /// <summary>
+    /// .NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.
+    /// </summary>
     private bool IsPossible(HttpResponseMessage result) =>
         (int)result.StatusCode switch
         {
@@ -306,7 +316,10 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         };
     }
 
-    /// <summary>.NET's client itself sends a refused request again, up to three times. For one with a body that fails in YARP, with this text.</summary>
+    /// <summary>
+    /// .NET's client itself sends a refused request again, up to three times. For one with a body that fails in YARP,
+    /// with this text.
+    /// </summary>
     private static bool IsRefusal(Exception? cause) =>
         cause
             is HttpProtocolException { ErrorCode: RefusedStream }

@@ -4,7 +4,10 @@ using Details = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpCo
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Tells the application who has called, in Envoy's <c>x-forwarded-client-cert</c>. Only the last element is this proxy's word.</summary>
+/// <summary>
+/// Tells the application who has called, in Envoy's <c>x-forwarded-client-cert</c>. Only the last element is this
+/// proxy's word.
+/// </summary>
 internal static class CallerHeader
 {
     private const string Name = "x-forwarded-client-cert";

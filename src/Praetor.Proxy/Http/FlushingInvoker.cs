@@ -4,8 +4,8 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Passes each piece of a request's body on as it comes. .NET's client of HTTP/1.1 collects 4 KiB first, and YARP flushes only for gRPC and lets no
-/// transformer replace the body.
+/// Passes each piece of a request's body on as it comes. .NET's client of HTTP/1.1 collects 4 KiB first, and YARP
+/// flushes only for gRPC and lets no transformer replace the body.
 /// </summary>
 internal sealed class FlushingInvoker(HttpMessageHandler handler) : HttpMessageInvoker(handler)
 {

@@ -19,7 +19,10 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     // Held from the decision to retry until that retry has its answer.
     private RateLimitLease? _retry;
 
-    /// <summary>Whether an answer of HTTP/1.1 is the last of its connection. It is so before the request's end, whose rest may never be read.</summary>
+    /// <summary>
+    /// Whether an answer of HTTP/1.1 is the last of its connection. It is so before the request's end, whose rest may
+    /// never be read.
+    /// </summary>
     public bool ClosesConnection
     {
         get => field || Body is { HasEnded: false };
@@ -38,7 +41,9 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
     private RequestBody? Body => call.Context.Request.Body as RequestBody;
 
-    /// <summary>The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.</summary>
+    /// <summary>
+    /// The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.
+    /// </summary>
     public static LocalReply? ReasonOfAbort(HttpCall call) =>
         call.Denial is { } denial ? LocalReply.Denied.Because(denial)
         : call.Deadline.IsOver
@@ -115,8 +120,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     }
 
     /// <summary>
-    /// Ends an attempt that the upstream has refused unprocessed (RFC 9113, section 8.7), as a sidecar does that drains, and says whether another
-    /// follows. That is safe for every request, so it needs no retries of the route.
+    /// Ends an attempt that the upstream has refused unprocessed (RFC 9113, section 8.7), as a sidecar does that
+    /// drains, and says whether another follows. That is safe for every request, so it needs no retries of the route.
     /// </summary>
     public bool TryResend()
     {
@@ -140,7 +145,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     {
         var request = call.Context.Request;
 
-        // As in Envoy, a WebSocket has only the idle timeout, and so have an upload and a stream of gRPC until the client has sent all.
+        // As in Envoy, a WebSocket has only the idle timeout, and so have an upload and a stream of gRPC until the
+        // client has sent all.
         if (call.IsWebSocket)
         {
             return;

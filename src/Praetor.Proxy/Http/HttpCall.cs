@@ -7,7 +7,9 @@ using Praetor.Proxy.Routes;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>One request on its way through the proxy. Its task alone uses it, but for <see cref="Reauthorize"/>.</summary>
+/// <summary>
+/// One request on its way through the proxy. Its task alone uses it, but for <see cref="Reauthorize"/>.
+/// </summary>
 internal sealed class HttpCall(
     HttpContext context,
     Downstream downstream,
@@ -27,7 +29,9 @@ internal sealed class HttpCall(
 
     public RequestAttributes Request { get; set; } = RequestAttributes.None;
 
-    /// <summary>The request as the intentions have seen it, before a route changed it; null if there are none.</summary>
+    /// <summary>
+    /// The request as the intentions have seen it, before a route changed it; null if there are none.
+    /// </summary>
     public RequestAttributes? Authorized { get; set; }
 
     /// <summary>Null if none matches.</summary>
@@ -51,18 +55,26 @@ internal sealed class HttpCall(
     /// <summary>How fast the answer may be sent; null for any rate.</summary>
     public double? BytesPerSecondMax { get; set; }
 
-    /// <summary>Ends it when the client leaves, when the route's time is up, and when a new intention denies it. The time runs once it is restarted.</summary>
+    /// <summary>
+    /// Ends it when the client leaves, when the route's time is up, and when a new intention denies it. The time runs
+    /// once it is restarted.
+    /// </summary>
     public ResettableTimeout Deadline { get; } = new(Timeout.InfiniteTimeSpan, time, context.RequestAborted);
 
     public CancellationToken Aborted => Deadline.Token;
 
-    /// <summary>Also true in the moment in which Kestrel and YARP know that the client has left, and <see cref="Aborted"/> is not yet cancelled.</summary>
+    /// <summary>
+    /// Also true in the moment in which Kestrel and YARP know that the client has left, and <see cref="Aborted"/> is
+    /// not yet cancelled.
+    /// </summary>
     public bool IsAborted => Aborted.IsCancellationRequested || context.RequestAborted.IsCancellationRequested;
 
     /// <summary>The intention that has ended it on its way; null if none has.</summary>
     public string? Denial => _denial;
 
-    /// <summary>Ends it if the intentions of a newer chain deny it. Its connection's lock is held, so it has not been disposed.</summary>
+    /// <summary>
+    /// Ends it if the intentions of a newer chain deny it. Its connection's lock is held, so it has not been disposed.
+    /// </summary>
     public void Reauthorize(FilterChainTable newer)
     {
         var rules = (newer.Http?.Filters ?? []).Select(static it => it.Filter).OfType<RbacFilter>();

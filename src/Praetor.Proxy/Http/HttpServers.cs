@@ -9,7 +9,9 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Speaks HTTP/1.1 or HTTP/2 on accepted connections, whichever their first bytes say. From any thread.</summary>
+/// <summary>
+/// Speaks HTTP/1.1 or HTTP/2 on accepted connections, whichever their first bytes say. From any thread.
+/// </summary>
 internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
 {
     /// <summary>How long a connection without a request stays open, as in Envoy.</summary>

@@ -10,8 +10,8 @@ using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersW
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Refuses what Kestrel accepts and an application could read in another way, and brings the rest into the one form that routes and intentions see and
-/// that is sent on.
+/// Refuses what Kestrel accepts and an application could read in another way, and brings the rest into the one form
+/// that routes and intentions see and that is sent on.
 /// </summary>
 internal static class IncomingRequest
 {
@@ -30,7 +30,9 @@ internal static class IncomingRequest
         .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
     ]);
 
-    /// <summary>Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.</summary>
+    /// <summary>
+    /// Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.
+    /// </summary>
     public static LocalReply? Prepare(HttpCall call)
     {
         var request = call.Context.Request;
@@ -78,7 +80,9 @@ internal static class IncomingRequest
         : "chunked".Equals(codings, StringComparison.OrdinalIgnoreCase) ? null
         : new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
 
-    /// <summary>Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.</summary>
+    /// <summary>
+    /// Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.
+    /// </summary>
     private static LocalReply? TakeUpgrade(HttpCall call, string? tunnel)
     {
         var headers = call.Request.Headers;
@@ -100,13 +104,17 @@ internal static class IncomingRequest
 
         headers.Remove("Upgrade");
 
-        // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS (RFC 2817).
+        // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS
+        // (RFC 2817).
         return tunnel is null && (protocol is "" or "h2c" || protocol.StartsWith("TLS/", StringComparison.Ordinal))
             ? null
             : new LocalReply(403, "", "").Because("a request asks for an upgrade to a protocol other than WebSocket");
     }
 
-    /// <summary>Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and HTTP/1.1 does not.</summary>
+    /// <summary>
+    /// Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and
+    /// HTTP/1.1 does not.
+    /// </summary>
     private static LocalReply? TakeValues(IHeaderDictionary headers)
     {
         List<(string Name, string Value)>? changed = null;
@@ -134,7 +142,9 @@ internal static class IncomingRequest
         return null;
     }
 
-    /// <summary>Removes the fields of this hop before the intentions, so that these decide on what the application gets.</summary>
+    /// <summary>
+    /// Removes the fields of this hop before the intentions, so that these decide on what the application gets.
+    /// </summary>
     private static LocalReply? TakeFields(HttpCall call)
     {
         var headers = call.Request.Headers;
@@ -209,7 +219,9 @@ internal static class IncomingRequest
             : null;
     }
 
-    /// <summary>A UUID of version 4. It is no secret, and <see cref="Guid.NewGuid"/> would ask the system for each.</summary>
+    /// <summary>
+    /// A UUID of version 4. It is no secret, and <see cref="Guid.NewGuid"/> would ask the system for each.
+    /// </summary>
     private static string NewRequestId()
     {
         Span<byte> bytes = stackalloc byte[16];

@@ -7,7 +7,9 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>What the proxy answers itself, with Envoy's status and text, and why. A TCP connection is closed instead.</summary>
+/// <summary>
+/// What the proxy answers itself, with Envoy's status and text, and why. A TCP connection is closed instead.
+/// </summary>
 /// <param name="Flag">Envoy's abbreviation for access logs; empty for none.</param>
 internal sealed record LocalReply(int Status, string Body, string Flag)
 {
@@ -35,7 +37,9 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
 
     public static LocalReply Idle { get; } = new(504, "stream timeout", "SI");
 
-    /// <summary>For the log, which the client does not see; empty for a reply that the configuration asks for.</summary>
+    /// <summary>
+    /// For the log, which the client does not see; empty for a reply that the configuration asks for.
+    /// </summary>
     public string Cause { get; init; } = "";
 
     /// <summary>For a gRPC call; null for the one that the status maps to.</summary>
@@ -89,7 +93,10 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
         return response.Body.WriteAsync(body, CancellationToken.None).AsTask();
     }
 
-    /// <summary>What a client of gRPC makes of an HTTP status: https://github.com/grpc/grpc/blob/master/doc/http-grpc-status-mapping.md.</summary>
+    /// <summary>
+    /// What a client of gRPC makes of an HTTP status:
+    /// https://github.com/grpc/grpc/blob/master/doc/http-grpc-status-mapping.md.
+    /// </summary>
     private static uint GrpcStatusOf(int status) =>
         status switch
         {

@@ -4,7 +4,10 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Answers 429 to the requests beyond a rate. All callers of the listener or the route share one bucket, which fills evenly.</summary>
+/// <summary>
+/// Answers 429 to the requests beyond a rate. All callers of the listener or the route share one bucket, which fills
+/// evenly.
+/// </summary>
 internal sealed class RateLimitFilter(LocalRateLimit settings, TimeProvider time) : IRequestFilter
 {
     private static readonly LocalReply Refusal = LocalReply.RateLimited.Because("a request is over the rate limit");

@@ -4,11 +4,16 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and has the route's time begin anew at their end.</summary>
+/// <summary>
+/// The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and has the route's time
+/// begin anew at their end.
+/// </summary>
 /// <param name="body">From Kestrel.</param>
 /// <param name="call">Gets the count and the time.</param>
 /// <param name="route">Says whether there are retries.</param>
-/// <param name="mayBeRefused">Whether the upstream speaks HTTP/2, in which it can refuse a request that it has not processed.</param>
+/// <param name="mayBeRefused">
+/// Whether the upstream speaks HTTP/2, in which it can refuse a request that it has not processed.
+/// </param>
 internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, bool mayBeRefused) : AsyncStream
 {
     // As in Envoy. A longer body is not sent again.
@@ -26,7 +31,8 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeRefused ? null : new(KeptLengthFirst);
     private int _position;
 
-    // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the next attempt.
+    // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the
+    // next attempt.
     private Task<int>? _reading;
     private bool _hasBegun;
 

@@ -17,10 +17,15 @@ internal interface IRequestFilter
     ValueTask<LocalReply?> ApplyAsync(HttpCall call);
 }
 
-/// <summary>The HTTP filters of Envoy that the proxy has. Each member throws <see cref="RefusedResourceException"/> for another.</summary>
+/// <summary>
+/// The HTTP filters of Envoy that the proxy has. Each member throws <see cref="RefusedResourceException"/> for another.
+/// </summary>
 internal static class RequestFilters
 {
-    /// <summary>Null for a filter that changes no request: the router, which is always last, and those that only feed Envoy's statistics and logs.</summary>
+    /// <summary>
+    /// Null for a filter that changes no request: the router, which is always last, and those that only feed Envoy's
+    /// statistics and logs.
+    /// </summary>
     public static IRequestFilter? ForListener(Any? settings, TableContext context) =>
         ResourceReader.Unpack(settings) switch
         {

@@ -6,8 +6,9 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Serves the requests of one proxy: 1. checks and normalizes; 2. finds the route; 3. applies the filters, among them the intentions; 4. sends the
-/// request on. Each request has the configuration that is in force when it arrives, however old its connection is.
+/// Serves the requests of one proxy: 1. checks and normalizes; 2. finds the route; 3. applies the filters, among them
+/// the intentions; 4. sends the request on. Each request has the configuration that is in force when it arrives,
+/// however old its connection is.
 /// </summary>
 internal sealed class RequestHandler(
     ProxyTables tables,
@@ -53,8 +54,8 @@ internal sealed class RequestHandler(
     }
 
     /// <summary>
-    /// A client of HTTP/2 can send 60 KiB of fields in 30 bytes, and keep the stream open by not taking its answer. The limits of a cluster do not
-    /// count a request that was refused or has ended, so its fields must not stay in memory.
+    /// A client of HTTP/2 can send 60 KiB of fields in 30 bytes, and keep the stream open by not taking its answer. The
+    /// limits of a cluster do not count a request that was refused or has ended, so its fields must not stay in memory.
     /// </summary>
     private static void DropFields(HttpCall call)
     {

@@ -3,7 +3,9 @@ using System.Text;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>Gives each path one spelling, so that the intentions and the application mean the same resource. Pure.</summary>
+/// <summary>
+/// Gives each path one spelling, so that the intentions and the application mean the same resource. Pure.
+/// </summary>
 internal static class RequestPath
 {
     /// <summary>Whether a path has <c>/</c> or <c>\</c> as an escape.</summary>
@@ -16,8 +18,8 @@ internal static class RequestPath
             .Replace("%5c", "\\", StringComparison.OrdinalIgnoreCase);
 
     /// <summary>
-    /// RFC 3986, section 6.2.2: escapes of unreserved characters are decoded, and dot segments removed. A backslash is a slash. Null for a path with a
-    /// <c>%</c> that begins no escape, since decoding around it could make a new one.
+    /// RFC 3986, section 6.2.2: escapes of unreserved characters are decoded, and dot segments removed. A backslash is
+    /// a slash. Null for a path with a <c>%</c> that begins no escape, since decoding around it could make a new one.
     /// </summary>
     /// <param name="path">Begins with a slash, and has no query.</param>
     public static string? Normalized(string path)

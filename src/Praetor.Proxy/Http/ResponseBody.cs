@@ -2,7 +2,9 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>The body of an answer, for a call whose bytes are counted for an access log or slowed by an injected fault.</summary>
+/// <summary>
+/// The body of an answer, for a call whose bytes are counted for an access log or slowed by an injected fault.
+/// </summary>
 internal sealed class ResponseBody(Stream body, HttpCall call, TimeProvider time) : AsyncStream
 {
     // A slowed answer arrives in so many pieces a second.

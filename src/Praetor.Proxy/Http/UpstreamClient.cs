@@ -8,13 +8,17 @@ using Yarp.ReverseProxy.Forwarder;
 
 namespace Praetor.Proxy.Http;
 
-/// <summary>YARP's forwarder and .NET's HTTP client, over the connections that clusters dial. They are started for the first request. From any thread.</summary>
+/// <summary>
+/// YARP's forwarder and .NET's HTTP client, over the connections that clusters dial. They are started for the first
+/// request. From any thread.
+/// </summary>
 internal sealed class UpstreamClient(TimeProvider time) : IDisposable
 {
     /// <summary>Where a request says which host a new connection is for.</summary>
     public static readonly HttpRequestOptionsKey<Host> HostOption = new("host");
 
-    // Also how long the connections to a host that is gone stay open. It is below the usual idle time of load balancers.
+    // Also how long the connections to a host that is gone stay open. It is below the usual idle time of load
+    // balancers.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromSeconds(55);
 
     private readonly Lazy<Parts> _parts = new(() => new Parts(time));
@@ -81,12 +85,14 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
     }
 
     /// <summary>
-    /// .NET's client sends a request again, up to three times, if the connection ends before the answer. The application may have acted on it, and only a
-    /// route may decide to retry. The client does not retry after an error, so this stream reports such an end as one.
+    /// .NET's client sends a request again, up to three times, if the connection ends before the answer. The
+    /// application may have acted on it, and only a route may decide to retry. The client does not retry after an
+    /// error, so this stream reports such an end as one.
     /// </summary>
     private sealed class SingleAttemptStream(Connection connection, TimeProvider time) : AsyncStream
     {
-        // How long the rest of a request is dropped. Then its client learns that the upstream has left, even if its body has no end.
+        // How long the rest of a request is dropped. Then its client learns that the upstream has left, even if its
+        // body has no end.
         private static readonly TimeSpan DropTimeMax = TimeSpan.FromSeconds(5);
 
         private long? _brokenAt;
@@ -95,8 +101,8 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
         private ReadOnlyMemory<byte> _unread;
 
         /// <summary>
-        /// An application may refuse an upload and close without reading it. .NET's client reads that answer only after it has written all, so what
-        /// cannot be written is dropped. If there is no answer, the read fails.
+        /// An application may refuse an upload and close without reading it. .NET's client reads that answer only after
+        /// it has written all, so what cannot be written is dropped. If there is no answer, the read fails.
         /// </summary>
         public override async ValueTask WriteAsync(
             ReadOnlyMemory<byte> buffer,
@@ -155,8 +161,9 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
         }
 
         /// <summary>
-        /// A server of HTTP/1.0 closes the connection after its answer without saying so (RFC 9112, section 9.3), and .NET's client would send the next
-        /// request into that close. So the client reads a field that says it, after the status line. Returns how many bytes the client gets now.
+        /// A server of HTTP/1.0 closes the connection after its answer without saying so (RFC 9112, section 9.3), and
+        /// .NET's client would send the next request into that close. So the client reads a field that says it, after
+        /// the status line. Returns how many bytes the client gets now.
         /// </summary>
         private int TakeFirstResponse(ReadOnlySpan<byte> bytes)
         {

@@ -16,7 +16,9 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
 
     public bool Has(Downstream connection) => _open.ContainsKey(connection);
 
-    /// <summary>Serves a socket on the thread pool and then closes it; closes it at once if descriptors are running out.</summary>
+    /// <summary>
+    /// Serves a socket on the thread pool and then closes it; closes it at once if descriptors are running out.
+    /// </summary>
     public void Begin(Socket socket, EndPoint listener, Func<Downstream, Task> serve)
     {
         try

@@ -22,8 +22,8 @@ internal static class ClientHello
     private const int HelloLengthMax = 2 * RecordLengthMax;
 
     /// <summary>
-    /// Reads the records of the hello, which later reads get again; null without TLS. OpenSSL reserves the length that a hello announces, so it
-    /// gets only complete ones.
+    /// Reads the records of the hello, which later reads get again; null without TLS. OpenSSL reserves the length that
+    /// a hello announces, so it gets only complete ones.
     /// </summary>
     /// <exception cref="IOException">The client has left.</exception>
     /// <exception cref="AuthenticationException">The hello is too long, or its records are malformed.</exception>

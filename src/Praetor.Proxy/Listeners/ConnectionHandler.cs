@@ -12,8 +12,8 @@ using Praetor.Proxy.Tcp;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions and the limit; 4. hands the
-/// connection to TCP or HTTP. Nothing is dialled before step 4.
+/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions and
+/// the limit; 4. hands the connection to TCP or HTTP. Nothing is dialled before step 4.
 /// </summary>
 internal sealed class ConnectionHandler(
     ProxyTables tables,

@@ -5,7 +5,10 @@ using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>A connection that a listener has accepted. The task that serves it fills it in; any thread may have it judged again, or close it.</summary>
+/// <summary>
+/// A connection that a listener has accepted. The task that serves it fills it in; any thread may have it judged again,
+/// or close it.
+/// </summary>
 // Other threads cancel the sources at any time, and they have no timer and no handle.
 #pragma warning disable CA1001
 internal sealed class Downstream(Connection connection, EndPoint listener)
@@ -32,7 +35,9 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <summary>The address that the client has dialled.</summary>
     public EndPoint? Destination => RedirectedFrom ?? Local;
 
-    /// <summary>The SNI in lower case; empty if the hello has none; null without TLS, or if the listener does not look.</summary>
+    /// <summary>
+    /// The SNI in lower case; empty if the hello has none; null without TLS, or if the listener does not look.
+    /// </summary>
     public string? ServerName { get; set; }
 
     /// <inheritdoc cref="ListenerTable.IsInbound"/>
@@ -69,10 +74,12 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     public void Retire() => _retired.Cancel();
 
     /// <summary>
-    /// Moves it to its chain in the listener that is in force, and ends the requests which that chain denies. Returns why the whole connection may not
-    /// go on, or null.
+    /// Moves it to its chain in the listener that is in force, and ends the requests which that chain denies. Returns
+    /// why the whole connection may not go on, or null.
     /// </summary>
-    /// <param name="listeners">Read under the lock, so that of two calls at once the later one has the newer listener.</param>
+    /// <param name="listeners">
+    /// Read under the lock, so that of two calls at once the later one has the newer listener.
+    /// </param>
     /// <param name="first">The chain of its handshake, at the first call; else null.</param>
     public string? Reauthorize(Resources.ProxyTables listeners, FilterChainTable? first = null)
     {
@@ -107,7 +114,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                 return chain.DenialOf(DownstreamIdentity);
             }
 
-            // Without a chain of its kind, no later deny could reach it. A connection of the application itself has none to expect.
+            // Without a chain of its kind, no later deny could reach it. A connection of the application itself has
+            // none to expect.
             if (before.IsGuarded || chain?.IsGuarded == true || (first is not null && chain is null))
             {
                 return "its listener was removed, or the listener's protocol or TLS settings changed";

@@ -16,7 +16,10 @@ using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>What a listener does with some of its connections: TLS, the intentions, a limit, and then <see cref="Tcp"/> or <see cref="Http"/>. Immutable.</summary>
+/// <summary>
+/// What a listener does with some of its connections: TLS, the intentions, a limit, and then <see cref="Tcp"/> or
+/// <see cref="Http"/>. Immutable.
+/// </summary>
 internal sealed class FilterChainTable
 {
     private readonly List<AccessRules> _rules = [];

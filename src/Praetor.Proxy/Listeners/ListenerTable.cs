@@ -10,8 +10,8 @@ namespace Praetor.Proxy.Listeners;
 
 /// <summary>A listener's address, and the choice of a filter chain for each connection. Immutable.</summary>
 /// <remarks>
-/// As in Envoy, the chains are narrowed to those that fit best by port, then by address, then by SNI, by whether they have TLS, and by source, and a step is never taken back. If none is left,
-/// the default chain serves the connection.
+/// As in Envoy, the chains are narrowed to those that fit best by port, then by address, then by SNI, by whether they
+/// have TLS, and by source, and a step is never taken back. If none is left, the default chain serves the connection.
 /// </remarks>
 internal sealed class ListenerTable
 {
@@ -30,7 +30,8 @@ internal sealed class ListenerTable
         SocketMode = listener.Address.Pipe is { Mode: > 0 and var mode } ? Convert.ToString(mode, 8) : "";
         var filters = listener.ListenerFilters.Select(static it => ResourceReader.Unpack(it.TypedConfig)).ToList();
 
-        // Consul adds the HTTP inspector for HTTP destinations. Only a match on application_protocols uses its result, and that field is rejected.
+        // Consul adds the HTTP inspector for HTTP destinations. Only a match on application_protocols uses its result,
+        // and that field is rejected.
         if (filters.Find(static it => it is not (OriginalDst or TlsInspector or HttpInspector)) is { } foreign)
         {
             throw RefusedResourceException.Unsupported($"{foreign.Descriptor.Name} as a listener filter");
@@ -61,7 +62,10 @@ internal sealed class ListenerTable
     public IEnumerable<string> RouteNames =>
         _chains.Append(_default).Select(static it => it?.Http?.RoutesName).OfType<string>();
 
-    /// <summary>Whether the SNI must be read first. Where it cannot matter, a server that speaks first is not kept waiting for it.</summary>
+    /// <summary>
+    /// Whether the SNI must be read first. Where it cannot matter, a server that speaks first is not kept waiting for
+    /// it.
+    /// </summary>
     public bool NeedsServerName(EndPoint? destination) =>
         _inspectsTls
         && At(destination) is var chains
@@ -92,7 +96,9 @@ internal sealed class ListenerTable
         return Best(byPort, chain => FitOf(chain.Networks, it => FitOf(it, destination)));
     }
 
-    /// <summary>A transparent proxy and a mesh gateway have a chain for each service, and each connection passes them all.</summary>
+    /// <summary>
+    /// A transparent proxy and a mesh gateway have a chain for each service, and each connection passes them all.
+    /// </summary>
     private static List<FilterChainTable> Best(List<FilterChainTable> chains, Func<FilterChainTable, int> fitOf)
     {
         var (best, bestFit) = (new List<FilterChainTable>(), 0);

@@ -7,8 +7,8 @@ using Praetor.Proxy.Reporting;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Binds one address, again and again while that fails, and accepts its connections. On Linux, a later process of the same proxy can bind
-/// the address too. Every other proxy finds the address in use.
+/// Binds one address, again and again while that fails, and accepts its connections. On Linux, a later process of the
+/// same proxy can bind the address too. Every other proxy finds the address in use.
 /// </summary>
 /// <param name="proxy">The <see cref="Sources.ProxySource.Owner"/> of the proxy.</param>
 /// <param name="mode">The permission bits of a Unix socket, octal; empty for the default.</param>
@@ -141,7 +141,10 @@ internal sealed class ListeningPort(
         }
     }
 
-    /// <summary>.NET sets SO_REUSEADDR only for <see cref="ProtocolType.Tcp"/>. Without it, connections in TIME_WAIT would block a restart.</summary>
+    /// <summary>
+    /// .NET sets SO_REUSEADDR only for <see cref="ProtocolType.Tcp"/>. Without it, connections in TIME_WAIT would block
+    /// a restart.
+    /// </summary>
     private Socket NewSocket() =>
         new(
             address.AddressFamily,
@@ -150,8 +153,8 @@ internal sealed class ListeningPort(
         );
 
     /// <summary>
-    /// Without a predecessor, SO_REUSEPORT is set only after the port has been bound. Otherwise two proxies that start at the same time
-    /// could both get the port.
+    /// Without a predecessor, SO_REUSEPORT is set only after the port has been bound. Otherwise two proxies that start
+    /// at the same time could both get the port.
     /// </summary>
     private void BindPort(Socket listener)
     {
@@ -179,7 +182,9 @@ internal sealed class ListeningPort(
         }
     }
 
-    /// <summary>Under another name first, so that the path always leads to a socket that listens and has its mode.</summary>
+    /// <summary>
+    /// Under another name first, so that the path always leads to a socket that listens and has its mode.
+    /// </summary>
     private void BindFile(Socket listener, string path)
     {
         if (path.StartsWith('@'))
@@ -207,7 +212,10 @@ internal sealed class ListeningPort(
         File.Move(first, path, overwrite: true);
     }
 
-    /// <summary>A socket file that a process has left behind refuses connections. Any other result means that the socket may be in use.</summary>
+    /// <summary>
+    /// A socket file that a process has left behind refuses connections. Any other result means that the socket may be
+    /// in use.
+    /// </summary>
     private bool HasListener()
     {
         using var probe = NewSocket();

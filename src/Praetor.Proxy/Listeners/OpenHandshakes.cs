@@ -1,8 +1,9 @@
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Limits the connections of one proxy whose client is not yet known. An unfinished hello holds up to 32 KiB; after it, OpenSSL reserves the length that a message announces, up to 175 KB.
-/// The oldest gives way to a new one: refusing the new one would let a stranger lock all callers out with idle connections. From any thread.
+/// Limits the connections of one proxy whose client is not yet known. An unfinished hello holds up to 32 KiB; after it,
+/// OpenSSL reserves the length that a message announces, up to 175 KB. The oldest gives way to a new one: refusing the
+/// new one would let a stranger lock all callers out with idle connections. From any thread.
 /// </summary>
 internal sealed class OpenHandshakes
 {
@@ -13,7 +14,9 @@ internal sealed class OpenHandshakes
     private readonly Lock _gate = new();
     private readonly LinkedList<Downstream> _open = [];
 
-    /// <summary>Counts a connection until <see cref="Leave"/> gets its place. The caller closes the displaced one.</summary>
+    /// <summary>
+    /// Counts a connection until <see cref="Leave"/> gets its place. The caller closes the displaced one.
+    /// </summary>
     public (LinkedListNode<Downstream> Place, Downstream? Displaced) Enter(Downstream connection)
     {
         lock (_gate)

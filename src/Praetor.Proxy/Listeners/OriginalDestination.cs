@@ -4,7 +4,9 @@ using System.Net.Sockets;
 
 namespace Praetor.Proxy.Listeners;
 
-/// <summary>Asks Linux's connection tracking where a connection was going before a rule redirected it to the proxy.</summary>
+/// <summary>
+/// Asks Linux's connection tracking where a connection was going before a rule redirected it to the proxy.
+/// </summary>
 internal static class OriginalDestination
 {
     // SOL_IP and SOL_IPV6; SO_ORIGINAL_DST and IP6T_SO_ORIGINAL_DST.

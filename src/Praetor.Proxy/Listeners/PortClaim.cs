@@ -7,11 +7,13 @@ using System.Text;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Tells other processes that a certain proxy listens on an address, so that only its successor shares that address. Linux only.
+/// Tells other processes that a certain proxy listens on an address, so that only its successor shares that address.
+/// Linux only.
 /// </summary>
 /// <remarks>
-/// A claim is a listening Unix socket with an abstract name (see unix(7)). Like a port, it belongs to a network namespace and ends with its process.
-/// Its type is SOCK_SEQPACKET, because a registration can make a proxy bind a stream socket of any name. Claims of other users are ignored.
+/// A claim is a listening Unix socket with an abstract name (see unix(7)). Like a port, it belongs to a network
+/// namespace and ends with its process. Its type is SOCK_SEQPACKET, because a registration can make a proxy bind a
+/// stream socket of any name. Claims of other users are ignored.
 /// </remarks>
 internal static class PortClaim
 {
@@ -21,7 +23,9 @@ internal static class PortClaim
     private const int SolSocket = 1;
     private const int SoPeerCred = 17;
 
-    /// <summary>Claims an address that the proxy has bound, until the result is disposed. Null if no claim is possible.</summary>
+    /// <summary>
+    /// Claims an address that the proxy has bound, until the result is disposed. Null if no claim is possible.
+    /// </summary>
     public static Socket? Take(string proxy, EndPoint address)
     {
         foreach (var name in NamesOf(proxy, address))

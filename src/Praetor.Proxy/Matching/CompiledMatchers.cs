@@ -8,10 +8,15 @@ using TextCase = Envoy.Type.Matcher.V3.StringMatcher.MatchPatternOneofCase;
 namespace Praetor.Proxy.Matching;
 
 /// <summary>Whether a text meets a condition.</summary>
-/// <param name="request">The request that has the text, and pays for a regular expression; null for the name in a certificate.</param>
+/// <param name="request">
+/// The request that has the text, and pays for a regular expression; null for the name in a certificate.
+/// </param>
 internal delegate bool TextCondition(string text, RequestAttributes? request);
 
-/// <summary>Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one that is invalid.</summary>
+/// <summary>
+/// Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one
+/// that is invalid.
+/// </summary>
 internal static class CompiledMatchers
 {
     public static Func<RequestAttributes, bool> Of(RouteMatch? match)

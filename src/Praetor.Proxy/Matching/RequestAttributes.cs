@@ -10,7 +10,8 @@ namespace Praetor.Proxy.Matching;
 /// <param name="Headers">Each byte of a value is one character.</param>
 internal sealed record RequestAttributes(string Method, string Target, IHeaderDictionary Headers)
 {
-    // For all regular expressions together, about 0.15 s. The owner of one service writes those of a gateway that many share.
+    // For all regular expressions together, about 0.15 s. The owner of one service writes those of a gateway that many
+    // share.
     private const long StepsMax = 10_000_000;
 
     private StepBudget? _steps;
@@ -24,7 +25,9 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
 
     public string Scheme { get; init; } = "http";
 
-    /// <summary>The claims of each verified JWT, under the key that its provider names; null if there is none.</summary>
+    /// <summary>
+    /// The claims of each verified JWT, under the key that its provider names; null if there is none.
+    /// </summary>
     public Dictionary<string, ForeignJson>? Claims { get; set; }
 
     /// <summary>What regular expressions may still spend on it.</summary>
@@ -36,7 +39,10 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
     /// <summary>A copy for another decision, which has all of the steps again.</summary>
     public RequestAttributes WithAllSteps() => this with { _steps = null };
 
-    /// <summary>The text of a field or of a pseudo-header such as <c>:method</c>, with repeated fields joined by commas; null if it is missing.</summary>
+    /// <summary>
+    /// The text of a field or of a pseudo-header such as <c>:method</c>, with repeated fields joined by commas; null if
+    /// it is missing.
+    /// </summary>
     public string? Header(string name) =>
         name switch
         {

@@ -4,7 +4,9 @@ using Praetor.Platform.Files;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>Writes the lines of all access logs from one loop, so that no request waits for a disk or a pipe. From any thread.</summary>
+/// <summary>
+/// Writes the lines of all access logs from one loop, so that no request waits for a disk or a pipe. From any thread.
+/// </summary>
 internal sealed class AccessLogWriter(ProxyLog log)
 {
     // No path has a NUL.

@@ -7,7 +7,9 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>The pages on which an operator and a monitor read the state of the proxies of a process. They change nothing.</summary>
+/// <summary>
+/// The pages on which an operator and a monitor read the state of the proxies of a process. They change nothing.
+/// </summary>
 internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMetrics metrics)
 {
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
@@ -25,7 +27,10 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
             ? RespondAsync(context, 200, metrics.Text(proxies.Sum(static it => it.Connections.All.Count())))
             : ServeReadinessAsync(context);
 
-    /// <summary>Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets nothing.</summary>
+    /// <summary>
+    /// Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets
+    /// nothing.
+    /// </summary>
     public Task ServeAllAsync(HttpContext context) =>
         context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _)
             ? RespondAsync(context, 403, "Use localhost or an IP address.\n")
@@ -75,7 +80,10 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
         return all;
     }
 
-    /// <summary>Any user of the machine can read the page. Routes may set credentials as headers, and a set of keys may have secret ones.</summary>
+    /// <summary>
+    /// Any user of the machine can read the page. Routes may set credentials as headers, and a set of keys may have
+    /// secret ones.
+    /// </summary>
     private static JsonNode? WithoutSecrets(JsonNode? node)
     {
         foreach (var (name, value) in (node as JsonObject)?.ToList() ?? [])

@@ -7,7 +7,9 @@ namespace Praetor.Proxy.Reporting;
 /// <summary>What is counted together: the labels of a <see cref="CallCount"/>.</summary>
 internal readonly record struct CallSeries(bool IsInbound, (string Service, string Subset) Other, string Outcome);
 
-/// <summary>Counts the calls of one proxy for its agent. Any thread may count, without a lock; one loop at a time reports.</summary>
+/// <summary>
+/// Counts the calls of one proxy for its agent. Any thread may count, without a lock; one loop at a time reports.
+/// </summary>
 internal sealed class CallCounts
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
@@ -40,7 +42,10 @@ internal sealed class CallCounts
         }
     }
 
-    /// <summary>Sends the totals so far, then a report after each interval with calls and after the first without. An idle proxy has no timer.</summary>
+    /// <summary>
+    /// Sends the totals so far, then a report after each interval with calls and after the first without. An idle proxy
+    /// has no timer.
+    /// </summary>
     public async Task ReportAsync(Func<ProxyTraffic, Task> send, TimeProvider time, CancellationToken ended)
     {
         // The calls from before this stream have no known interval, and so no rate.
@@ -65,7 +70,10 @@ internal sealed class CallCounts
         }
     }
 
-    /// <summary>Ends an interval. The series that were used longest ago are dropped, so that an eighth of the room is free for new ones.</summary>
+    /// <summary>
+    /// Ends an interval. The series that were used longest ago are dropped, so that an eighth of the room is free for
+    /// new ones.
+    /// </summary>
     private List<CallCount> Take(double seconds, DateTimeOffset now)
     {
         const int KeptMax = ProxyTraffic.CountsMax * 7 / 8;

@@ -2,7 +2,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>Takes from Kestrel's log why it has refused a request or a connection, which no handler gets to see. It drops all else.</summary>
+/// <summary>
+/// Takes from Kestrel's log why it has refused a request or a connection, which no handler gets to see. It drops all
+/// else.
+/// </summary>
 internal sealed class KestrelLog(ProxyLog log) : ILoggerFactory, ILogger
 {
     public ILogger CreateLogger(string categoryName) =>

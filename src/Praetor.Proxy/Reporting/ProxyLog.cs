@@ -5,7 +5,9 @@ using Praetor.Foundation.Logging;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>The log of one proxy. What traffic can repeat is written once in ten seconds for each cause. From any thread.</summary>
+/// <summary>
+/// The log of one proxy. What traffic can repeat is written once in ten seconds for each cause. From any thread.
+/// </summary>
 /// <param name="proxy">The ID of the proxy, with which each line ends.</param>
 internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvider time)
 {

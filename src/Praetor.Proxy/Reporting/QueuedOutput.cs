@@ -4,8 +4,8 @@ using System.Threading.Channels;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// The output of the proxy's log. A full pipe must block neither traffic nor a new deny, so entries wait here for one loop that writes
-/// them. From any thread.
+/// The output of the proxy's log. A full pipe must block neither traffic nor a new deny, so entries wait here for one
+/// loop that writes them. From any thread.
 /// </summary>
 public sealed class QueuedOutput : TextWriter
 {
@@ -41,7 +41,10 @@ public sealed class QueuedOutput : TextWriter
         await base.DisposeAsync();
     }
 
-    /// <summary>Waits for a loop that writes a log. Nothing cancels a write to a full pipe, so the process ends without its last lines.</summary>
+    /// <summary>
+    /// Waits for a loop that writes a log. Nothing cancels a write to a full pipe, so the process ends without its last
+    /// lines.
+    /// </summary>
     internal static async Task AwaitLastLinesAsync(Task writing, TimeProvider time)
     {
         try

@@ -7,8 +7,8 @@ using Praetor.Proxy.Http;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>
-/// A text with Envoy's operators, such as <c>%REQ(:METHOD)%</c>, for a line of an access log or the value of a header. An operator that the proxy does not
-/// know has no value. Immutable.
+/// A text with Envoy's operators, such as <c>%REQ(:METHOD)%</c>, for a line of an access log or the value of a header.
+/// An operator that the proxy does not know has no value. Immutable.
 /// </summary>
 /// <remarks>See https://www.envoyproxy.io/docs/envoy/latest/configuration/observability/access_log/usage.</remarks>
 internal sealed partial class TrafficFormat
@@ -53,7 +53,9 @@ internal sealed partial class TrafficFormat
         return text.ToString();
     }
 
-    /// <summary>For JSON: a <see cref="long"/> or null if the format is one operator with such a value, else a text.</summary>
+    /// <summary>
+    /// For JSON: a <see cref="long"/> or null if the format is one operator with such a value, else a text.
+    /// </summary>
     public object? TypedOf(Traffic traffic) => _parts is [var only] ? only(traffic) : Of(traffic, missing: "-");
 
     private void AddText(string text) => _parts.AddRange(text.Length > 0 ? [_ => text] : []);

@@ -5,7 +5,9 @@ using System.Text;
 namespace Praetor.Proxy.Reporting;
 
 /// <summary>The labels of what is counted together.</summary>
-/// <param name="Direction"><c>inbound</c> at an inbound listener, and for a caller with a certificate of the mesh; else <c>outbound</c>.</param>
+/// <param name="Direction">
+/// <c>inbound</c> at an inbound listener, and for a caller with a certificate of the mesh; else <c>outbound</c>.
+/// </param>
 /// <param name="Status">That of HTTP; null for a TCP connection.</param>
 /// <param name="Outcome"><c>passed</c>, <c>denied</c> or <c>failed</c>.</param>
 internal readonly record struct TrafficSeries(
@@ -15,7 +17,9 @@ internal readonly record struct TrafficSeries(
     string Outcome
 );
 
-/// <summary>Counts the traffic of a process, and writes it in Prometheus' text format. From any thread, without a lock.</summary>
+/// <summary>
+/// Counts the traffic of a process, and writes it in Prometheus' text format. From any thread, without a lock.
+/// </summary>
 internal sealed class TrafficMetrics
 {
     // About 2 MB. Later pairs of services are counted together, under the name `other`.

@@ -4,7 +4,10 @@ using Praetor.Proxy.Tls;
 
 namespace Praetor.Proxy.Reporting;
 
-/// <summary>Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, to the agent, and to access logs.</summary>
+/// <summary>
+/// Reports each connection and request of one proxy when it has ended: to the log if it has failed, to the metrics, to
+/// the agent, and to access logs.
+/// </summary>
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
 {
@@ -27,8 +30,8 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     }
 
     /// <summary>
-    /// Counts a call between the proxy's own service and another of its mesh, once. A TCP connection is counted when it is established, because it
-    /// may last for days. A peer's services are left out: their names mean others here.
+    /// Counts a call between the proxy's own service and another of its mesh, once. A TCP connection is counted when it
+    /// is established, because it may last for days. A peer's services are left out: their names mean others here.
     /// </summary>
     public void CountCall(Traffic traffic)
     {

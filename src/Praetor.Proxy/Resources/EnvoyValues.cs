@@ -8,7 +8,10 @@ using Praetor.Platform.Files;
 
 namespace Praetor.Proxy.Resources;
 
-/// <summary>Converts the small messages that many resources have. Each throws <see cref="RefusedResourceException"/> for a value that is invalid.</summary>
+/// <summary>
+/// Converts the small messages that many resources have. Each throws <see cref="RefusedResourceException"/> for a value
+/// that is invalid.
+/// </summary>
 internal static class EnvoyValues
 {
     // The longest time that a timer of .NET takes is 49 days.
@@ -65,7 +68,10 @@ internal static class EnvoyValues
         }
     }
 
-    /// <summary>An IP address or a host name with its port, or a Unix socket, which is an abstract one if it begins with <c>@</c>.</summary>
+    /// <summary>
+    /// An IP address or a host name with its port, or a Unix socket, which is an abstract one if it begins with
+    /// <c>@</c>.
+    /// </summary>
     public static EndPoint EndPointOf(Address? address)
     {
         try

@@ -21,16 +21,17 @@ namespace Praetor.Proxy.Resources;
 internal sealed record HeldResource(string Version, IMessage? Message, string? Fault);
 
 /// <summary>
-/// The configuration of one proxy, in the form that connections and requests use. Its source alone calls <see cref="Apply"/>; all other members are
-/// for any thread.
+/// The configuration of one proxy, in the form that connections and requests use. Its source alone calls
+/// <see cref="Apply"/>; all other members are for any thread.
 /// </summary>
 /// <remarks>
-/// A refused resource is removed. Envoy keeps the last good version, but that of a listener has the old intentions, and would pass traffic that the
-/// new one denies.
+/// A refused resource is removed. Envoy keeps the last good version, but that of a listener has the old intentions, and
+/// would pass traffic that the new one denies.
 /// </remarks>
 internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
 {
-    // A route and the instances of its cluster arrive in different messages. So long may traffic wait for the later one.
+    // A route and the instances of its cluster arrive in different messages. So long may traffic wait for the later
+    // one.
     private static readonly TimeSpan WarmingMax = TimeSpan.FromSeconds(2);
 
     private readonly ConcurrentDictionary<string, UpstreamCluster> _clusters = new(StringComparer.Ordinal);
@@ -69,7 +70,9 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
         return ClusterOf(name);
     }
 
-    /// <summary>The routes, for which this waits if a listener has only just named them; null if there are none.</summary>
+    /// <summary>
+    /// The routes, for which this waits if a listener has only just named them; null if there are none.
+    /// </summary>
     public async ValueTask<RouteTable?> FindRoutesAsync(string name, CancellationToken cancellationToken)
     {
         if (!_routes.ContainsKey(name))
@@ -80,13 +83,17 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
         return _routes.GetValueOrDefault(name);
     }
 
-    /// <summary>The names of the endpoints or the routes that clusters and listeners refer to. Only the source calls this.</summary>
+    /// <summary>
+    /// The names of the endpoints or the routes that clusters and listeners refer to. Only the source calls this.
+    /// </summary>
     public HashSet<string> Wanted(string type) =>
         type == TypeUrls.Endpoints
             ? [.. _clusters.Values.Select(static it => it.EndpointsName).OfType<string>()]
             : [.. _listeners.Values.SelectMany(static it => it.RouteNames)];
 
-    /// <summary>Puts the resources of one type in force and removes others. Returns why each that was refused was refused.</summary>
+    /// <summary>
+    /// Puts the resources of one type in force and removes others. Returns why each that was refused was refused.
+    /// </summary>
     public List<string> Apply(string type, IEnumerable<Resource> resources, IEnumerable<string> removed)
     {
         var (faults, held) = (new List<string>(), _held.ToBuilder());
@@ -108,7 +115,8 @@ internal sealed class ProxyTables(ProxyServices services, ProxyLog log)
             }
             catch (Exception refused)
             {
-                // The boundary of a message: the owners of other services write parts of it, and no bug of ours may let them end the process.
+                // The boundary of a message: the owners of other services write parts of it, and no bug of ours may let
+                // them end the process.
                 if (refused is not RefusedResourceException)
                 {
                     log.Unexpected(refused);

@@ -9,8 +9,9 @@ using NetworkFilters = Envoy.Extensions.Filters.Network;
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// Decodes a resource, and refuses it if it has a type or a field that <see cref="SupportedFields"/> lacks. So no filter and no condition is ever
-/// skipped, and the code that reads the message need not look for what it does not implement.
+/// Decodes a resource, and refuses it if it has a type or a field that <see cref="SupportedFields"/> lacks. So no
+/// filter and no condition is ever skipped, and the code that reads the message need not look for what it does not
+/// implement.
 /// </summary>
 /// <param name="ignored">Called with the name of each field that is set and has no effect.</param>
 internal sealed class ResourceReader(Action<string> ignored)
@@ -49,7 +50,9 @@ internal sealed class ResourceReader(Action<string> ignored)
         );
 
     /// <summary>The message in a typed configuration.</summary>
-    /// <exception cref="RefusedResourceException">It is missing or malformed, or its type or one of its fields is unknown.</exception>
+    /// <exception cref="RefusedResourceException">
+    /// It is missing or malformed, or its type or one of its fields is unknown.
+    /// </exception>
     public static IMessage Unpack(Any? packed)
     {
         var name = Any.GetTypeName(packed?.TypeUrl ?? "");

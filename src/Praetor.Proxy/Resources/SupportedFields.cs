@@ -1,12 +1,14 @@
 namespace Praetor.Proxy.Resources;
 
 /// <summary>
-/// The fields of Envoy's messages that the proxy accepts; <see cref="ResourceReader"/> refuses a resource that sets any other. A field is
-/// listed if the proxy obeys it, or if it changes nothing about which traffic passes, such as a name for statistics.
+/// The fields of Envoy's messages that the proxy accepts; <see cref="ResourceReader"/> refuses a resource that sets any
+/// other. A field is listed if the proxy obeys it, or if it changes nothing about which traffic passes, such as a name
+/// for statistics.
 /// </summary>
 /// <remarks>
-/// A line is a message, named without <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and <c>.v3</c>, and its fields. <c>*</c> accepts
-/// all of them with all that they contain. A field with <c>~</c> before it has no effect, and the log says so.
+/// A line is a message, named without <c>envoy.</c>, <c>config.</c>, <c>extensions.</c> and <c>.v3</c>, and its fields.
+/// <c>*</c> accepts all of them with all that they contain. A field with <c>~</c> before it has no effect, and the log
+/// says so.
 /// </remarks>
 internal static class SupportedFields
 {

@@ -12,7 +12,8 @@ namespace Praetor.Proxy.Routes;
 /// <summary>The fields that one level of the routes removes from a message, and then adds. Immutable.</summary>
 internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnumerable<string> removed)
 {
-    // Operators copy fields, also those added before, so a few lines could multiply a request until memory ends. No upstream takes a longer head.
+    // Operators copy fields, also those added before, so a few lines could multiply a request until memory ends. No
+    // upstream takes a longer head.
     private const int AddedLengthMax = 60 * 1024;
 
     // Each may read a field of that length, also where it keeps nothing of it.
@@ -36,7 +37,9 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     /// <summary>Whether a text may be the name of a field.</summary>
     public static bool IsToken(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
 
-    /// <summary>Applies the levels in their order. False if they add too much; the message must not be sent then.</summary>
+    /// <summary>
+    /// Applies the levels in their order. False if they add too much; the message must not be sent then.
+    /// </summary>
     public static bool TryApply(HeaderChanges[] levels, IHeaderDictionary headers, Traffic traffic)
     {
         var room = AddedLengthMax;
@@ -84,13 +87,17 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
             ? additions
             : throw new RefusedResourceException($"the changes of headers have more than {OperatorsMax} operators");
 
-    /// <summary>Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.</summary>
+    /// <summary>
+    /// Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.
+    /// </summary>
     private static string Checked(string name) =>
         IsToken(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
             ? name
             : throw new RefusedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
 
-    /// <summary>A character for each byte of UTF-8, as messages are written, and a blank for each control character.</summary>
+    /// <summary>
+    /// A character for each byte of UTF-8, as messages are written, and a blank for each control character.
+    /// </summary>
     private static string BytesOf(string text) =>
         text.AsSpan().ContainsAnyExceptInRange(' ', '~')
             ? string.Concat(Encoding.UTF8.GetBytes(text).Select(static it => it is < 0x20 or 0x7f ? ' ' : (char)it))

@@ -16,7 +16,9 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
         .. policies.Select(static it => (it, AttributesOf(it.Cookie))),
     ];
 
-    /// <summary>Null if the request has none of the values. A cookie that the route sets and the request lacks is made here.</summary>
+    /// <summary>
+    /// Null if the request has none of the values. A cookie that the route sets and the request lacks is made here.
+    /// </summary>
     public ulong? Of(HttpCall call)
     {
         ulong? hash = null;
@@ -58,7 +60,9 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
         return value;
     }
 
-    /// <summary>Null for a cookie that the proxy does not set. A time of zero lasts for the browser's session.</summary>
+    /// <summary>
+    /// Null for a cookie that the proxy does not set. A time of zero lasts for the browser's session.
+    /// </summary>
     private static string? AttributesOf(HashPolicy.Types.Cookie? cookie) =>
         cookie?.Ttl is not { } time ? null
         : (cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~')

@@ -9,7 +9,9 @@ internal enum AttemptFailure
     /// <summary>No connection came about, so nothing was sent.</summary>
     Connect,
 
-    /// <summary>An upstream of HTTP/2 has said that it has not processed the request, by REFUSED_STREAM or GOAWAY.</summary>
+    /// <summary>
+    /// An upstream of HTTP/2 has said that it has not processed the request, by REFUSED_STREAM or GOAWAY.
+    /// </summary>
     Refused,
 
     /// <summary>The connection or the stream ended before the answer, or the answer was no HTTP.</summary>

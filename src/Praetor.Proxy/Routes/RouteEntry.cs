@@ -82,8 +82,8 @@ internal sealed class RouteEntry
     public RequestHashes Hashes { get; }
 
     /// <summary>
-    /// A route that cannot be used answers 500: to its own requests, or to all that reach it if its match is at fault. The routes of a gateway come from
-    /// the owners of many services, and one must not take the others down.
+    /// A route that cannot be used answers 500: to its own requests, or to all that reach it if its match is at fault.
+    /// The routes of a gateway come from the owners of many services, and one must not take the others down.
     /// </summary>
     public static RouteEntry Of(Route route, VirtualHost host, TableContext context)
     {

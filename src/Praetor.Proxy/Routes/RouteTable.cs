@@ -4,7 +4,9 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Routes;
 
-/// <summary>Finds the route of a request: the virtual host by <c>Host</c>, and then its first route that matches. Immutable.</summary>
+/// <summary>
+/// Finds the route of a request: the virtual host by <c>Host</c>, and then its first route that matches. Immutable.
+/// </summary>
 internal sealed class RouteTable
 {
     private readonly Dictionary<string, RouteEntry[]> _exact = new(StringComparer.OrdinalIgnoreCase);

@@ -18,7 +18,10 @@ using NetworkRbac = Envoy.Extensions.Filters.Network.Rbac.V3.RBAC;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>Makes the resources of a TCP sidecar from <see cref="SidecarWatches"/>, so that traffic takes the same way as with xDS.</summary>
+/// <summary>
+/// Makes the resources of a TCP sidecar from <see cref="SidecarWatches"/>, so that traffic takes the same way as with
+/// xDS.
+/// </summary>
 internal sealed class ApiResources
 {
     public const string PublicListenerName = "public_listener";
@@ -158,7 +161,8 @@ internal sealed class ApiResources
         };
         if (verdicts.AllowsOthers)
         {
-            // As the agent's `authorize` does: agents and mesh gateways have certificates of the mesh too, and are no services.
+            // As the agent's `authorize` does: agents and mesh gateways have certificates of the mesh too, and are no
+            // services.
             var service = new StringMatcher
             {
                 SafeRegex = new() { Regex = "spiffe://[^/]+/ns/default/dc/[^/]+/svc/[^/]+" },

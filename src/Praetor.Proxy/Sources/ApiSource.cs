@@ -10,8 +10,9 @@ using Praetor.RestClient;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>
-/// Builds the configuration of a sidecar from the agent's HTTP API, where there is no stream: for an agent without a gRPC port, and for a proxy that is
-/// not registered. It carries whole connections only, as Consul's own <c>connect proxy</c> does.
+/// Builds the configuration of a sidecar from the agent's HTTP API, where there is no stream: for an agent without a
+/// gRPC port, and for a proxy that is not registered. It carries whole connections only, as Consul's own
+/// <c>connect proxy</c> does.
 /// </summary>
 /// <param name="client">Has the service's token.</param>
 /// <param name="sidecar">The registration, or what the command line says in its place.</param>
@@ -107,7 +108,9 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         }
     }
 
-    /// <summary>Watches all that one version of the registration needs, and builds the resources again after each change.</summary>
+    /// <summary>
+    /// Watches all that one version of the registration needs, and builds the resources again after each change.
+    /// </summary>
     private async Task FollowAsync(
         AgentService registration,
         ProxyTables tables,
@@ -138,7 +141,9 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         }
     }
 
-    /// <param name="all">By name. A null value keeps the resource unchanged, because the agent has not answered for it yet.</param>
+    /// <param name="all">
+    /// By name. A null value keeps the resource unchanged, because the agent has not answered for it yet.
+    /// </param>
     private static void Replace(ProxyTables tables, string type, Dictionary<string, IMessage?> all) =>
         tables.Apply(
             type,

@@ -13,7 +13,10 @@ internal interface IApiWatch
     Task RunAsync(Action changed, Backoff retries, ProxyLog log, TimeProvider time, CancellationToken stopping);
 }
 
-/// <summary>Asks with blocking queries. An answer without an index, as that of a prepared query, is asked for again after a time.</summary>
+/// <summary>
+/// Asks with blocking queries. An answer without an index, as that of a prepared query, is asked for again after a
+/// time.
+/// </summary>
 /// <param name="subject">Names the answer in the log.</param>
 /// <param name="request">Throws <see cref="ApiException"/>.</param>
 internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> request)

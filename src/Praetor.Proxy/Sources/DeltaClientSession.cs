@@ -5,7 +5,9 @@ using Praetor.Proxy.Resources;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>The client's side of one stream of incremental xDS: it applies each response, and says what to send for it.</summary>
+/// <summary>
+/// The client's side of one stream of incremental xDS: it applies each response, and says what to send for it.
+/// </summary>
 /// <remarks>
 /// It asks for all clusters and listeners, and by name for the endpoints and routes that those refer to. See
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds.

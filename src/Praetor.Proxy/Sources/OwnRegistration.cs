@@ -7,7 +7,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>Keeps a proxy of the command line registered with the agent while it runs: <c>-service NAME -register</c>.</summary>
+/// <summary>
+/// Keeps a proxy of the command line registered with the agent while it runs: <c>-service NAME -register</c>.
+/// </summary>
 internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, ProxyLog log, TimeProvider time)
 {
     // A third of the check's time to live.
@@ -20,7 +22,10 @@ internal sealed class OwnRegistration(ApiClient client, AgentService sidecar, Pr
 
     private string CheckId => $"{sidecar.ID}-ttl";
 
-    /// <summary>Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped, unless another process has replaced it.</summary>
+    /// <summary>
+    /// Registers when the proxy has its listeners, and again if the agent has lost it. Deregisters when it is stopped,
+    /// unless another process has replaced it.
+    /// </summary>
     public async Task RunAsync(ProxyTables tables, CancellationToken stopping)
     {
         for (

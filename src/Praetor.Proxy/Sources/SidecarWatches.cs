@@ -63,7 +63,10 @@ internal sealed class SidecarWatches
             .Concat(Upstreams.Select(static it => it.Watch))
             .OfType<IApiWatch>();
 
-    /// <summary>The first intention that names a caller decides. Only the servers know the default, so they are asked about a name that no service has.</summary>
+    /// <summary>
+    /// The first intention that names a caller decides. Only the servers know the default, so they are asked about a
+    /// name that no service has.
+    /// </summary>
     private async Task<ReadResult<CallerVerdicts>> VerdictsAsync(
         ReadOptions options,
         CancellationToken cancellationToken

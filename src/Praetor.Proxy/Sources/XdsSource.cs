@@ -14,7 +14,9 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>Gets the configuration as Envoy does, by incremental xDS from the gRPC port of an agent of Praetor or Consul.</summary>
+/// <summary>
+/// Gets the configuration as Envoy does, by incremental xDS from the gRPC port of an agent of Praetor or Consul.
+/// </summary>
 public sealed class XdsSource(string id, string service) : ProxySource(id, service)
 {
     // A transparent proxy gets a cluster, with its leaf and the roots, for each service of the mesh in one message.

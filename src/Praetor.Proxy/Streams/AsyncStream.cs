@@ -1,6 +1,9 @@
 namespace Praetor.Proxy.Streams;
 
-/// <summary>A stream that is only read and written asynchronously and has no position: what every wrapper of a connection or a body shares.</summary>
+/// <summary>
+/// A stream that is only read and written asynchronously and has no position: what every wrapper of a connection or a
+/// body shares.
+/// </summary>
 internal abstract class AsyncStream : Stream
 {
     public override bool CanRead => true;

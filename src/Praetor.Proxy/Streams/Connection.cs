@@ -3,7 +3,10 @@ using System.Net.Sockets;
 
 namespace Praetor.Proxy.Streams;
 
-/// <summary>A connected socket that it owns, with or without TLS. One task may read while another writes, and any may call <see cref="Abort"/>.</summary>
+/// <summary>
+/// A connected socket that it owns, with or without TLS. One task may read while another writes, and any may call
+/// <see cref="Abort"/>.
+/// </summary>
 internal sealed class Connection : IDisposable
 {
     private readonly SocketStream _plain;

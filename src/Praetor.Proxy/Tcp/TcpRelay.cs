@@ -9,7 +9,10 @@ using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Tcp;
 
-/// <summary>Joins one accepted connection to a host. A direction reads again only when it has written, so a slow reader stops the sender.</summary>
+/// <summary>
+/// Joins one accepted connection to a host. A direction reads again only when it has written, so a slow reader stops
+/// the sender.
+/// </summary>
 internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports reports, TimeProvider time)
 {
     // A direction has the large buffer while its reads would fill the small one, and never waits for bytes with it.
@@ -18,7 +21,9 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
 
     private volatile bool _wasReset;
 
-    /// <summary>Runs until both directions have ended. Returns why no host was reached or the connection has failed, or null.</summary>
+    /// <summary>
+    /// Runs until both directions have ended. Returns why no host was reached or the connection has failed, or null.
+    /// </summary>
     public async Task<LocalReply?> RunAsync(ProxyTables tables)
     {
         var downstream = traffic.Downstream;
@@ -81,7 +86,10 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
         }
     }
 
-    /// <summary>Passes the end of the source on as a half-close, and a failure of either side as the end of both. Returns the count of bytes.</summary>
+    /// <summary>
+    /// Passes the end of the source on as a half-close, and a failure of either side as the end of both. Returns the
+    /// count of bytes.
+    /// </summary>
     private async Task<long> CopyAsync((Connection From, Connection To) way, ResettableTimeout idle, Action abort)
     {
         var (buffer, total, inUse) = (ArrayPool<byte>.Shared.Rent(SmallLength), 0L, way.From);

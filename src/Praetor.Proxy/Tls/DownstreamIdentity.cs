@@ -4,14 +4,19 @@ using Praetor.Mesh.Spiffe;
 
 namespace Praetor.Proxy.Tls;
 
-/// <summary>The verified identity at the other end of an accepted connection. What requests need of it is computed once.</summary>
+/// <summary>
+/// The verified identity at the other end of an accepted connection. What requests need of it is computed once.
+/// </summary>
 internal sealed class DownstreamIdentity
 {
     private readonly X509Certificate2? _certificate;
     private string? _pem;
 
     /// <param name="uri">The SPIFFE ID in the certificate.</param>
-    /// <param name="certificate"><see cref="System.Net.Security.SslStream"/> does not dispose one that it has given out, so its finalizer frees it.</param>
+    /// <param name="certificate">
+    /// <see cref="System.Net.Security.SslStream"/> does not dispose one that it has given out, so its finalizer frees
+    /// it.
+    /// </param>
     public DownstreamIdentity(string uri, X509Certificate2? certificate)
     {
         (Uri, _certificate) = (uri, certificate);

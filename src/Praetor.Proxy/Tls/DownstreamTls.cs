@@ -59,7 +59,8 @@ internal sealed class DownstreamTls
         ];
         (_versions, _suites) = (TlsMaterials.VersionsOf(common.TlsParams), TlsMaterials.SuitesOf(common.TlsParams));
 
-        // A client that offers only h2, as Consul's own proxy does, would be refused, where Envoy goes on without ALPN. HTTP/1.1 needs none.
+        // A client that offers only h2, as Consul's own proxy does, would be refused, where Envoy goes on without ALPN.
+        // HTTP/1.1 needs none.
         _protocols = common.AlpnProtocols is ["http/1.1"] ? null : TlsMaterials.ProtocolsOf(common);
     }
 
@@ -72,7 +73,9 @@ internal sealed class DownstreamTls
 
     public bool RequiresCertificate => _server.ClientTrust is not null;
 
-    /// <summary>Whether a caller is of the proxy's own trust domain, or of that of a peer whose roots the chain has.</summary>
+    /// <summary>
+    /// Whether a caller is of the proxy's own trust domain, or of that of a peer whose roots the chain has.
+    /// </summary>
     public bool HasDomainOf(DownstreamIdentity caller) =>
         Array.Exists(_origins, it => caller.Uri.StartsWith(it, StringComparison.Ordinal));
 

@@ -15,8 +15,8 @@ namespace Praetor.Proxy.Tls;
 internal sealed record OwnIdentity(OwnCertificate Certificate, string Uri);
 
 /// <summary>
-/// Reads what both sides of TLS have in their configuration. The clusters of one message all repeat one leaf and one set of roots, which are parsed
-/// once. Each member throws <see cref="RefusedResourceException"/>.
+/// Reads what both sides of TLS have in their configuration. The clusters of one message all repeat one leaf and one
+/// set of roots, which are parsed once. Each member throws <see cref="RefusedResourceException"/>.
 /// </summary>
 internal sealed class TlsMaterials
 {

@@ -73,7 +73,9 @@ internal sealed class UpstreamTls
     public string CACertificates => string.Concat(_client.Trust?.Pems ?? []);
 
     /// <summary>Does the handshake, and checks who has answered.</summary>
-    /// <exception cref="AuthenticationException">The handshake failed, or the upstream is not the expected one.</exception>
+    /// <exception cref="AuthenticationException">
+    /// The handshake failed, or the upstream is not the expected one.
+    /// </exception>
     public async Task ConnectAsync(SslStream stream, CancellationToken cancellationToken)
     {
         var options = _client.Options(_serverName);
@@ -90,7 +92,8 @@ internal sealed class UpstreamTls
 
         var uris = stream.RemoteCertificate is X509Certificate2 shown ? CertificateTrust.UrisOf(shown) : [];
 
-        // An expected SPIFFE ID is compared with URIs only: the mesh's authority signs the DNS names that a service asks for.
+        // An expected SPIFFE ID is compared with URIs only: the mesh's authority signs the DNS names that a service
+        // asks for.
         if (
             _expected.Length > 0
             && !_expected.Any(name =>

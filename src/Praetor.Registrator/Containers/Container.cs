@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Praetor.Registrator.Containers;
 
-/// <summary>What decides about the services of one container: the engine's answer to an inspection, and what events have said since.</summary>
+/// <summary>
+/// What decides about the services of one container: the engine's answer to an inspection, and what events have said
+/// since.
+/// </summary>
 /// <remarks>https://docs.docker.com/reference/api/engine/ ("Inspect a container")</remarks>
 internal sealed record Container
 {
@@ -31,23 +34,31 @@ internal sealed record Container
     /// <summary><c>host</c>, <c>container:ID</c>, or the name of its first network.</summary>
     public required string NetworkMode { get; init; }
 
-    /// <summary>Its address in each network in which it has one. The first is used unless a network is chosen.</summary>
+    /// <summary>
+    /// Its address in each network in which it has one. The first is used unless a network is chosen.
+    /// </summary>
     public required IReadOnlyList<(string Network, string Address)> Addresses { get; init; }
 
     public required IReadOnlyList<ContainerPort> Ports { get; init; }
 
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
-    /// <summary>The variables and then the labels that begin with <c>SERVICE_</c>, by the rest of their names in lower case.</summary>
+    /// <summary>
+    /// The variables and then the labels that begin with <c>SERVICE_</c>, by the rest of their names in lower case.
+    /// </summary>
     public required IReadOnlyList<(string Name, string Value)> Settings { get; init; }
 
-    /// <summary><c>starting</c>, <c>healthy</c> or <c>unhealthy</c>; empty if the engine runs no health check for it.</summary>
+    /// <summary>
+    /// <c>starting</c>, <c>healthy</c> or <c>unhealthy</c>; empty if the engine runs no health check for it.
+    /// </summary>
     public required string Health { get; init; }
 
     /// <summary>A name or a number; empty for SIGTERM.</summary>
     public required string StopSignal { get; init; }
 
-    /// <summary>How long the engine waits between that signal and SIGKILL; zero if the container does not say.</summary>
+    /// <summary>
+    /// How long the engine waits between that signal and SIGKILL; zero if the container does not say.
+    /// </summary>
     public required TimeSpan StopTimeout { get; init; }
 
     /// <summary>The output of the template <c>-tags</c>, which is executed once for a run.</summary>

@@ -7,7 +7,10 @@ namespace Praetor.Registrator.Containers;
 /// <param name="IsUdp">Otherwise TCP or SCTP.</param>
 internal sealed record ContainerPort(int Number, bool IsUdp)
 {
-    /// <summary>Whether the engine forwards nothing for it, so that clients connect to the port itself: in the host's network, or with macvlan.</summary>
+    /// <summary>
+    /// Whether the engine forwards nothing for it, so that clients connect to the port itself: in the host's network,
+    /// or with macvlan.
+    /// </summary>
     public bool IsDirect { get; init; }
 
     /// <summary>The port of its first binding on the host; null if it is not published.</summary>

@@ -1,14 +1,16 @@
 namespace Praetor.Registrator.Containers;
 
 /// <summary>
-/// The containers that run or that a service of the agent names, and which of them must be inspected. Pure: the driver passes on events and answers.
+/// The containers that run or that a service of the agent names, and which of them must be inspected. Pure: the driver
+/// passes on events and answers.
 /// </summary>
 internal sealed class KnownContainers
 {
     private const int KillSignal = 9;
 
-    // A container that outlives the signal gets its services back after this time, or after its own timeout if that is longer.
-    // The event does not say whether a SIGKILL will follow; Docker waits 10 seconds by default, and few operators ask for more than 120.
+    // A container that outlives the signal gets its services back after this time, or after its own timeout if that is
+    // longer. The event does not say whether a SIGKILL will follow; Docker waits 10 seconds by default, and few
+    // operators ask for more than 120.
     private static readonly TimeSpan StopTimeMin = TimeSpan.FromMinutes(2);
 
     // Null for an ID that the engine does not know.
@@ -24,7 +26,10 @@ internal sealed class KnownContainers
     public Container? Find(string id) =>
         _byId.TryGetValue(id, out var exact) ? exact : _byId.Values.FirstOrDefault(it => it?.ShortId == id);
 
-    /// <summary>Whether the container is still to be inspected for the first time, so that nothing can be said about its services.</summary>
+    /// <summary>
+    /// Whether the container is still to be inspected for the first time, so that nothing can be said about its
+    /// services.
+    /// </summary>
     public bool IsUnread(string id) => _stale.Contains(id) && !_byId.ContainsKey(id);
 
     /// <param name="happened">Events are passed in the engine's order.</param>
@@ -34,7 +39,8 @@ internal sealed class KnownContainers
         switch (happened, _byId.GetValueOrDefault(happened.Id))
         {
             case (ContainerEvent.Ended ended, { } known):
-                // Without an inspection: an engine that shuts down answers none, and a container may be removed at once.
+                // Without an inspection: an engine that shuts down answers none, and a container may be removed at
+                // once.
                 _byId[known.Id] = known with
                 {
                     IsRunning = false,
@@ -56,10 +62,15 @@ internal sealed class KnownContainers
     public void Compare(IEnumerable<string> listed) =>
         _stale.UnionWith(listed.Concat(Running.Select(static it => it.Id)));
 
-    /// <summary>Drops the inspections that are asked for. The caller makes up for them with <see cref="Compare"/>.</summary>
+    /// <summary>
+    /// Drops the inspections that are asked for. The caller makes up for them with <see cref="Compare"/>.
+    /// </summary>
     public void ForgetStale() => _stale.Clear();
 
-    /// <summary>Asks for an inspection of the unknown containers that services name, and forgets ended ones that no service names.</summary>
+    /// <summary>
+    /// Asks for an inspection of the unknown containers that services name, and forgets ended ones that no service
+    /// names.
+    /// </summary>
     public void Track(IReadOnlySet<string> named)
     {
         _stale.UnionWith(named.Where(id => !_byId.ContainsKey(id) && Find(id) is null));
@@ -76,7 +87,9 @@ internal sealed class KnownContainers
     public Container? SameRunAs(Container inspected) =>
         _byId.GetValueOrDefault(inspected.Id) is { } known && known.StartedAt == inspected.StartedAt ? known : null;
 
-    /// <summary>Takes the answer to an inspection. A run keeps its name, since a new service ID would reset the check.</summary>
+    /// <summary>
+    /// Takes the answer to an inspection. A run keeps its name, since a new service ID would reset the check.
+    /// </summary>
     /// <param name="id">What was asked for.</param>
     /// <param name="inspected">Null if the engine has no such container.</param>
     public void Learn(string id, Container? inspected)

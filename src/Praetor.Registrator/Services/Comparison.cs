@@ -4,7 +4,9 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>Compares the services that the containers ask for with the agent's, and gives the requests that make them equal.</summary>
+/// <summary>
+/// Compares the services that the containers ask for with the agent's, and gives the requests that make them equal.
+/// </summary>
 internal sealed record Comparison
 {
     public required KnownContainers Containers { get; init; }
@@ -25,12 +27,17 @@ internal sealed record Comparison
     /// <summary>Whether to remove also the services that <c>-deregister</c> keeps.</summary>
     public bool CleansUp { get; init; }
 
-    /// <summary>Whether to report the engine's health status also where the agent has it, which renews its TTL.</summary>
+    /// <summary>
+    /// Whether to report the engine's health status also where the agent has it, which renews its TTL.
+    /// </summary>
     public bool Renews { get; init; }
 
     private Ownership Ownership => new(Machine, Containers);
 
-    /// <summary>The requests in the order in which to send them, removals first; and lines for the log about what gets no service.</summary>
+    /// <summary>
+    /// The requests in the order in which to send them, removals first; and lines for the log about what gets no
+    /// service.
+    /// </summary>
     public (List<ServiceChange> Changes, List<string> Notes) At(TimeSpan now)
     {
         var wanted = new WantedServices(Containers, Options, Machine, now);

@@ -4,13 +4,17 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>Decides which of the agent's services this registrator may change. Registrators of several engines can share an agent.</summary>
+/// <summary>
+/// Decides which of the agent's services this registrator may change. Registrators of several engines can share an
+/// agent.
+/// </summary>
 internal sealed partial class Ownership(Machine machine, KnownContainers containers)
 {
     private const string OfEngine = "engine:";
 
     /// <summary>
-    /// The owner unless <c>-owner</c> names one. The engine's own ID would not do: cloned machines share Docker's, and Podman's changes with each request.
+    /// The owner unless <c>-owner</c> names one. The engine's own ID would not do: cloned machines share Docker's, and
+    /// Podman's changes with each request.
     /// </summary>
     /// <param name="engine">The answer to <c>GET /info</c>.</param>
     public static string OwnerOf(EngineJson engine) =>
@@ -23,12 +27,17 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
             StringComparer.Ordinal
         );
 
-    /// <summary>Whether the mark has this owner, or names a container of this engine, whose machine has then been renamed.</summary>
+    /// <summary>
+    /// Whether the mark has this owner, or names a container of this engine, whose machine has then been renamed.
+    /// </summary>
     public bool Owns(ServiceMark mark) =>
         mark.Owner == machine.Owner
         || (IsOfEngine(mark.Owner) && IsOfEngine(machine.Owner) && containers.Find(mark.Container) is not null);
 
-    /// <summary>Whether gliderlabs/registrator has made the ID of an unmarked service on this machine, or in a container of this engine.</summary>
+    /// <summary>
+    /// Whether gliderlabs/registrator has made the ID of an unmarked service on this machine, or in a container of this
+    /// engine.
+    /// </summary>
     public bool IsLeftBehind(AgentService service) =>
         ServiceMark.Of(service) is null
         && OldHostOf(service) is { } host
@@ -38,8 +47,13 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
             || containers.Find(host)?.Image.Contains("registrator", StringComparison.Ordinal) == true
         );
 
-    /// <summary>Whether a wanted service may replace the agent's of the same ID. An unmarked one with a <c>SERVICE_ID</c> must be recognizable.</summary>
-    /// <param name="takesOver">Whether the old registrator's services are taken over now. Later, an unmarked one is another program's.</param>
+    /// <summary>
+    /// Whether a wanted service may replace the agent's of the same ID. An unmarked one with a <c>SERVICE_ID</c> must
+    /// be recognizable.
+    /// </summary>
+    /// <param name="takesOver">
+    /// Whether the old registrator's services are taken over now. Later, an unmarked one is another program's.
+    /// </param>
     public bool MayReplace(AgentService held, WantedService wanted, bool takesOver) =>
         ServiceMark.Of(held) is { } mark
             ? Owns(mark)

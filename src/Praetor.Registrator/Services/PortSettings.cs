@@ -3,7 +3,10 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>The <c>SERVICE_</c> settings that hold for one port. <c>SERVICE_80_X</c> beats <c>SERVICE_X</c>, and a label beats a variable.</summary>
+/// <summary>
+/// The <c>SERVICE_</c> settings that hold for one port. <c>SERVICE_80_X</c> beats <c>SERVICE_X</c>, and a label beats a
+/// variable.
+/// </summary>
 internal sealed partial class PortSettings
 {
     private readonly SortedDictionary<string, string> _values = new(StringComparer.Ordinal);
@@ -34,7 +37,9 @@ internal sealed partial class PortSettings
     /// <summary>Null if the setting is absent or empty.</summary>
     public string? this[string name] => _values.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
 
-    /// <summary>The items between commas; <c>\,</c> is a comma. They are reversed, as gliderlabs/registrator has them.</summary>
+    /// <summary>
+    /// The items between commas; <c>\,</c> is a comma. They are reversed, as gliderlabs/registrator has them.
+    /// </summary>
     public static IEnumerable<string> TagsOf(string? list) =>
         Separator()
             .Split(list ?? "")

@@ -7,10 +7,15 @@ namespace Praetor.Registrator.Services;
 
 /// <summary>The check that the <c>SERVICE_CHECK_</c> settings of a port ask for.</summary>
 /// <param name="Definition">As the agent takes it. Durations stay texts: the agent says what is wrong with one.</param>
-/// <param name="Result">What to report to the agent, if the check follows the engine's health status; otherwise null.</param>
+/// <param name="Result">
+/// What to report to the agent, if the check follows the engine's health status; otherwise null.
+/// </param>
 internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
 {
-    /// <summary>How often results are reported again. Their TTL is three times as long, which outlasts a restart of the engine or of this process.</summary>
+    /// <summary>
+    /// How often results are reported again. Their TTL is three times as long, which outlasts a restart of the engine
+    /// or of this process.
+    /// </summary>
     public static readonly TimeSpan RenewalPeriod = TimeSpan.FromSeconds(30);
 
     /// <summary>Null if the settings ask for none.</summary>

@@ -6,8 +6,8 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// The pair in a service's metadata that says who has registered it for which container. It is all the state there is, so a registrator
-/// needs no disk.
+/// The pair in a service's metadata that says who has registered it for which container. It is all the state there is,
+/// so a registrator needs no disk.
 /// </summary>
 /// <param name="Container">The container's whole ID.</param>
 /// <param name="CheckDigest">Changes with the definition of the check, which the agent does not show.</param>

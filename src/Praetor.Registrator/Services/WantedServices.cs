@@ -2,7 +2,9 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>The services that the running containers ask for. docs/howto/register-containers.md has the rules.</summary>
+/// <summary>
+/// The services that the running containers ask for. docs/howto/register-containers.md has the rules.
+/// </summary>
 internal sealed class WantedServices
 {
     private const string SharedNetwork = "container:";
@@ -64,7 +66,9 @@ internal sealed class WantedServices
         }
     }
 
-    /// <summary>The ID is in the path of the request that deregisters, which the agent would redirect or refuse.</summary>
+    /// <summary>
+    /// The ID is in the path of the request that deregisters, which the agent would redirect or refuse.
+    /// </summary>
     private static bool IsRemovable(string id) =>
         !id.Any(char.IsControl) && !id.Split('/').Any(static segment => segment is "" or "." or "..");
 

@@ -16,11 +16,14 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
     // Each refusal leaves an error in the agent's log, and most last until an operator acts.
     private static readonly Backoff Repeats = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    // Of the last round's changes, those that the agent has refused, and all registrations: the agent accepts some that it does not keep as they
-    // were sent, such as a check with a TTL of zero.
+    // Of the last round's changes, those that the agent has refused, and all registrations: the agent accepts some that
+    // it does not keep as they were sent, such as a check with a TTL of zero.
     private Dictionary<ServiceChange, Attempt> _attempts = [];
 
-    /// <summary>Sends the changes in their order; one that is refused or has no effect gets a line in the notes, and is repeated after a pause.</summary>
+    /// <summary>
+    /// Sends the changes in their order; one that is refused or has no effect gets a line in the notes, and is repeated
+    /// after a pause.
+    /// </summary>
     /// <returns>Whether the agent has accepted all removals.</returns>
     /// <exception cref="ApiException">The agent does not answer.</exception>
     public async Task<bool> ApplyAsync(List<ServiceChange> changes, List<string> notes, CancellationToken stopping)

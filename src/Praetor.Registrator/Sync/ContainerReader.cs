@@ -8,7 +8,9 @@ using Praetor.Templates;
 
 namespace Praetor.Registrator.Sync;
 
-/// <summary>Asks the engine for what <see cref="KnownContainers"/> and <see cref="Machine"/> need. Called by the loop only.</summary>
+/// <summary>
+/// Asks the engine for what <see cref="KnownContainers"/> and <see cref="Machine"/> need. Called by the loop only.
+/// </summary>
 internal sealed class ContainerReader(
     EngineClient engine,
     RegistratorSettings settings,
@@ -27,7 +29,9 @@ internal sealed class ContainerReader(
 
     private Dictionary<string, (string Fault, TimeSpan RetryAt)> _failed = [];
 
-    /// <param name="known">Its address stays if the resolver fails, which would otherwise change all services; null at the start.</param>
+    /// <param name="known">
+    /// Its address stays if the resolver fails, which would otherwise change all services; null at the start.
+    /// </param>
     /// <exception cref="IOException">The engine does not answer.</exception>
     public async Task<Machine> MachineAsync(Machine? known, CancellationToken stopping)
     {
@@ -52,7 +56,10 @@ internal sealed class ContainerReader(
             ? [.. list.Items.Select(static it => it["Id"].Text).Where(static id => id.Length > 0)]
             : throw new IOException("GET /containers/json: the response is not a list");
 
-    /// <summary>Inspects the stale containers. One that fails stays stale, with a line in the notes, and rests for longer than it took.</summary>
+    /// <summary>
+    /// Inspects the stale containers. One that fails stays stale, with a line in the notes, and rests for longer than
+    /// it took.
+    /// </summary>
     public async Task InspectAsync(KnownContainers containers, List<string> notes, CancellationToken stopping)
     {
         _failed = _failed.Where(it => containers.Stale.Contains(it.Key)).ToDictionary();

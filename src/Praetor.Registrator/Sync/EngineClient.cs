@@ -12,11 +12,12 @@ using Praetor.RestClient.Connecting;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// Reads from a container engine. Paths have no version, so the engine answers in its newest. Every failure is an <see cref="IOException"/>.
+/// Reads from a container engine. Paths have no version, so the engine answers in its newest. Every failure is an
+/// <see cref="IOException"/>.
 /// </summary>
 /// <remarks>
-/// Docker.DotNet, which docker checks use, does not serve here: <c>-tags</c> needs the answer as the engine gave it, and the library does not
-/// say when the engine has accepted a subscription, after which the containers must be listed.
+/// Docker.DotNet, which docker checks use, does not serve here: <c>-tags</c> needs the answer as the engine gave it,
+/// and the library does not say when the engine has accepted a subscription, after which the containers must be listed.
 /// </remarks>
 internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, TimeProvider time) : IDisposable
 {
@@ -26,7 +27,8 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
     // An event has the labels of its container. A longer one ends the stream.
     private const int EventLengthMax = 1024 * 1024;
 
-    // An inspection waits while its container starts or stops, and a round waits for the inspection. It is repeated later.
+    // An inspection waits while its container starts or stops, and a round waits for the inspection. It is repeated
+    // later.
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);
 
     // The engine sends nothing while nothing happens, so only a new subscription shows that the connection still works.
@@ -60,7 +62,9 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         }
     }
 
-    /// <summary>Passes on events in the engine's order. Returns after a long silence; the end of the stream is a failure.</summary>
+    /// <summary>
+    /// Passes on events in the engine's order. Returns after a long silence; the end of the stream is a failure.
+    /// </summary>
     /// <param name="receive">First gets null: from then on no event is missed.</param>
     public async Task FollowAsync(Func<ContainerEvent?, ValueTask> receive, CancellationToken cancellationToken)
     {

@@ -7,7 +7,8 @@ namespace Praetor.Registrator.Sync;
 /// <summary>Keeps a subscription to the engine's events, and puts what happens into an inbox for one reader.</summary>
 internal sealed class EngineEvents(EngineClient engine, TimeProvider time)
 {
-    // As many as Docker queues for a subscriber. When both queues are full Docker drops events, which the next list of containers makes up for.
+    // As many as Docker queues for a subscriber. When both queues are full Docker drops events, which the next list of
+    // containers makes up for.
     private const int InboxLength = 1024;
 
     private static readonly Backoff Reconnects = new(TimeSpan.FromMilliseconds(100), TimeSpan.FromSeconds(2));

@@ -9,10 +9,15 @@ using Praetor.RestClient.Agents;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// The driver: keeps the agent's services equal to those of the containers, by level. An event only makes a round begin early. A round
-/// 1. takes the events, 2. reads the agent's services, 3. lists the containers if that is due, 4. inspects the stale ones, and 5. sends what differs.
+/// The driver: keeps the agent's services equal to those of the containers, by level. An event only makes a round begin
+/// early. A round
+/// 1. takes the events, 2. reads the agent's services, 3. lists the containers if that is due, 4. inspects the stale
+///    ones, and 5. sends what differs.
 /// </summary>
-/// <remarks>While the engine is away the last known containers count: they may still run, and their checks show it if they do not.</remarks>
+/// <remarks>
+/// While the engine is away the last known containers count: they may still run, and their checks show it if they do
+/// not.
+/// </remarks>
 internal sealed class RegistratorLoop(
     RegistratorSettings settings,
     ContainerReader reader,
@@ -21,7 +26,8 @@ internal sealed class RegistratorLoop(
     Action<string> log
 )
 {
-    // How long an agent that has restarted empty lacks the services at most. An idle round reads its services and checks.
+    // How long an agent that has restarted empty lacks the services at most. An idle round reads its services and
+    // checks.
     private static readonly TimeSpan RoundPeriod = TimeSpan.FromSeconds(2);
 
     // Without -resync: how long a dropped event goes unnoticed. A list costs an inspection of each container.

@@ -48,7 +48,9 @@ internal sealed record CommandSettings(IReadOnlyList<string> Words, TimeSpan Tim
         }
     }
 
-    /// <summary>Whether a name fits any of the patterns, in which <c>*</c> is any text and <c>?</c> any character.</summary>
+    /// <summary>
+    /// Whether a name fits any of the patterns, in which <c>*</c> is any text and <c>?</c> any character.
+    /// </summary>
     public static bool Matches(IEnumerable<string> patterns, string name) =>
         patterns.Any(pattern => FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false));
 

@@ -40,7 +40,9 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
         return Start(info);
     }
 
-    /// <summary>Runs a command to its end, or only starts it if it has no timeout. Gives why it failed, or null.</summary>
+    /// <summary>
+    /// Runs a command to its end, or only starts it if it has no timeout. Gives why it failed, or null.
+    /// </summary>
     public async Task<string?> RunAsync(CommandSettings command)
     {
         try
@@ -57,7 +59,10 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
         }
     }
 
-    /// <summary>Waits for a process. If it exceeds the timeout (zero: none), it is killed with its descendants, and the result is false.</summary>
+    /// <summary>
+    /// Waits for a process. If it exceeds the timeout (zero: none), it is killed with its descendants, and the result
+    /// is false.
+    /// </summary>
     public async Task<bool> EndsInTimeAsync(Process process, TimeSpan timeout, CancellationToken cancellationToken)
     {
         try

@@ -3,7 +3,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Renderer.Commands;
 
-/// <summary>The environment variables by which commands, and the function <c>env</c>, learn of this process's Consul and Vault.</summary>
+/// <summary>
+/// The environment variables by which commands, and the function <c>env</c>, learn of this process's Consul and Vault.
+/// </summary>
 internal static class ExportedVariables
 {
     private static readonly (string Name, string Key)[] WhereSet =

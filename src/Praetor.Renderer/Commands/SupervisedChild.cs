@@ -6,14 +6,19 @@ using Praetor.Renderer.Settings;
 
 namespace Praetor.Renderer.Commands;
 
-/// <summary>The program of exec mode. Only the render loop calls it. If a shell runs the program, signals go to the shell's descendants too.</summary>
+/// <summary>
+/// The program of exec mode. Only the render loop calls it. If a shell runs the program, signals go to the shell's
+/// descendants too.
+/// </summary>
 internal sealed class SupervisedChild(CommandSettings command, CommandStarter starter, TimeProvider time, ILogger log)
 {
     private static readonly string[] NotificationSignals = ["SIGHUP", "SIGUSR1", "SIGUSR2"];
 
     private Process? _process;
 
-    /// <summary>Completes when the present process has ended, with false if it exceeded its timeout; null before the start.</summary>
+    /// <summary>
+    /// Completes when the present process has ended, with false if it exceeded its timeout; null before the start.
+    /// </summary>
     public Task<bool>? Ended { get; private set; }
 
     private SettingValues Settings => command.Block;
@@ -41,8 +46,8 @@ internal sealed class SupervisedChild(CommandSettings command, CommandStarter st
     }
 
     /// <summary>
-    /// The command line, after a trap for the signals that notify a program: they would end the shell that waits for it, and so this
-    /// process. A trap with a command, unlike an empty one, is not inherited by the program.
+    /// The command line, after a trap for the signals that notify a program: they would end the shell that waits for
+    /// it, and so this process. A trap with a command, unlike an empty one, is not inherited by the program.
     /// </summary>
     private CommandSettings WithTraps()
     {

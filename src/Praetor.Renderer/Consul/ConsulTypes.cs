@@ -5,7 +5,9 @@ using static Praetor.Renderer.Queries.JsonRecords;
 
 namespace Praetor.Renderer.Consul;
 
-/// <summary>The Go types of the results of Consul's queries. Templates see the names of the types, and the order of the fields.</summary>
+/// <summary>
+/// The Go types of the results of Consul's queries. Templates see the names of the types, and the order of the fields.
+/// </summary>
 internal static class ConsulTypes
 {
     private static readonly (string, GoType)[] Indexes = [.. Fields(GoType.Uint64, "CreateIndex ModifyIndex")];
@@ -174,7 +176,10 @@ internal static class ConsulTypes
     public static GoType Partitions { get; } =
         GoType.ListOf(Struct("*dependency.Partition", [.. Strings("Name Description")]));
 
-    /// <summary><c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c> without checks.</summary>
+    /// <summary>
+    /// <c>maintenance</c> if one of the checks is a maintenance check, otherwise their worst status; <c>passing</c>
+    /// without checks.
+    /// </summary>
     public static string StatusOf(GoList checks)
     {
         var status = "passing";

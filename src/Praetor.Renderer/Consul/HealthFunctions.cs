@@ -8,7 +8,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Consul;
 
-/// <summary>The functions <c>service</c> and <c>connect</c>: the instances of a service that have certain states.</summary>
+/// <summary>
+/// The functions <c>service</c> and <c>connect</c>: the instances of a service that have certain states.
+/// </summary>
 internal static class HealthFunctions
 {
     private static readonly GoList NoInstances = new(ConsulTypes.Instances, []);

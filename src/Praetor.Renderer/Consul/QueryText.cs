@@ -5,8 +5,8 @@ using Praetor.Templates;
 namespace Praetor.Renderer.Consul;
 
 /// <summary>
-/// The argument of a query's function, taken apart: <c>[TAG.]NAME[?PARAMETERS][@DC][~NEAR][|STATES]</c>, of which each function takes some
-/// parts. A part that is absent is empty. Pure.
+/// The argument of a query's function, taken apart: <c>[TAG.]NAME[?PARAMETERS][@DC][~NEAR][|STATES]</c>, of which each
+/// function takes some parts. A part that is absent is empty. Pure.
 /// </summary>
 internal sealed partial class QueryText
 {

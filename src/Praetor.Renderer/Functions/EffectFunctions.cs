@@ -13,7 +13,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Functions;
 
-/// <summary>The functions that run programs, write files or print. They do so in every pass, also in one whose output is thrown away.</summary>
+/// <summary>
+/// The functions that run programs, write files or print. They do so in every pass, also in one whose output is thrown
+/// away.
+/// </summary>
 internal static class EffectFunctions
 {
     private static readonly TimeSpan PluginTimeMax = TimeSpan.FromSeconds(30);
@@ -167,7 +170,9 @@ internal static class EffectFunctions
         }
     }
 
-    /// <summary>By a link, the owner of the folder could have any file overwritten. .NET cannot ask the kernel to refuse one.</summary>
+    /// <summary>
+    /// By a link, the owner of the folder could have any file overwritten. .NET cannot ask the kernel to refuse one.
+    /// </summary>
     private static FileStream OpenUnlessLink(string path, FileMode mode)
     {
         var named = new FileInfo(path);

@@ -121,7 +121,9 @@ internal static class GroupingFunctions
     }
 
     /// <param name="instance">A value of <see cref="ConsulTypes.Instance"/>.</param>
-    /// <param name="names">Keys of the service's meta, separated by commas. One that ends with <c>|int</c> sorts as a number.</param>
+    /// <param name="names">
+    /// Keys of the service's meta, separated by commas. One that ends with <c>|int</c> sorts as a number.
+    /// </param>
     private static string GroupOf(GoStruct instance, string names)
     {
         var values = names

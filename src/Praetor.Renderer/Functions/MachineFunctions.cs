@@ -7,7 +7,10 @@ using Praetor.Templates.Library;
 
 namespace Praetor.Renderer.Functions;
 
-/// <summary>The functions that read the environment, the clock and the interfaces of this machine. A change of these causes no pass.</summary>
+/// <summary>
+/// The functions that read the environment, the clock and the interfaces of this machine. A change of these causes no
+/// pass.
+/// </summary>
 internal static class MachineFunctions
 {
     private const string Rfc3339 = "2006-01-02T15:04:05Z07:00";

@@ -16,7 +16,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Functions;
 
-/// <summary>Puts together the functions of each template: those that all have alike, and those that use the template's queries or settings.</summary>
+/// <summary>
+/// Puts together the functions of each template: those that all have alike, and those that use the template's queries
+/// or settings.
+/// </summary>
 internal sealed class RendererFunctions
 {
     private readonly FunctionSet _common;
@@ -24,7 +27,9 @@ internal sealed class RendererFunctions
 
     /// <param name="values">The global settings.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
-    /// <param name="standardOutput">Null where nothing may change: then the functions with effects return an empty string and do nothing.</param>
+    /// <param name="standardOutput">
+    /// Null where nothing may change: then the functions with effects return an empty string and do nothing.
+    /// </param>
     /// <param name="time">For the functions that read the clock.</param>
     public RendererFunctions(
         SettingValues values,

@@ -5,7 +5,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Functions;
 
-/// <summary>The value of <c>scratch</c>: a map that one execution of a template fills and reads through methods. Pure.</summary>
+/// <summary>
+/// The value of <c>scratch</c>: a map that one execution of a template fills and reads through methods. Pure.
+/// </summary>
 internal static class Scratch
 {
     private static readonly GoType[] KeyOnly = [GoType.String];

@@ -7,7 +7,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Passes;
 
-/// <summary>The message for an error of a template: consul-template's line, and below it the place with the template's text. Pure.</summary>
+/// <summary>
+/// The message for an error of a template: consul-template's line, and below it the place with the template's text.
+/// Pure.
+/// </summary>
 internal static partial class ErrorText
 {
     // Generated templates can be one long line. The message has the expression in any case.
@@ -44,7 +47,9 @@ internal static partial class ErrorText
         return $"{source}: {stage}: {expression}{Redact(cause, SecretRanges(cause, expression, texts))}{place}";
     }
 
-    /// <summary>Where the cause shows a secret as it is, which can be anywhere, or a value that a function may have made of one.</summary>
+    /// <summary>
+    /// Where the cause shows a secret as it is, which can be anywhere, or a value that a function may have made of one.
+    /// </summary>
     private static IEnumerable<Range> SecretRanges(string cause, string expression, List<string> secrets)
     {
         foreach (var secret in secrets.SelectMany(static it => (string[])[it, GoQuote.QuoteWhole(it)[1..^1]]))

@@ -5,7 +5,10 @@ using Praetor.Templates;
 
 namespace Praetor.Renderer.Passes;
 
-/// <summary>A template with its functions and queries. It is parsed at its first execution, so that an error there counts as any other.</summary>
+/// <summary>
+/// A template with its functions and queries. It is parsed at its first execution, so that an error there counts as any
+/// other.
+/// </summary>
 internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table, RendererFunctions functions)
 {
     private Template? _parsed;
@@ -14,9 +17,13 @@ internal sealed class LoadedTemplate(TemplateSettings settings, QueryTable table
 
     public TemplateQueries Queries { get; } = new(table);
 
-    /// <summary>Executes it with the answers that there are. Gives the output, or null if a query has no answer yet.</summary>
+    /// <summary>
+    /// Executes it with the answers that there are. Gives the output, or null if a query has no answer yet.
+    /// </summary>
     /// <param name="timeout">Zero for none.</param>
-    /// <exception cref="RendererException">The template is wrong, fails with these answers, or takes too long.</exception>
+    /// <exception cref="RendererException">
+    /// The template is wrong, fails with these answers, or takes too long.
+    /// </exception>
     public string? Execute(TimeSpan timeout, TimeProvider time, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(

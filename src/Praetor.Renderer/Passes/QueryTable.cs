@@ -15,7 +15,9 @@ internal sealed class LiveQuery(Query query)
     public byte[]? Body { get; set; }
 }
 
-/// <summary>The queries that live: those that any template used in its last execution. Equal queries are one. Pure.</summary>
+/// <summary>
+/// The queries that live: those that any template used in its last execution. Equal queries are one. Pure.
+/// </summary>
 internal sealed class QueryTable
 {
     private readonly Dictionary<string, LiveQuery> _byName = new(StringComparer.Ordinal);
@@ -48,7 +50,10 @@ internal sealed class QueryTable
         return true;
     }
 
-    /// <summary>Ends a pass: forgets the queries that are not used, with their answers, and says which to start and which to stop.</summary>
+    /// <summary>
+    /// Ends a pass: forgets the queries that are not used, with their answers, and says which to start and which to
+    /// stop.
+    /// </summary>
     public (List<Query> Started, List<Query> Stopped) Settle(IEnumerable<LiveQuery> used)
     {
         var before = _started;

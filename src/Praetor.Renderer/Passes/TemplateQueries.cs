@@ -4,7 +4,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Passes;
 
-/// <summary>Gives one template's functions their answers, and notes which queries an execution uses and which it lacks. Pure.</summary>
+/// <summary>
+/// Gives one template's functions their answers, and notes which queries an execution uses and which it lacks. Pure.
+/// </summary>
 internal sealed class TemplateQueries(QueryTable table)
 {
     private readonly HashSet<string> _awaited = new(StringComparer.Ordinal);
@@ -12,17 +14,23 @@ internal sealed class TemplateQueries(QueryTable table)
     private HashSet<LiveQuery> _usedWithoutError = [];
 
     /// <summary>
-    /// Makes the query of the <see cref="SharedResponses"/> that another process publishes; null if this process asks everything itself.
+    /// Makes the query of the <see cref="SharedResponses"/> that another process publishes; null if this process asks
+    /// everything itself.
     /// </summary>
     public Func<Query>? SharedSource { get; set; }
 
-    /// <summary>What the last execution used. After an error also what the last one without an error used, so that new data is tried.</summary>
+    /// <summary>
+    /// What the last execution used. After an error also what the last one without an error used, so that new data is
+    /// tried.
+    /// </summary>
     public IEnumerable<LiveQuery> Used => _used.Union(_usedWithoutError);
 
     /// <summary>The names of the queries without whose answers the last execution's output is incomplete.</summary>
     public IReadOnlyCollection<string> Awaited => _awaited;
 
-    /// <summary>Those of them that have an answer which is not enough, such as an empty one for <c>safeLs</c>.</summary>
+    /// <summary>
+    /// Those of them that have an answer which is not enough, such as an empty one for <c>safeLs</c>.
+    /// </summary>
     public IEnumerable<Query> AwaitedAgain =>
         _used.Where(it => it.HasResponse && _awaited.Contains(it.Query.Name)).Select(static it => it.Query);
 
@@ -67,8 +75,8 @@ internal sealed class TemplateQueries(QueryTable table)
     public GoList FetchList(Query query, GoType type) => Fetch(query) as GoList ?? new GoList(type, []);
 
     /// <summary>
-    /// Like <see cref="Fetch"/>, for a query that must not start with placeholders in its arguments: it starts only in an execution that has
-    /// had all answers so far.
+    /// Like <see cref="Fetch"/>, for a query that must not start with placeholders in its arguments: it starts only in
+    /// an execution that has had all answers so far.
     /// </summary>
     public object? FetchWithFinalArguments(Query query)
     {

@@ -1,6 +1,8 @@
 namespace Praetor.Renderer.Passes;
 
-/// <summary>Decides when the log says what a template waits for: once for each wait that lasts five seconds. Pure.</summary>
+/// <summary>
+/// Decides when the log says what a template waits for: once for each wait that lasts five seconds. Pure.
+/// </summary>
 internal sealed class WaitNotices
 {
     private static readonly TimeSpan Delay = TimeSpan.FromSeconds(5);

@@ -7,8 +7,8 @@ namespace Praetor.Renderer.Passes;
 internal sealed record TemplateOutput(TemplateSettings Template, string Text);
 
 /// <summary>
-/// Decides when outputs are written (quiescence): at once until every template has been rendered, and from then on by each template's
-/// <see cref="WaitRange"/>. Times count from any beginning. Pure.
+/// Decides when outputs are written (quiescence): at once until every template has been rendered, and from then on by
+/// each template's <see cref="WaitRange"/>. Times count from any beginning. Pure.
 /// </summary>
 internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
 {
@@ -66,7 +66,9 @@ internal sealed class WriteSchedule(IReadOnlyList<TemplateSettings> templates)
         }
     }
 
-    /// <summary>Holds outputs again whose write or validation has failed, for a pause that grows. A newer output replaces them.</summary>
+    /// <summary>
+    /// Holds outputs again whose write or validation has failed, for a pause that grows. A newer output replaces them.
+    /// </summary>
     public void Retry(IEnumerable<TemplateOutput> unwritten, TimeSpan now)
     {
         foreach (var (template, text) in unwritten)

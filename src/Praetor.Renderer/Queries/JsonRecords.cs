@@ -8,7 +8,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>Makes the values of templates from the JSON of answers, guided by their Go types. A missing member gives the zero value.</summary>
+/// <summary>
+/// Makes the values of templates from the JSON of answers, guided by their Go types. A missing member gives the zero
+/// value.
+/// </summary>
 internal static class JsonRecords
 {
     /// <summary>A list of strings that is sorted and never nil.</summary>
@@ -25,8 +28,8 @@ internal static class JsonRecords
     /// <summary>The order of Go's strings, by bytes.</summary>
     public static readonly IComparer<string> ByteOrder = Comparer<string>.Create(GoString.Compare);
 
-    // Instances repeat their node's names, addresses, meta and checks. The latest value for each hash of a short JSON text is kept, so
-    // that equal texts share it, in at most 2 MiB. Any thread replaces a slot as a whole.
+    // Instances repeat their node's names, addresses, meta and checks. The latest value for each hash of a short JSON
+    // text is kept, so that equal texts share it, in at most 2 MiB. Any thread replaces a slot as a whole.
     private const int SharedBytesMax = 512;
     private static readonly SharedValue?[] Shared = new SharedValue?[4096];
 

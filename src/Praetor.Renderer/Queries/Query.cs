@@ -11,14 +11,16 @@ internal enum ServerKind
 }
 
 /// <summary>The result of one request of a query.</summary>
-/// <param name="Body">What <see cref="Query.Decode"/> reads; null if the request has brought no data, as a renewal does.</param>
+/// <param name="Body">
+/// What <see cref="Query.Decode"/> reads; null if the request has brought no data, as a renewal does.
+/// </param>
 /// <param name="Index">What the next blocking query waits for. A query that is polled counts its requests here.</param>
 /// <param name="Pause">The time before the next request.</param>
 internal readonly record struct Reading(byte[]? Body, ulong Index, TimeSpan Pause = default);
 
 /// <summary>
-/// Something that templates ask for. Each call of a function makes one; of those with equal names only the first is followed, by one
-/// task, so it may keep state between its requests.
+/// Something that templates ask for. Each call of a function makes one; of those with equal names only the first is
+/// followed, by one task, so it may keep state between its requests.
 /// </summary>
 /// <param name="name">Identifies it, also in the log; it holds no secret.</param>
 /// <param name="server">The server that it asks.</param>
@@ -31,7 +33,9 @@ internal abstract class Query(string name, ServerKind server)
     /// <summary>Whether deduplication lets one process ask for all.</summary>
     public bool IsShared { get; init; }
 
-    /// <summary>Whether a null value is no answer: the templates wait for the first value, and keep the last one.</summary>
+    /// <summary>
+    /// Whether a null value is no answer: the templates wait for the first value, and keep the last one.
+    /// </summary>
     public bool NeedsValue { get; init; }
 
     /// <summary>Whether errors must not show the value.</summary>

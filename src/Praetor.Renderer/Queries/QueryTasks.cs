@@ -10,10 +10,14 @@ using Praetor.RestClient;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>Runs a <see cref="QueryFollower"/> for each query that lives, and sends new values to the render loop, which alone calls it.</summary>
+/// <summary>
+/// Runs a <see cref="QueryFollower"/> for each query that lives, and sends new values to the render loop, which alone
+/// calls it.
+/// </summary>
 internal sealed class QueryTasks(Servers servers, Background background, ChannelWriter<RenderEvent> inbox, ILogger log)
 {
-    // An agent takes 200 connections from one address by default. This leaves most of them to the commands and to other programs.
+    // An agent takes 200 connections from one address by default. This leaves most of them to the commands and to other
+    // programs.
     private const int FirstRequestsMax = 64;
 
     private readonly Dictionary<Query, (CancellationTokenSource Stopping, Progress Progress)> _running = [];
@@ -23,8 +27,8 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
     public bool KeepsBodies { get; init; }
 
     /// <summary>
-    /// For <c>-once</c>: blocking queries take turns for their first requests, and wait for <see cref="Resume"/> after their first answers.
-    /// So their number is not limited by the connections that the agent takes.
+    /// For <c>-once</c>: blocking queries take turns for their first requests, and wait for <see cref="Resume"/> after
+    /// their first answers. So their number is not limited by the connections that the agent takes.
     /// </summary>
     public bool FetchesOnce { get; init; }
 
@@ -72,7 +76,8 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
         try
         {
-            // No jitter: the operator configures the pauses, and the log announces them. An agent that returns may have lower indexes.
+            // No jitter: the operator configures the pauses, and the log announces them. An agent that returns may have
+            // lower indexes.
             await new QueryFollower(backoff, jitter: null, servers.Time).RunAsync(RequestAsync, stopping);
         }
         catch (Exception last) when (last is ApiException or RendererException)

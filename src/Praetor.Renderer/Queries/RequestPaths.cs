@@ -4,15 +4,21 @@ using Praetor.Templates;
 
 namespace Praetor.Renderer.Queries;
 
-/// <summary>Puts names from templates into the paths of requests. A name may come from data that others write. Pure.</summary>
+/// <summary>
+/// Puts names from templates into the paths of requests. A name may come from data that others write. Pure.
+/// </summary>
 internal static class RequestPaths
 {
     /// <summary>The escaped name, with its slashes.</summary>
-    /// <exception cref="TemplateException">It has the segment <c>..</c>, for which a server redirects the request, with its token, to another path.</exception>
+    /// <exception cref="TemplateException">
+    /// It has the segment <c>..</c>, for which a server redirects the request, with its token, to another path.
+    /// </exception>
     public static string Of(string name) =>
         name.Split('/').Contains("..") ? throw Refusal(name, "..") : GoUrl.Path(GoString.ToBytes(name));
 
-    /// <summary>The escaped name of a node or a service. Unlike a key, it is no path, in which <c>.</c> would mean the folder.</summary>
+    /// <summary>
+    /// The escaped name of a node or a service. Unlike a key, it is no path, in which <c>.</c> would mean the folder.
+    /// </summary>
     /// <exception cref="TemplateException">It has the segment <c>.</c> or <c>..</c>.</exception>
     public static string OfName(string name) => name.Split('/').Contains(".") ? throw Refusal(name, ".") : Of(name);
 

@@ -8,11 +8,14 @@ namespace Praetor.Renderer.Queries;
 /// <summary>The clients and the settings with which queries ask. Any number of queries use it at once.</summary>
 internal sealed class Servers : IDisposable
 {
-    // Beyond the time for which a server may hold a request. Without a limit, a server that hangs would look like one without news.
+    // Beyond the time for which a server may hold a request. Without a limit, a server that hangs would look like one
+    // without news.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromMinutes(1);
 
     /// <param name="before">Those of the settings before a reload; null at the start.</param>
-    /// <exception cref="ApiException">An address is wrong, or a file with a token or a certificate cannot be read.</exception>
+    /// <exception cref="ApiException">
+    /// An address is wrong, or a file with a token or a certificate cannot be read.
+    /// </exception>
     public Servers(SettingValues values, ClientSettings consul, TimeProvider time, Servers? before)
     {
         (Settings, Time) = (values, time);

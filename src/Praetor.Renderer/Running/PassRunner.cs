@@ -6,14 +6,17 @@ using Praetor.Renderer.Sharing;
 
 namespace Praetor.Renderer.Running;
 
-/// <summary>Runs passes for the render loop: executes the templates, offers their outputs to the schedule, and starts and stops queries.</summary>
+/// <summary>
+/// Runs passes for the render loop: executes the templates, offers their outputs to the schedule, and starts and stops
+/// queries.
+/// </summary>
 internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, QueryTasks tasks, ILogger log)
 {
     // An agent takes 200 connections from one address by default, and each query has one.
     private const int QueriesWithoutWarning = 128;
 
-    // While queries lack their first answers, a pass would be thrown away. It waits at least this long for them, and leaves most of the
-    // processor's time to their decoding.
+    // While queries lack their first answers, a pass would be thrown away. It waits at least this long for them, and
+    // leaves most of the processor's time to their decoding.
     private static readonly TimeSpan GatheringMin = TimeSpan.FromMilliseconds(25);
     private const int GatheringPerPassTime = 3;
 
@@ -29,13 +32,17 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
         : setup.Queries.IsCompleted ? TimeSpan.Zero
         : _gatheredAt;
 
-    /// <summary>Whether every template has been rendered, or has an error that no outstanding answer can mend.</summary>
+    /// <summary>
+    /// Whether every template has been rendered, or has an error that no outstanding answer can mend.
+    /// </summary>
     public bool IsFinished =>
         setup.Templates.All(it =>
             schedule.IsRendered(it.Settings) || (_failed.Contains(it.Settings) && it.Queries.Awaited.Count == 0)
         );
 
-    /// <summary>Makes the templates follow the answers of their locks' holders, until this process holds a lock itself.</summary>
+    /// <summary>
+    /// Makes the templates follow the answers of their locks' holders, until this process holds a lock itself.
+    /// </summary>
     public List<TemplateLock> Share(Servers servers)
     {
         foreach (var alike in setup.Templates.GroupBy(static it => it.Settings.Text))

@@ -11,8 +11,10 @@ using Praetor.Renderer.Writing;
 namespace Praetor.Renderer.Running;
 
 /// <summary>
-/// The driver of one configuration. Each round 1. takes the events that have come, so that answers which arrive together make one pass;
-/// 2. runs a pass if one is due; 3. writes the outputs that are due, and runs their commands; 4. starts or reloads the child; 5. waits.
+/// The driver of one configuration. Each round 1. takes the events that have come, so that answers which arrive
+/// together make one pass;
+/// 2. runs a pass if one is due; 3. writes the outputs that are due, and runs their commands; 4. starts or reloads the
+///    child; 5. waits.
 /// </summary>
 internal sealed class RenderLoop
 {
@@ -62,7 +64,9 @@ internal sealed class RenderLoop
     /// <summary>Has a signal passed to the child. From any thread.</summary>
     public void Forward(int signal) => _inbox.Writer.TryWrite(new RenderEvent.Signalled(signal));
 
-    /// <summary>Gives the exit code. However it ends, the child, the queries and the sessions have ended before.</summary>
+    /// <summary>
+    /// Gives the exit code. However it ends, the child, the queries and the sessions have ended before.
+    /// </summary>
     /// <exception cref="RendererException">A template, a write, a command or a query has failed.</exception>
     public async Task<int> RunAsync(CancellationToken stopping)
     {

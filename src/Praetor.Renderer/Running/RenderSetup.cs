@@ -7,7 +7,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Renderer.Running;
 
-/// <summary>What follows from the flags and the settings before any server is asked. A reload makes a new one.</summary>
+/// <summary>
+/// What follows from the flags and the settings before any server is asked. A reload makes a new one.
+/// </summary>
 internal sealed class RenderSetup
 {
     /// <exception cref="RendererException">The source of a template cannot be read.</exception>

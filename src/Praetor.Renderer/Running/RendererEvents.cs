@@ -6,7 +6,9 @@ using Praetor.Renderer.Settings;
 
 namespace Praetor.Renderer.Running;
 
-/// <summary>The lines of the log. Each begins with the part's name in consul-template, which operators' filters know.</summary>
+/// <summary>
+/// The lines of the log. Each begins with the part's name in consul-template, which operators' filters know.
+/// </summary>
 internal static partial class RendererEvents
 {
     [LoggerMessage(EventId = 21001, Level = LogLevel.Error, Message = "(cli) {Reason}")]

@@ -10,7 +10,10 @@ using Praetor.Renderer.Settings;
 
 namespace Praetor.Renderer.Running;
 
-/// <summary>Writes lines in consul-template's format to standard error, and to the file and syslog of the settings. From any thread.</summary>
+/// <summary>
+/// Writes lines in consul-template's format to standard error, and to the file and syslog of the settings. From any
+/// thread.
+/// </summary>
 internal sealed partial class RendererLog(Stream standardError, TimeProvider time) : ILogger<Background>, IDisposable
 {
     // In the order of LogLevel.
@@ -82,8 +85,13 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         }
     }
 
-    /// <summary>Names and tags in a message come from other users. They must not pass for a line of the log, or control a terminal.</summary>
-    /// <remarks>Errors have several lines, as in consul-template. Only a line that begins like a timestamp is indented.</remarks>
+    /// <summary>
+    /// Names and tags in a message come from other users. They must not pass for a line of the log, or control a
+    /// terminal.
+    /// </summary>
+    /// <remarks>
+    /// Errors have several lines, as in consul-template. Only a line that begins like a timestamp is indented.
+    /// </remarks>
     internal static string Escaped(string message) =>
         Forgery.Replace(
             message,
@@ -131,7 +139,8 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         }
         catch (Exception failure) when (failure is IOException or SocketException)
         {
-            // A full disk or a stopped daemon must not keep the files from being rendered. The other outputs have the line.
+            // A full disk or a stopped daemon must not keep the files from being rendered. The other outputs have the
+            // line.
         }
     }
 

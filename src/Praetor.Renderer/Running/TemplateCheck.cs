@@ -3,7 +3,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Renderer.Running;
 
-/// <summary><c>-check</c>: executes each template once without data and without effects, and prints the queries that it would start.</summary>
+/// <summary>
+/// <c>-check</c>: executes each template once without data and without effects, and prints the queries that it would
+/// start.
+/// </summary>
 internal static class TemplateCheck
 {
     /// <summary>Reports the errors of all templates, and gives the exit code.</summary>

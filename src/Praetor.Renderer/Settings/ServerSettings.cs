@@ -6,7 +6,9 @@ namespace Praetor.Renderer.Settings;
 internal static class ServerSettings
 {
     /// <param name="values">The global settings.</param>
-    /// <param name="inherited">What the variables of Consul's own client say; the block replaces it setting by setting.</param>
+    /// <param name="inherited">
+    /// What the variables of Consul's own client say; the block replaces it setting by setting.
+    /// </param>
     public static ClientSettings OfConsul(SettingValues values, ClientSettings inherited) =>
         Of("consul", values, inherited) with
         {

@@ -39,7 +39,9 @@ internal enum SettingKind
     Wait,
 }
 
-/// <summary>One setting, declared once for configuration files, flags, environment variables and the reference page.</summary>
+/// <summary>
+/// One setting, declared once for configuration files, flags, environment variables and the reference page.
+/// </summary>
 /// <param name="Key">The path in a configuration file, with dots between the blocks.</param>
 /// <param name="Kind">Decides how values are read.</param>
 /// <param name="Default">As it would follow a flag; empty for the kind's zero.</param>

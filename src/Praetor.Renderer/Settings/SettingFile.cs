@@ -3,7 +3,9 @@ using Praetor.Foundation.Hcl;
 
 namespace Praetor.Renderer.Settings;
 
-/// <summary>Decodes one configuration text, HCL or JSON. Types are strict, and the errors have consul-template's words.</summary>
+/// <summary>
+/// Decodes one configuration text, HCL or JSON. Types are strict, and the errors have consul-template's words.
+/// </summary>
 internal sealed class SettingFile
 {
     private readonly DecodeErrors _errors = new();

@@ -4,12 +4,17 @@ using Praetor.RestClient;
 
 namespace Praetor.Renderer.Settings;
 
-/// <summary>Reads the sources of the settings. Later ones win: environment, <c>-config</c> from left to right, <c>CT_LOCAL_CONFIG</c>, flags.</summary>
+/// <summary>
+/// Reads the sources of the settings. Later ones win: environment, <c>-config</c> from left to right,
+/// <c>CT_LOCAL_CONFIG</c>, flags.
+/// </summary>
 internal static class SettingSources
 {
     /// <param name="flags">The parsed command line.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
-    /// <param name="ignored">Gets the name of each environment variable that is ignored because its value is invalid, and the reason.</param>
+    /// <param name="ignored">
+    /// Gets the name of each environment variable that is ignored because its value is invalid, and the reason.
+    /// </param>
     /// <exception cref="RendererException">A source cannot be read, or is wrong.</exception>
     public static SettingValues Read(
         RendererFlags flags,

@@ -1,6 +1,9 @@
 namespace Praetor.Renderer.Settings;
 
-/// <summary>The values that the sources have given to the global settings, or to those of one template. It is filled before it is read.</summary>
+/// <summary>
+/// The values that the sources have given to the global settings, or to those of one template. It is filled before it
+/// is read.
+/// </summary>
 internal sealed class SettingValues(IReadOnlyList<Setting> declared)
 {
     private readonly SortedDictionary<string, object> _given = new(StringComparer.Ordinal);
@@ -28,7 +31,9 @@ internal sealed class SettingValues(IReadOnlyList<Setting> declared)
     /// <summary>Whether any source has given it.</summary>
     public bool Has(string key) => _given.ContainsKey(Find(key).Key);
 
-    /// <summary>The block's setting <c>enabled</c>; without that, whether any other setting of the block is given.</summary>
+    /// <summary>
+    /// The block's setting <c>enabled</c>; without that, whether any other setting of the block is given.
+    /// </summary>
     public bool IsOn(string block) =>
         Has($"{block}.enabled")
             ? Truth($"{block}.enabled")

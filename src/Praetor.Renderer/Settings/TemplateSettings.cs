@@ -5,7 +5,9 @@ using Praetor.Templates;
 
 namespace Praetor.Renderer.Settings;
 
-/// <summary>One <c>template</c> block, with the global settings where it gives none, and with the text of its source.</summary>
+/// <summary>
+/// One <c>template</c> block, with the global settings where it gives none, and with the text of its source.
+/// </summary>
 internal sealed class TemplateSettings
 {
     /// <param name="own">The block.</param>

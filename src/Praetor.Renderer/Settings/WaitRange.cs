@@ -1,6 +1,9 @@
 namespace Praetor.Renderer.Settings;
 
-/// <summary>How long a changed output is held back: until no data has come for <paramref name="Min"/>, and at most for <paramref name="Max"/>.</summary>
+/// <summary>
+/// How long a changed output is held back: until no data has come for <paramref name="Min"/>, and at most for
+/// <paramref name="Max"/>.
+/// </summary>
 internal readonly record struct WaitRange(TimeSpan Min, TimeSpan Max)
 {
     /// <summary>Reads <c>min[:max]</c>; the maximum is four times the minimum unless it is given.</summary>

@@ -3,12 +3,14 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// Decides which answers the holder of a lock publishes, and how long it pauses afterwards. They are one value, deflated as a whole because
-/// answers repeat each other, so each publication costs as much as all answers. Answers that come in a pause replace each other. Pure.
+/// Decides which answers the holder of a lock publishes, and how long it pauses afterwards. They are one value,
+/// deflated as a whole because answers repeat each other, so each publication costs as much as all answers. Answers
+/// that come in a pause replace each other. Pure.
 /// </summary>
 internal sealed class PublishPace
 {
-    // Encoding gets at most a quarter of the time, as passes do, but delays the other processes by no more than the default max_stale.
+    // Encoding gets at most a quarter of the time, as passes do, but delays the other processes by no more than the
+    // default max_stale.
     private const int PausePerEncodingTime = 3;
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(2);
 
@@ -21,7 +23,9 @@ internal sealed class PublishPace
     /// <summary>Whether the last value was too large, so that the entry has no answers.</summary>
     public bool IsRefused => _refusals > 0;
 
-    /// <summary>Whether these answers differ from the last ones. A query keeps the same array until its answer changes.</summary>
+    /// <summary>
+    /// Whether these answers differ from the last ones. A query keeps the same array until its answer changes.
+    /// </summary>
     public bool Takes((string Name, byte[] Body)[] responses)
     {
         (var before, _last) = (_last, responses);

@@ -7,8 +7,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// The answers that the holder of a template's lock publishes: a mark, and then, deflated, their count and the name and body of each, with
-/// the lengths of .NET's <see cref="BinaryWriter"/>. Only the render loop reads them.
+/// The answers that the holder of a template's lock publishes: a mark, and then, deflated, their count and the name and
+/// body of each, with the lengths of .NET's <see cref="BinaryWriter"/>. Only the render loop reads them.
 /// </summary>
 internal sealed class SharedResponses
 {
@@ -41,7 +41,10 @@ internal sealed class SharedResponses
         return value.ToArray();
     }
 
-    /// <summary>Null while the holder has no answers. A value of another program, or a damaged one, has none to offer: the reader asks itself.</summary>
+    /// <summary>
+    /// Null while the holder has no answers. A value of another program, or a damaged one, has none to offer: the
+    /// reader asks itself.
+    /// </summary>
     public static SharedResponses? Decode(byte[] value)
     {
         if (NotYet.SequenceEqual(value))
@@ -61,7 +64,9 @@ internal sealed class SharedResponses
         }
     }
 
-    /// <summary>The value of a query; false if it is not among the answers, or its body is not what the query expects.</summary>
+    /// <summary>
+    /// The value of a query; false if it is not among the answers, or its body is not what the query expects.
+    /// </summary>
     public bool TryGet(Query query, out object? value)
     {
         try

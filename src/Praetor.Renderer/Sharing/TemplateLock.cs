@@ -15,8 +15,8 @@ using Praetor.RestClient.Locks;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// Deduplication of one template's text: competes for its lock, and while it holds the lock, writes the answers of the template's queries
-/// into the lock's entry. The other processes follow that entry as a query.
+/// Deduplication of one template's text: competes for its lock, and while it holds the lock, writes the answers of the
+/// template's queries into the lock's entry. The other processes follow that entry as a query.
 /// </summary>
 internal sealed class TemplateLock(string text, Servers servers, ILogger log)
 {
@@ -31,7 +31,9 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
 
-    /// <summary>The query whose value is the holder's <see cref="SharedResponses"/>; null while there are none.</summary>
+    /// <summary>
+    /// The query whose value is the holder's <see cref="SharedResponses"/>; null while there are none.
+    /// </summary>
     public Query CreateQuery() =>
         new BlockingQuery(
             $"dedup({_key})",
@@ -53,7 +55,9 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             ),
         };
 
-    /// <summary>Has the answers of a complete execution written, if this process holds the lock. Does not wait.</summary>
+    /// <summary>
+    /// Has the answers of a complete execution written, if this process holds the lock. Does not wait.
+    /// </summary>
     public void Publish(IEnumerable<LiveQuery> used) =>
         _responses.Writer.TryWrite([
             .. used.SelectMany(static it =>
@@ -61,7 +65,9 @@ internal sealed class TemplateLock(string text, Servers servers, ILogger log)
             ),
         ]);
 
-    /// <summary>Takes the lock whenever it is free, and tells the render loop each time that it has or loses it.</summary>
+    /// <summary>
+    /// Takes the lock whenever it is free, and tells the render loop each time that it has or loses it.
+    /// </summary>
     public async Task RunAsync(ChannelWriter<RenderEvent> inbox, CancellationToken stopping)
     {
         var settings = new LockSettings

@@ -6,8 +6,9 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>
-/// <c>pkiCert</c> of one template. Its first certificate may come from the template's destination, which has only the parts that the template
-/// prints. When the template reads another part, as for <c>writeToFile</c>, the execution is repeated with a query that Vault must answer.
+/// <c>pkiCert</c> of one template. Its first certificate may come from the template's destination, which has only the
+/// parts that the template prints. When the template reads another part, as for <c>writeToFile</c>, the execution is
+/// repeated with a query that Vault must answer.
 /// </summary>
 /// <param name="queries">Those of the template.</param>
 /// <param name="destination">The template's file.</param>
@@ -44,7 +45,10 @@ internal sealed class CertificateFunction(TemplateQueries queries, string destin
         return part is GoStruct inner ? Guard(inner) : part ?? throw new RepeatExecutionException();
     }
 
-    /// <summary>Sees each field that the template reads, by its name or by printing the struct. The text of a template would not tell.</summary>
+    /// <summary>
+    /// Sees each field that the template reads, by its name or by printing the struct. The text of a template would not
+    /// tell.
+    /// </summary>
     private sealed class GuardedParts(IReadOnlyList<object?> parts, CertificateFunction function)
         : IReadOnlyList<object?>
     {

@@ -24,7 +24,10 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
     private string? _pem;
     private bool _isIssued;
 
-    /// <summary>A file whose certificate is the first answer if it is young enough, so that a restart issues none. Empty for none.</summary>
+    /// <summary>
+    /// A file whose certificate is the first answer if it is young enough, so that a restart issues none. Empty for
+    /// none.
+    /// </summary>
     public required string Source { get; init; }
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -51,7 +54,9 @@ internal sealed class CertificateQuery(string name, string path, JsonObject pair
         return new Reading(Encoding.UTF8.GetBytes(_pem), index + 1, LeaseTimes.Bounded(RestOf(_pem)));
     }
 
-    /// <summary>A part that the file lacks is null; one that Vault has not given, as the key of a signed request, is empty.</summary>
+    /// <summary>
+    /// A part that the file lacks is null; one that Vault has not given, as the key of a signed request, is empty.
+    /// </summary>
     public override object? Decode(byte[] body)
     {
         var bundle = PemBundle.Of(Encoding.UTF8.GetString(body));

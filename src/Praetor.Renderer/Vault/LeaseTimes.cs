@@ -4,7 +4,9 @@ using Praetor.Renderer.Queries;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>Decides when a secret is renewed or read again. Pure: <c>chance</c> is a random number from 0 to 1.</summary>
+/// <summary>
+/// Decides when a secret is renewed or read again. Pure: <c>chance</c> is a random number from 0 to 1.
+/// </summary>
 /// <param name="DefaultLease">The lease duration that is assumed for a secret without a lease.</param>
 /// <param name="Threshold">The share of a lease after which a secret that cannot be renewed is read again.</param>
 internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
@@ -20,11 +22,15 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
     public static bool IsRenewable(JsonElement secret) =>
         HolderOf(secret).At("renewable").ValueKind == JsonValueKind.True && LeaseOf(secret) > TimeSpan.Zero;
 
-    /// <summary>Whether a renewal has given less than was asked for, which Vault does when the lease's maximum is near.</summary>
+    /// <summary>
+    /// Whether a renewal has given less than was asked for, which Vault does when the lease's maximum is near.
+    /// </summary>
     public static bool IsEnding(TimeSpan requested, TimeSpan granted) =>
         granted <= TimeSpan.Zero || granted < requested - PauseMin;
 
-    /// <summary>The time until the next renewal, which leaves a third of the lease for a new secret if it fails.</summary>
+    /// <summary>
+    /// The time until the next renewal, which leaves a third of the lease for a new secret if it fails.
+    /// </summary>
     public static TimeSpan UntilRenewal(TimeSpan lease) => Bounded(lease * 2 / 3);
 
     /// <summary>The time until a secret that is not renewed is read again.</summary>
@@ -52,11 +58,16 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
         return UntilReading(lease == TimeSpan.Zero ? DefaultLease : lease, chance);
     }
 
-    /// <summary>The threshold's share of a lease, give or take 5 %, so that processes which started together do not ask together.</summary>
+    /// <summary>
+    /// The threshold's share of a lease, give or take 5 %, so that processes which started together do not ask
+    /// together.
+    /// </summary>
     public TimeSpan UntilReading(TimeSpan lease, double chance) =>
         Bounded(lease * Math.Clamp(Threshold + ((chance - 0.5) / 10), 0, 0.99));
 
-    /// <summary>The time until the threshold's share of a certificate's life has passed; not above zero if it has.</summary>
+    /// <summary>
+    /// The time until the threshold's share of a certificate's life has passed; not above zero if it has.
+    /// </summary>
     public TimeSpan UntilReplacement(DateTimeOffset notBefore, DateTimeOffset notAfter, DateTimeOffset now) =>
         notBefore + ((notAfter - notBefore) * Math.Clamp(Threshold, 0, 1)) - now;
 

@@ -4,7 +4,10 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>The certificates and the private key that a text holds anywhere, each as PEM with a final newline and no indentation. Pure.</summary>
+/// <summary>
+/// The certificates and the private key that a text holds anywhere, each as PEM with a final newline and no
+/// indentation. Pure.
+/// </summary>
 /// <param name="Certificates">Each once, those of authorities last; none if one cannot be read.</param>
 /// <param name="Key">Null if there is none.</param>
 internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Certificates, string? Key)
@@ -25,13 +28,18 @@ internal sealed partial record PemBundle(IReadOnlyList<PemBundle.Certificate> Ce
         }
     }
 
-    /// <summary>Whether it has one certificate beside those of authorities, with this common name. Among several, the key could be another's.</summary>
+    /// <summary>
+    /// Whether it has one certificate beside those of authorities, with this common name. Among several, the key could
+    /// be another's.
+    /// </summary>
     /// <param name="commonName">Null for any.</param>
     public bool IsIssuedTo(string? commonName) =>
         Certificates.Where(static it => !it.IsCA).ToList() is [var leaf]
         && leaf.CommonName.Equals(commonName ?? leaf.CommonName, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>The blocks whose labels end so. PemEncoding finds only those between white space, and none in quotes or in JSON.</summary>
+    /// <summary>
+    /// The blocks whose labels end so. PemEncoding finds only those between white space, and none in quotes or in JSON.
+    /// </summary>
     private static IEnumerable<string> BlocksOf(string text, string label)
     {
         foreach (Match match in Block().Matches(text.Replace("\\n", "\n", StringComparison.Ordinal)))

@@ -11,7 +11,10 @@ using static Praetor.Renderer.Queries.JsonRecords;
 
 namespace Praetor.Renderer.Vault;
 
-/// <summary>A secret that is read, or that a write returns. Its lease is renewed for as long as Vault allows; then it is fetched again.</summary>
+/// <summary>
+/// A secret that is read, or that a write returns. Its lease is renewed for as long as Vault allows; then it is fetched
+/// again.
+/// </summary>
 internal sealed class SecretQuery : Query
 {
     private static readonly GoType Auth = Struct(
@@ -60,7 +63,10 @@ internal sealed class SecretQuery : Query
     public static string DigestOf(JsonObject pairs) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(pairs.ToJsonString())), 0, 8);
 
-    /// <summary>A path of a key-value store of version 2, with the folder after its mount unless it has one of the store's folders there.</summary>
+    /// <summary>
+    /// A path of a key-value store of version 2, with the folder after its mount unless it has one of the store's
+    /// folders there.
+    /// </summary>
     public static string VersionedPath(string path, string mount, string folder)
     {
         var rest = (path + "/").StartsWith(mount, StringComparison.Ordinal)
@@ -101,7 +107,10 @@ internal sealed class SecretQuery : Query
 
     public override object? Decode(byte[] body) => Parse(body, static json => RecordOf(Secret, json));
 
-    /// <summary>The new lease; zero if Vault refuses. Without an answer it throws, and the secret is fetched anew when Vault is back.</summary>
+    /// <summary>
+    /// The new lease; zero if Vault refuses. Without an answer it throws, and the secret is fetched anew when Vault is
+    /// back.
+    /// </summary>
     private static async Task<TimeSpan> RenewAsync(VaultAccess vault, Lease lease, CancellationToken cancellationToken)
     {
         var body = new JsonObject { ["increment"] = (long)lease.Duration.TotalSeconds };

@@ -7,8 +7,8 @@ using Praetor.Renderer.Settings;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>
-/// Keeps this process's token alive, and logs in again if a token from a login ends. It is a query without a value, so that it has the
-/// retries of Vault's other queries.
+/// Keeps this process's token alive, and logs in again if a token from a login ends. It is a query without a value, so
+/// that it has the retries of Vault's other queries.
 /// </summary>
 internal sealed class TokenRenewal(ILogger log) : Query("vault.token", ServerKind.Vault)
 {

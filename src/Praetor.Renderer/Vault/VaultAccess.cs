@@ -11,8 +11,9 @@ using Praetor.RestClient.Requests;
 namespace Praetor.Renderer.Vault;
 
 /// <summary>
-/// Sends requests to Vault, and finds the token for them: in the file of Vault's agent, the settings or the home folder, or by a login.
-/// Any number of queries use it at once. Every method throws <see cref="ApiException"/> if there is no answer, or no token can be had.
+/// Sends requests to Vault, and finds the token for them: in the file of Vault's agent, the settings or the home
+/// folder, or by a login. Any number of queries use it at once. Every method throws <see cref="ApiException"/> if there
+/// is no answer, or no token can be had.
 /// </summary>
 /// <param name="before">That of the settings before a reload; null at the start.</param>
 internal sealed class VaultAccess(SettingValues values, TimeProvider time, VaultAccess? before) : IDisposable
@@ -71,7 +72,9 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
         return await Servers.SendAsync(_transport, request, TimeSpan.Zero, time, cancellationToken);
     }
 
-    /// <summary>Where a path is mounted, with a final slash, if that is a key-value store of version 2; otherwise null.</summary>
+    /// <summary>
+    /// Where a path is mounted, with a final slash, if that is a key-value store of version 2; otherwise null.
+    /// </summary>
     public async Task<string?> VersionedMountAsync(string path, CancellationToken cancellationToken)
     {
         var response = await SendAsync(

@@ -9,8 +9,9 @@ using Praetor.RestClient;
 namespace Praetor.Renderer.Writing;
 
 /// <summary>
-/// Replaces the destination of a template. A reader sees the old file or the new one, also after a crash, and the new one has its
-/// mode and owner before it has its name. Every method throws <see cref="RendererException"/> if the file system refuses.
+/// Replaces the destination of a template. A reader sees the old file or the new one, also after a crash, and the new
+/// one has its mode and owner before it has its name. Every method throws <see cref="RendererException"/> if the file
+/// system refuses.
 /// </summary>
 internal sealed class DestinationFile(TemplateSettings settings)
 {
@@ -25,7 +26,10 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
     private string Folder => Path.GetDirectoryName(Path.GetFullPath(Target)) ?? "/"; // Only the root has no folder.
 
-    /// <summary>The second name of the old file until the new one is validated. It is always the same, so that a later process finds it.</summary>
+    /// <summary>
+    /// The second name of the old file until the new one is validated. It is always the same, so that a later process
+    /// finds it.
+    /// </summary>
     private string Previous =>
         Path.Combine(
             Folder,
@@ -36,7 +40,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
     public static void CreateFolder(string path) =>
         _ = OperatingSystem.IsWindows() ? Directory.CreateDirectory(path) : Directory.CreateDirectory(path, FolderMode);
 
-    /// <summary>Opens a file for writing. If it is created, no other user can open it before it has its final mode.</summary>
+    /// <summary>
+    /// Opens a file for writing. If it is created, no other user can open it before it has its final mode.
+    /// </summary>
     public static FileStream OpenPrivately(string path, FileMode mode)
     {
         var options = new FileStreamOptions
@@ -66,7 +72,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
         }
     }
 
-    /// <summary>Whether the file has this content and the configured owner already, and its validation was not interrupted.</summary>
+    /// <summary>
+    /// Whether the file has this content and the configured owner already, and its validation was not interrupted.
+    /// </summary>
     public bool Holds(byte[] content) =>
         Read() is { } present
         && present.AsSpan().SequenceEqual(content)
@@ -74,7 +82,9 @@ internal sealed class DestinationFile(TemplateSettings settings)
         && FileOwner.Of(Target) is var owner
         && (OperatingSystem.IsWindows() || WantedOwner().Or(owner) == owner);
 
-    /// <summary>Writes the content. If the template has a validation, <see cref="Keep"/> or <see cref="PutBack"/> must follow.</summary>
+    /// <summary>
+    /// Writes the content. If the template has a validation, <see cref="Keep"/> or <see cref="PutBack"/> must follow.
+    /// </summary>
     public void Replace(byte[] content) =>
         Change(() =>
         {
@@ -165,7 +175,8 @@ internal sealed class DestinationFile(TemplateSettings settings)
         }
         catch (IOException)
         {
-            // Only root may give a file away. Other users become the owner of what they replace, as with consul-template.
+            // Only root may give a file away. Other users become the owner of what they replace, as with
+            // consul-template.
         }
     }
 

@@ -6,7 +6,8 @@ namespace Praetor.Renderer.Writing;
 /// <summary>The lines in which two texts differ, as the hunks of <c>diff -U0</c>. Pure.</summary>
 internal static class LineDiff
 {
-    // How far it looks ahead on each side for equal lines. A longer difference is shown with the lines that follow it; it is still correct.
+    // How far it looks ahead on each side for equal lines. A longer difference is shown with the lines that follow it;
+    // it is still correct.
     private const int SearchLinesMax = 1000;
 
     /// <summary>Empty if the texts are equal.</summary>

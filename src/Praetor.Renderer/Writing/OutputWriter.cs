@@ -9,19 +9,26 @@ namespace Praetor.Renderer.Writing;
 
 /// <summary>What became of the outputs that were due together.</summary>
 /// <param name="HasChanges">Whether a file has changed, or would have with <c>-dry</c>.</param>
-/// <param name="Failed">The outputs whose files stay as they were, because a write or a validation has failed and that is not fatal.</param>
+/// <param name="Failed">
+/// The outputs whose files stay as they were, because a write or a validation has failed and that is not fatal.
+/// </param>
 internal sealed record WriteOutcome(bool HasChanges, IReadOnlyList<TemplateOutput> Failed);
 
 /// <summary>
-/// Brings outputs to the disk: 1. replaces the files that differ; 2. runs their validations, and puts back the files of those that fail;
-/// 3. runs the commands of the others. It is never cancelled, because a later pass would find the files unchanged and run no command.
+/// Brings outputs to the disk: 1. replaces the files that differ; 2. runs their validations, and puts back the files of
+/// those that fail;
+/// 3. runs the commands of the others. It is never cancelled, because a later pass would find the files unchanged and
+///    run no command.
 /// </summary>
 internal sealed class OutputWriter(RendererFlags flags, CommandStarter starter, Stream standardOutput, ILogger log)
 {
-    // The templates whose last replacement has failed. If only the sync of the folder failed, the file is new, but its command has not run.
+    // The templates whose last replacement has failed. If only the sync of the folder failed, the file is new, but its
+    // command has not run.
     private readonly HashSet<TemplateSettings> _unfinished = [];
 
-    /// <exception cref="RendererException">A command has failed, or a template whose errors are fatal. All other work is done first.</exception>
+    /// <exception cref="RendererException">
+    /// A command has failed, or a template whose errors are fatal. All other work is done first.
+    /// </exception>
     public async Task<WriteOutcome> WriteAsync(IReadOnlyList<TemplateOutput> outputs)
     {
         var faults = new List<(TemplateSettings Template, string Text)>();

@@ -29,7 +29,10 @@ public sealed class AclApi
     /// <summary>Binding rules, by ID.</summary>
     public AclObjectApi<AclBindingRule> BindingRules => new(_transport, ("binding-rule", "binding-rules"));
 
-    /// <summary>Whether ACLs are enabled and neither this client nor the agent has a valid token for the request. Needs no permissions.</summary>
+    /// <summary>
+    /// Whether ACLs are enabled and neither this client nor the agent has a valid token for the request. Needs no
+    /// permissions.
+    /// </summary>
     public async Task<bool> LacksTokenAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/acl/token/self"), cancellationToken)).Status
         is HttpStatusCode.Forbidden;
@@ -44,7 +47,9 @@ public sealed class AclApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclBootstrapToken>().Value.Token;
     }
 
-    /// <summary>Creates a token with the permissions of another. An empty description keeps that of the original.</summary>
+    /// <summary>
+    /// Creates a token with the permissions of another. An empty description keeps that of the original.
+    /// </summary>
     public Task<AclToken> CloneTokenAsync(string accessor, string description, CancellationToken cancellationToken) =>
         Tokens.SendAsync(
             ApiRequest.Put(Tokens.PathOf(accessor) + "/clone", BodyOf(("Description", description))),
@@ -96,7 +101,9 @@ public sealed class AclApi
         return (await _transport.SendAsync(request, cancellationToken)).Record<AclTemplateDescription>().Value;
     }
 
-    /// <summary>The policy that a template gives; null from an agent that has no templates, such as Consul 1.16.</summary>
+    /// <summary>
+    /// The policy that a template gives; null from an agent that has no templates, such as Consul 1.16.
+    /// </summary>
     public Task<AclPolicy?> PreviewAsync(AclTemplatedPolicy policy, CancellationToken cancellationToken)
     {
         var path = "/v1/acl/templated-policy/preview/" + GoUrl.Segment(policy.TemplateName);

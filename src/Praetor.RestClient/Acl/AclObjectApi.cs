@@ -5,7 +5,10 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Acl;
 
-/// <summary>The requests that all kinds of ACL objects have. The ID of a token is its accessor, and that of an auth method its name.</summary>
+/// <summary>
+/// The requests that all kinds of ACL objects have. The ID of a token is its accessor, and that of an auth method its
+/// name.
+/// </summary>
 public sealed class AclObjectApi<T>
     where T : class, IJsonRecord<T>
 {
@@ -32,7 +35,9 @@ public sealed class AclObjectApi<T>
     public Task<T> ReadAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
         SendAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
 
-    /// <summary>Null if the object does not exist. Not for tokens: a missing one is answered like a denied request.</summary>
+    /// <summary>
+    /// Null if the object does not exist. Not for tokens: a missing one is answered like a denied request.
+    /// </summary>
     public Task<T?> FindAsync(string id, ReadOptions options, CancellationToken cancellationToken) =>
         FindAsync(ApiRequest.Get(PathOf(id), options), cancellationToken);
 

@@ -2,7 +2,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Agents;
 
-/// <summary>Copies what an agent says about itself and its process, as it is, for people who look into a problem.</summary>
+/// <summary>
+/// Copies what an agent says about itself and its process, as it is, for people who look into a problem.
+/// </summary>
 public sealed class DebugApi
 {
     private readonly ApiTransport _transport;

@@ -55,7 +55,10 @@ public sealed class CatalogApi
         return response.Read(RecordOrNull<NodeServices>);
     }
 
-    /// <summary>A node with its service of this ID, if it has one, and with the central configuration merged in; null when there is no such node.</summary>
+    /// <summary>
+    /// A node with its service of this ID, if it has one, and with the central configuration merged in; null when there
+    /// is no such node.
+    /// </summary>
     public async Task<NodeServiceList?> MergedServiceAsync(string node, string id, CancellationToken cancellationToken)
     {
         var request = ApiRequest

@@ -7,7 +7,8 @@ using Praetor.RestClient.Requests;
 namespace Praetor.RestClient.ConfigEntries;
 
 /// <summary>
-/// Configuration entries: <c>/v1/config</c>. They come and go as JSON: the agent may know kinds and fields that this client does not.
+/// Configuration entries: <c>/v1/config</c>. They come and go as JSON: the agent may know kinds and fields that this
+/// client does not.
 /// </summary>
 public sealed class ConfigEntryApi
 {
@@ -67,7 +68,9 @@ public sealed class ConfigEntryApi
 
     /// <summary>Creates a configuration entry, or replaces the one of the same kind and name.</summary>
     /// <param name="json">The entry.</param>
-    /// <param name="index">Write only if this is the index of its last change, 0 if it must not exist; null to write in any case.</param>
+    /// <param name="index">
+    /// Write only if this is the index of its last change, 0 if it must not exist; null to write in any case.
+    /// </param>
     /// <param name="cancellationToken">Ends the wait for the answer.</param>
     /// <returns>Whether the condition held.</returns>
     public async Task<bool> WriteAsync(byte[] json, ulong? index, CancellationToken cancellationToken) =>

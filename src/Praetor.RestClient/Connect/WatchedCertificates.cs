@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.RestClient.Connect;
 
-/// <summary>The roots of the mesh, with the members that Consul's Go client has. Handlers of watches get them so.</summary>
+/// <summary>
+/// The roots of the mesh, with the members that Consul's Go client has. Handlers of watches get them so.
+/// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record WatchedRoots
 {

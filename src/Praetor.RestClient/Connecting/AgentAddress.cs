@@ -3,7 +3,9 @@ namespace Praetor.RestClient.Connecting;
 /// <summary>An agent's address, taken apart.</summary>
 /// <param name="Scheme"><c>http</c> or <c>https</c>.</param>
 /// <param name="Authority">Host and port as they were given; <c>localhost</c> for a socket.</param>
-/// <param name="PathPrefix">What stands before every path, without a slash at its end: of a proxy before the agent.</param>
+/// <param name="PathPrefix">
+/// What stands before every path, without a slash at its end: of a proxy before the agent.
+/// </param>
 /// <param name="SocketPath">The Unix socket to connect to; null for TCP.</param>
 internal sealed record AgentAddress(string Scheme, string Authority, string PathPrefix, string? SocketPath)
 {

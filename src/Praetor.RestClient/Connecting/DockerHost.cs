@@ -10,15 +10,17 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
     private const string Unix = "unix://";
 
     /// <summary>
-    /// Where the engine is if nothing else is said: in the <c>DOCKER_HOST</c> of this process, as for Docker's own command, or at
-    /// its usual socket.
+    /// Where the engine is if nothing else is said: in the <c>DOCKER_HOST</c> of this process, as for Docker's own
+    /// command, or at its usual socket.
     /// </summary>
     public static string Default =>
         Environment.GetEnvironmentVariable("DOCKER_HOST") is { Length: > 0 } host
             ? host
             : "unix:///var/run/docker.sock";
 
-    /// <summary>Reads <c>unix://PATH</c>, <c>tcp://HOST:PORT</c> or <c>http://HOST:PORT</c>; null if it is none of these.</summary>
+    /// <summary>
+    /// Reads <c>unix://PATH</c>, <c>tcp://HOST:PORT</c> or <c>http://HOST:PORT</c>; null if it is none of these.
+    /// </summary>
     public static DockerHost? Parse(string host) =>
         host.StartsWith(Unix, StringComparison.Ordinal) ? new DockerHost(host[Unix.Length..], new Uri("http://docker"))
         : Uri.TryCreate(host, UriKind.Absolute, out var url) && url.Scheme is "tcp" or "http"

@@ -10,7 +10,9 @@ public sealed class EventApi
 
     internal EventApi(ApiTransport transport) => _transport = transport;
 
-    /// <summary>The newest events that the agent received, oldest first. Their index changes with each event and does not grow.</summary>
+    /// <summary>
+    /// The newest events that the agent received, oldest first. Their index changes with each event and does not grow.
+    /// </summary>
     /// <param name="name">Only events with this name; empty for all.</param>
     public async Task<ReadResult<IReadOnlyList<UserEvent>>> ListAsync(
         string name,

@@ -6,7 +6,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Intentions;
 
-/// <summary>Single intentions: <c>/v1/connect/intentions</c>. A service is named <c>name</c> or <c>namespace/name</c>.</summary>
+/// <summary>
+/// Single intentions: <c>/v1/connect/intentions</c>. A service is named <c>name</c> or <c>namespace/name</c>.
+/// </summary>
 public sealed class IntentionApi
 {
     private const string Root = "/v1/connect/intentions";

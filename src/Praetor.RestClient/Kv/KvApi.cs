@@ -80,7 +80,9 @@ public sealed class KvApi
         return (await _transport.SendAsync(request, cancellationToken)).Status == HttpStatusCode.OK;
     }
 
-    /// <summary>Writes an entry if its <see cref="DirEntry.ModifyIndex"/> is still the store's; 0 for a key that is not there.</summary>
+    /// <summary>
+    /// Writes an entry if its <see cref="DirEntry.ModifyIndex"/> is still the store's; 0 for a key that is not there.
+    /// </summary>
     /// <returns>Whether it was.</returns>
     public Task<bool> CompareAndSetAsync(DirEntry entry, CancellationToken cancellationToken) =>
         WriteAsync(entry, "cas", entry.ModifyIndex.ToString(CultureInfo.InvariantCulture), cancellationToken);

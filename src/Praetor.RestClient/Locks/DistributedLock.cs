@@ -1,11 +1,12 @@
 namespace Praetor.RestClient.Locks;
 
 /// <summary>
-/// A lock that processes share through entries of the key-value store, in the form of Consul's own clients. Take it once, watch that it
-/// is not lost, and dispose it to give it back. Not thread-safe.
+/// A lock that processes share through entries of the key-value store, in the form of Consul's own clients. Take it
+/// once, watch that it is not lost, and dispose it to give it back. Not thread-safe.
 /// </summary>
 /// <remarks>
-/// The holder is known by its session. If the holder's process or machine fails, the session ends after its TTL, and the servers free the lock.
+/// The holder is known by its session. If the holder's process or machine fails, the session ends after its TTL, and
+/// the servers free the lock.
 /// </remarks>
 public abstract class DistributedLock : IAsyncDisposable
 {
@@ -16,8 +17,9 @@ public abstract class DistributedLock : IAsyncDisposable
     private static readonly TimeSpan RefusedPause = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan MonitorPause = TimeSpan.FromSeconds(1);
 
-    // How long an attempt that has begun may take after the timeout or a cancellation: more than the 7 s for which servers hold a request during an
-    // election. Then the session is destroyed, which frees the lock if the attempt has taken it.
+    // How long an attempt that has begun may take after the timeout or a cancellation: more than the 7 s for which
+    // servers hold a request during an election. Then the session is destroyed, which frees the lock if the attempt has
+    // taken it.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(10);
 
     private readonly LockSettings _settings;
@@ -37,10 +39,14 @@ public abstract class DistributedLock : IAsyncDisposable
     private protected abstract string SessionBehavior { get; }
 
     /// <summary>Waits until the lock is free, and takes it.</summary>
-    /// <param name="timeout">Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.</param>
+    /// <param name="timeout">
+    /// Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.
+    /// </param>
     /// <param name="cancellationToken">Ends the first attempt too.</param>
     /// <exception cref="ApiException">The agent cannot be asked, or the entries belong to something else.</exception>
-    /// <exception cref="OperationCanceledException">It was not taken in time. Dispose the lock all the same.</exception>
+    /// <exception cref="OperationCanceledException">
+    /// It was not taken in time. Dispose the lock all the same.
+    /// </exception>
     public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
     {
         using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
@@ -74,13 +80,14 @@ public abstract class DistributedLock : IAsyncDisposable
     }
 
     /// <summary>
-    /// Completes when the lock is lost: its session has ended, an operator has freed it, or the agent does not answer, so that another process may
-    /// hold it by now.
+    /// Completes when the lock is lost: its session has ended, an operator has freed it, or the agent does not answer,
+    /// so that another process may hold it by now.
     /// </summary>
     public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        // A blocking query to an agent that hangs looks like one for a lock that does not change. Only the renewals show the difference.
+        // A blocking query to an agent that hangs looks like one for a lock that does not change. Only the renewals
+        // show the difference.
         Task[] waits =
         [
             MonitorAsync(over.Token),
@@ -127,7 +134,9 @@ public abstract class DistributedLock : IAsyncDisposable
     }
 
     /// <summary>Gives the lock back, if it is held.</summary>
-    /// <exception cref="ApiException">The agent cannot be asked. The lock is free when the session has ended.</exception>
+    /// <exception cref="ApiException">
+    /// The agent cannot be asked. The lock is free when the session has ended.
+    /// </exception>
     public abstract Task ReleaseAsync();
 
     /// <summary>Deletes the lock's entries after it was given back; false if another process uses them.</summary>
@@ -155,7 +164,10 @@ public abstract class DistributedLock : IAsyncDisposable
     /// <summary>Called once, before the first attempt.</summary>
     private protected virtual Task EnterAsync(string session) => Task.CompletedTask;
 
-    /// <summary>Reads the entries and takes the lock if it is free. Only reading may be cancelled: a write that has begun is finished.</summary>
+    /// <summary>
+    /// Reads the entries and takes the lock if it is free. Only reading may be cancelled: a write that has begun is
+    /// finished.
+    /// </summary>
     private protected abstract Task<TakeAttempt> TakeAsync(
         string session,
         ReadOptions options,

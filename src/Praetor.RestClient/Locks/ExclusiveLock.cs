@@ -17,7 +17,9 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
     /// <summary>The value that the entry gets when the lock is taken; null for none.</summary>
     public byte[]? FirstValue { get; init; }
 
-    /// <summary>Whether the entry is deleted when the holder's session ends, so that its value never outlives the holder.</summary>
+    /// <summary>
+    /// Whether the entry is deleted when the holder's session ends, so that its value never outlives the holder.
+    /// </summary>
     public bool IsEphemeral { get; init; }
 
     private protected override string SessionBehavior =>

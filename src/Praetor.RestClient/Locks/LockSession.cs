@@ -6,8 +6,8 @@ namespace Praetor.RestClient.Locks;
 /// <summary>The session of a lock. It is renewed until it is disposed, and then destroyed.</summary>
 internal sealed class LockSession : IAsyncDisposable
 {
-    // A process that stops waits for this. An agent that works answers in milliseconds, and one that hangs must not use up the 10 s after
-    // which container engines kill the process.
+    // A process that stops waits for this. An agent that works answers in milliseconds, and one that hangs must not use
+    // up the 10 s after which container engines kill the process.
     private static readonly TimeSpan DestroyingMax = TimeSpan.FromSeconds(3);
 
     private readonly TimeSpan _ttl;
@@ -16,7 +16,8 @@ internal sealed class LockSession : IAsyncDisposable
     private readonly CancellationTokenSource _disposed = new();
     private readonly Task _renewing;
 
-    // The timestamp of the last renewal that the servers confirmed. Written by the loop that renews, read by the holder.
+    // The timestamp of the last renewal that the servers confirmed. Written by the loop that renews, read by the
+    // holder.
     private long _renewed;
 
     private LockSession(ApiClient client, string id, TimeSpan ttl, TimeProvider time)

@@ -13,8 +13,8 @@ public sealed record LockSettings
     public TimeSpan? LockDelay { get; init; }
 
     /// <summary>
-    /// How often the holder asks again, a second later, when it cannot learn whether it still holds the lock. More retries survive longer
-    /// outages, and find later that the lock is lost.
+    /// How often the holder asks again, a second later, when it cannot learn whether it still holds the lock. More
+    /// retries survive longer outages, and find later that the lock is lost.
     /// </summary>
     public int MonitorRetries { get; init; }
 }

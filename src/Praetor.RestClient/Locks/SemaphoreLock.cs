@@ -5,12 +5,12 @@ using Praetor.Model.Kv;
 namespace Praetor.RestClient.Locks;
 
 /// <summary>
-/// A lock for a number of holders. Each process that wants it has an entry below the prefix, locked by its session; the entry <c>.lock</c> names
-/// those that hold it, and is changed only by compare-and-set.
+/// A lock for a number of holders. Each process that wants it has an entry below the prefix, locked by its session; the
+/// entry <c>.lock</c> names those that hold it, and is changed only by compare-and-set.
 /// </summary>
 /// <remarks>
-/// A holder whose session has ended may not know yet, and still work. It keeps its place for the session's lock delay, as the holder of an
-/// <see cref="ExclusiveLock"/> does. Consul's clients take the place at once.
+/// A holder whose session has ended may not know yet, and still work. It keeps its place for the session's lock delay,
+/// as the holder of an <see cref="ExclusiveLock"/> does. Consul's clients take the place at once.
 /// </remarks>
 /// <param name="client">The agent.</param>
 /// <param name="prefix">The prefix of the entries, without a slash at its end.</param>
@@ -50,7 +50,8 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         var (view, _) = await ReadAsync(new ReadOptions(), CancellationToken.None);
         return view.ModifyIndex == 0
             || (
-                // A lost holder keeps its place. Whether its delay is over only a contender can ask, with a session that lives.
+                // A lost holder keeps its place. Whether its delay is over only a contender can ask, with a session
+                // that lives.
                 view.Holders.Count == 0
                 && await Client.Kv.CompareAndDeleteAsync(LockKey, view.ModifyIndex, CancellationToken.None)
             );
@@ -103,7 +104,10 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
         return new ReadResult<bool>(view.IsHeldBy(session), index);
     }
 
-    /// <summary>The holders without those whose lock delay is over. Only the servers know that: until then they refuse to lock the lost holder's entry.</summary>
+    /// <summary>
+    /// The holders without those whose lock delay is over. Only the servers know that: until then they refuse to lock
+    /// the lost holder's entry.
+    /// </summary>
     private async Task<List<string>> WithoutExpiredAsync(View view)
     {
         var holders = view.Holders.ToList();

@@ -62,7 +62,9 @@ public sealed class OperatorApi
             .Record<AutopilotConfig>()
             .Value;
 
-    /// <summary>Writes the configuration of autopilot if its <see cref="AutopilotConfig.ModifyIndex"/> is still the present one.</summary>
+    /// <summary>
+    /// Writes the configuration of autopilot if its <see cref="AutopilotConfig.ModifyIndex"/> is still the present one.
+    /// </summary>
     /// <returns>Whether it was.</returns>
     public async Task<bool> CompareAndSetAutopilotConfigAsync(
         AutopilotConfig config,

@@ -16,10 +16,14 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     public ulong Index =>
         ulong.TryParse(IndexText, NumberStyles.None, CultureInfo.InvariantCulture, out var index) ? index : 0;
 
-    /// <summary>How long ago the server that answered a stale read had heard from its leader; zero if the answer does not say.</summary>
+    /// <summary>
+    /// How long ago the server that answered a stale read had heard from its leader; zero if the answer does not say.
+    /// </summary>
     public TimeSpan LastContact { get; init; }
 
-    /// <summary>Whether the agent says that it has left out what the token may not read. It never says so without a token.</summary>
+    /// <summary>
+    /// Whether the agent says that it has left out what the token may not read. It never says so without a token.
+    /// </summary>
     public bool IsFiltered { get; init; }
 
     /// <summary>Whether the agent's default policy is <c>deny</c>.</summary>

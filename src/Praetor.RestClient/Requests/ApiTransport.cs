@@ -37,13 +37,17 @@ public sealed class ApiTransport : IDisposable
     public Action<ApiResponse?>? Observer { get; set; }
 
     /// <summary>Sends a request and reads the whole answer, whatever its status.</summary>
-    /// <exception cref="ApiException">There is no answer, or a redirect that <see cref="Redirects"/> refuses.</exception>
+    /// <exception cref="ApiException">
+    /// There is no answer, or a redirect that <see cref="Redirects"/> refuses.
+    /// </exception>
     public Task<ApiResponse> SendAsync(ApiRequest request, CancellationToken cancellationToken) =>
         SendAsync(request, null, cancellationToken);
 
     /// <summary>The same for answers that may be too large to be held.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="destination">Gets the body if the status is 200; the answer's own is empty then. Null: nothing is streamed.</param>
+    /// <param name="destination">
+    /// Gets the body if the status is 200; the answer's own is empty then. Null: nothing is streamed.
+    /// </param>
     /// <param name="cancellationToken">Gives up.</param>
     public async Task<ApiResponse> SendAsync(
         ApiRequest request,

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Praetor.RestClient.Requests;
 
-/// <summary>Escapes as Go's net/url does: error texts quote the URL, and the server is to see what Consul's client sends.</summary>
+/// <summary>
+/// Escapes as Go's net/url does: error texts quote the URL, and the server is to see what Consul's client sends.
+/// </summary>
 /// <remarks>https://pkg.go.dev/net/url</remarks>
 public static class GoUrl
 {

@@ -1,6 +1,8 @@
 namespace Praetor.RestClient.Requests;
 
-/// <summary>Decides whether a request is repeated, with its token, at the address that its answer names. Pure.</summary>
+/// <summary>
+/// Decides whether a request is repeated, with its token, at the address that its answer names. Pure.
+/// </summary>
 internal static class Redirects
 {
     // As in Go's HTTP client.

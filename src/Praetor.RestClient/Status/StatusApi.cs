@@ -16,7 +16,10 @@ public sealed class StatusApi
             .Read(body => JsonLists.Text(body))
             .Value;
 
-    /// <summary>What is wrong with the agent and its servers. Only Praetor's agents tell; it takes seconds if a port drops packets.</summary>
+    /// <summary>
+    /// What is wrong with the agent and its servers. Only Praetor's agents tell; it takes seconds if a port drops
+    /// packets.
+    /// </summary>
     public async Task<ClusterStatus> ExamineAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/status"), cancellationToken))
             .Record<ClusterStatus>()

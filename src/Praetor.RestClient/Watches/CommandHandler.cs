@@ -5,13 +5,15 @@ using Praetor.Foundation.Processes;
 
 namespace Praetor.RestClient.Watches;
 
-/// <summary>A command that is run on each change, with the JSON on its standard input and the index in <c>CONSUL_INDEX</c>.</summary>
+/// <summary>
+/// A command that is run on each change, with the JSON on its standard input and the index in <c>CONSUL_INDEX</c>.
+/// </summary>
 /// <param name="command">The command and its arguments.</param>
 /// <param name="usesShell">Whether a shell runs them, joined to one line.</param>
 /// <param name="recordsOutput">Whether its output is recorded; else it shares the output of this process.</param>
 /// <param name="requestEnd">
-/// Asks a process and its children to end. It is called when a run is cancelled before the command has ended. Null leaves the command
-/// running, as an agent needs it: the handler of a watch may restart the agent.
+/// Asks a process and its children to end. It is called when a run is cancelled before the command has ended. Null
+/// leaves the command running, as an agent needs it: the handler of a watch may restart the agent.
 /// </param>
 public sealed class CommandHandler(
     IReadOnlyList<string> command,

@@ -5,7 +5,9 @@ using Praetor.Model.Watches;
 
 namespace Praetor.RestClient.Watches;
 
-/// <summary>A URL that is called on each change, with the JSON as its body and the index in the header <c>X-Consul-Index</c>.</summary>
+/// <summary>
+/// A URL that is called on each change, with the JSON as its body and the index in the header <c>X-Consul-Index</c>.
+/// </summary>
 /// <param name="settings">What is called, and how.</param>
 /// <param name="network">Sends the requests. The caller owns it.</param>
 public sealed class HttpHandler(WatchWebhook settings, HttpMessageInvoker network) : IWatchHandler

@@ -65,7 +65,8 @@ public sealed class WatchReader(
                     return next;
                 }
 
-                // The same after a timeout. If the index went back, because an older state was restored, it is read again without one.
+                // The same after a timeout. If the index went back, because an older state was restored, it is read
+                // again without one.
                 known = next.Index < known.Index ? null : known;
             }
             catch (ApiException failure)

@@ -164,7 +164,9 @@ public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)
     internal static WatchedData Events(IReadOnlyList<UserEvent> events, ulong index) =>
         new(json => JsonWrite.List(json, events, static (it, fired) => fired.WriteJson(it)), index);
 
-    /// <summary>The order of the members differs from that of the HTTP API, and empty members are written too.</summary>
+    /// <summary>
+    /// The order of the members differs from that of the HTTP API, and empty members are written too.
+    /// </summary>
     private static void WriteEntry(Utf8JsonWriter json, DirEntry? entry)
     {
         if (entry is null)

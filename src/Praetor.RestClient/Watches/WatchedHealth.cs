@@ -6,8 +6,8 @@ using Praetor.Model.Services;
 namespace Praetor.RestClient.Watches;
 
 /// <summary>
-/// Instances and checks in the form of Consul's Go client, which handlers parse. It omits other empty members than the HTTP API, and the
-/// order differs.
+/// Instances and checks in the form of Consul's Go client, which handlers parse. It omits other empty members than the
+/// HTTP API, and the order differs.
 /// </summary>
 internal static class WatchedHealth
 {

@@ -13,7 +13,10 @@ internal sealed class CallClient(Stream stream)
     private readonly MessageReader _messages = new(stream);
     private ulong _sequence;
 
-    /// <summary>Calls a method. After an exception or one of the <see cref="OverloadErrors"/>, the stream can not be used any more.</summary>
+    /// <summary>
+    /// Calls a method. After an exception or one of the <see cref="OverloadErrors"/>, the stream can not be used any
+    /// more.
+    /// </summary>
     /// <exception cref="IOException">The connection broke. The call may have been answered nevertheless.</exception>
     /// <exception cref="WireFormatException">The server does not speak the protocol.</exception>
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

@@ -6,11 +6,13 @@ namespace Praetor.Rpc.Calls;
 /// <param name="Sequence">The call's number.</param>
 /// <param name="Method">The method.</param>
 /// <param name="TraceParent">
-/// The caller's span if the call is traced, as in W3C's header. net/rpc has no such field, and Go's servers skip fields that they do not know.
+/// The caller's span if the call is traced, as in W3C's header. net/rpc has no such field, and Go's servers skip fields
+/// that they do not know.
 /// </param>
 internal readonly record struct CallHeader(ulong Sequence, string Method, string? TraceParent = null)
 {
-    // The W3C's present form has 55 characters. A longer one is ignored: the header is kept while its call waits, and counts for no budget.
+    // The W3C's present form has 55 characters. A longer one is ignored: the header is kept while its call waits, and
+    // counts for no budget.
     private const int TraceParentLengthMax = 256;
 
     // Longer than any method's name. The reply repeats the name of an unknown one outside of the budgets, so it is cut.

@@ -26,11 +26,15 @@ internal sealed class CallServer(
 
     private static readonly byte[] EmptyMap = [0x80];
 
-    /// <summary>Set for a client without a certificate, which gets one small call. Called when its request has arrived.</summary>
+    /// <summary>
+    /// Set for a client without a certificate, which gets one small call. Called when its request has arrived.
+    /// </summary>
     public Action? FirstCallArrived { get; init; }
 
     /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
-    /// <exception cref="IOException">The stream failed, or a request or reply took too long or too much memory.</exception>
+    /// <exception cref="IOException">
+    /// The stream failed, or a request or reply took too long or too much memory.
+    /// </exception>
     /// <exception cref="WireFormatException">The peer does not speak the protocol.</exception>
     public async Task ServeAsync(Stream stream, CancellationToken stopping)
     {
@@ -212,8 +216,8 @@ internal sealed class CallServer(
             return;
         }
 
-        // No client sends before it has its reply. Such bytes count for the budget of requests, and hide the end of the stream behind them.
-        // So they get the time of any request that has begun to arrive.
+        // No client sends before it has its reply. Such bytes count for the budget of requests, and hide the end of the
+        // stream behind them. So they get the time of any request that has begun to arrive.
         late.Restart(CallLimits.ArrivalTimeMax);
         try
         {

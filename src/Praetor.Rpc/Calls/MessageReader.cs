@@ -15,7 +15,9 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     private int _end;
     private Task<bool>? _more;
 
-    /// <summary>Grows with the buffer. The owner releases the claim when it is done with the message. Null for no limit.</summary>
+    /// <summary>
+    /// Grows with the buffer. The owner releases the claim when it is done with the message. Null for no limit.
+    /// </summary>
     public BudgetClaim? Claim { get; set; }
 
     /// <summary>What the last message will take when it is decoded.</summary>
@@ -45,7 +47,9 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     /// <param name="cancellationToken">Ends the wait. The reader can then not be used any more.</param>
     /// <returns>The value's bytes, valid until the next call; empty if the stream ended before a value began.</returns>
     /// <exception cref="WireFormatException">The bytes are no msgpack value, or it is too long.</exception>
-    /// <exception cref="IOException">The stream ended within a value, it failed, or the budget has no room for the value.</exception>
+    /// <exception cref="IOException">
+    /// The stream ended within a value, it failed, or the budget has no room for the value.
+    /// </exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadAsync(int bytesMax, CancellationToken cancellationToken)
     {
         var extent = new MsgPackExtent();
@@ -63,7 +67,8 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
                 _start += (int)length;
                 Decoded = extent.Decoded;
 
-                // A small request may wait for minutes. It must not keep a large buffer, which the claim stops counting when it is replaced.
+                // A small request may wait for minutes. It must not keep a large buffer, which the claim stops counting
+                // when it is replaced.
                 return Claim is not null && _buffer.Length > lengthKept && length < _buffer.Length / 4
                     ? value.ToArray()
                     : value;
@@ -81,9 +86,9 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
     }
 
     /// <summary>
-    /// Completes when more bytes have arrived: true, or false if the stream has ended. May be left waiting while the caller works
-    /// on a message, to see whether the peer is still there: the next <see cref="ReadAsync"/> continues the wait. Messages that
-    /// were read before are not valid any more.
+    /// Completes when more bytes have arrived: true, or false if the stream has ended. May be left waiting while the
+    /// caller works on a message, to see whether the peer is still there: the next <see cref="ReadAsync"/> continues
+    /// the wait. Messages that were read before are not valid any more.
     /// </summary>
     public Task<bool> MoreAsync(CancellationToken cancellationToken) => _more ??= FillAsync(cancellationToken);
 

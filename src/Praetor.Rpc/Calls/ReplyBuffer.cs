@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>The encoded replies of one stream, one at a time. A large reply claims its memory while it grows. Not thread-safe.</summary>
+/// <summary>
+/// The encoded replies of one stream, one at a time. A large reply claims its memory while it grows. Not thread-safe.
+/// </summary>
 internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
 {
     // What one large reply took is not kept for those that follow.
@@ -41,7 +43,9 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
 
     public Span<byte> GetSpan(int sizeHint = 0) => WithRoom(sizeHint).GetSpan(sizeHint);
 
-    /// <summary>Encodes a reply. If there is no memory for it, waits for the memory and encodes the reply again.</summary>
+    /// <summary>
+    /// Encodes a reply. If there is no memory for it, waits for the memory and encodes the reply again.
+    /// </summary>
     /// <returns>Null if the buffer has the reply.</returns>
     public async ValueTask<RpcError?> EncodeAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,

@@ -3,7 +3,9 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>The buffers, the deadline and the accounting of one stream that a <see cref="CallServer"/> serves. Not thread-safe.</summary>
+/// <summary>
+/// The buffers, the deadline and the accounting of one stream that a <see cref="CallServer"/> serves. Not thread-safe.
+/// </summary>
 internal sealed class ServedStream : IDisposable
 {
     private readonly CallAdmission _admission;
@@ -35,7 +37,9 @@ internal sealed class ServedStream : IDisposable
     /// <summary>Between calls, the stream counts as an open request of its address.</summary>
     public void CountForAddress() => CountFor(_admission.ClientOfAddress);
 
-    /// <summary>During a call, the stream counts for the call's client. An agent sends the calls of many clients.</summary>
+    /// <summary>
+    /// During a call, the stream counts for the call's client. An agent sends the calls of many clients.
+    /// </summary>
     /// <param name="client">Null if memory pressure must not close the stream.</param>
     public void CountFor(QueueClient? client)
     {

@@ -8,7 +8,10 @@ using Praetor.Rpc.Port;
 
 namespace Praetor.Rpc.Pool;
 
-/// <summary>Calls one server as an agent that has no certificate yet, each time on a new connection of <see cref="ConnectionKind.TlsInsecure"/>.</summary>
+/// <summary>
+/// Calls one server as an agent that has no certificate yet, each time on a new connection of
+/// <see cref="ConnectionKind.TlsInsecure"/>.
+/// </summary>
 public sealed class FirstCallLink(ServerDialer dialer, ServerAddress server, TimeProvider time) : IServerLink
 {
     /// <inheritdoc/>

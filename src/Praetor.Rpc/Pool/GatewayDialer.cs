@@ -8,8 +8,9 @@ using Praetor.Rpc.Port;
 namespace Praetor.Rpc.Pool;
 
 /// <summary>
-/// Opens connections to the servers of other datacenters through mesh gateways. Such a connection begins with a TLS handshake between the two
-/// servers: gateways route it by the server's name in it, and the server learns its kind from <see cref="ApplicationProtocols"/>.
+/// Opens connections to the servers of other datacenters through mesh gateways. Such a connection begins with a TLS
+/// handshake between the two servers: gateways route it by the server's name in it, and the server learns its kind from
+/// <see cref="ApplicationProtocols"/>.
 /// </summary>
 /// <param name="datacenter">This server's.</param>
 /// <param name="gatewaysTo">The gateways to try for a datacenter, in order.</param>
@@ -27,18 +28,22 @@ public sealed class GatewayDialer(
     // Linux's TCP_USER_TIMEOUT.
     private const int UserTimeout = 18;
 
-    // Packets are never answered on their own connection, and keep-alive probes wait behind unacknowledged data. Without this limit, packets
-    // would be sent to a gateway whose machine is gone for a quarter of an hour.
+    // Packets are never answered on their own connection, and keep-alive probes wait behind unacknowledged data.
+    // Without this limit, packets would be sent to a gateway whose machine is gone for a quarter of an hour.
     private const int UnacknowledgedMillisecondsMax = 10_000;
 
     // For each gateway: two connections and a handshake between continents take a second.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
-    /// <summary>Whether the servers of a datacenter are reached through gateways. An empty name is this server's own.</summary>
+    /// <summary>
+    /// Whether the servers of a datacenter are reached through gateways. An empty name is this server's own.
+    /// </summary>
     public bool LeadsTo(string name) => name.Length > 0 && name != datacenter;
 
     /// <summary>Connects through the first gateway that reaches the server. The caller owns the stream.</summary>
-    /// <param name="server">Its name and datacenter count, its address does not. The name <c>*</c> is any server of the datacenter.</param>
+    /// <param name="server">
+    /// Its name and datacenter count, its address does not. The name <c>*</c> is any server of the datacenter.
+    /// </param>
     /// <param name="kind">What for.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     /// <exception cref="IOException">No gateway reaches the server, or the handshake failed.</exception>
@@ -64,7 +69,8 @@ public sealed class GatewayDialer(
                 LimitLoss(connection.Socket, kind);
                 return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
             }
-            // Names of servers and gateways come from gossip and the catalog, and the framework refuses some as arguments.
+            // Names of servers and gateways come from gossip and the catalog, and the framework refuses some as
+            // arguments.
             catch (Exception failure)
                 when (failure is IOException or SocketException or OperationCanceledException or ArgumentException)
             {

@@ -32,7 +32,9 @@ internal static class OutgoingSocket
         }
     }
 
-    /// <summary>On a machine with several addresses, firewalls often allow only the one that the agent was given.</summary>
+    /// <summary>
+    /// On a machine with several addresses, firewalls often allow only the one that the agent was given.
+    /// </summary>
     private static void BindToSource(Socket socket, IPAddress? source)
     {
         if (

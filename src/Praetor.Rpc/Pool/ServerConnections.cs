@@ -11,7 +11,9 @@ using Praetor.Rpc.Port;
 
 namespace Praetor.Rpc.Pool;
 
-/// <summary>Calls other servers, over one connection to each, and further ones while that is full. Idle connections are closed.</summary>
+/// <summary>
+/// Calls other servers, over one connection to each, and further ones while that is full. Idle connections are closed.
+/// </summary>
 /// <param name="dialer">Opens the connections.</param>
 /// <param name="grpc">Makes the calls that Consul's servers answer by gRPC only.</param>
 /// <param name="callTimeout">How long an answer may take, beside the time that a blocking query waits.</param>
@@ -25,10 +27,16 @@ public sealed partial class ServerConnections(
     ILogger<ServerConnections> logger
 ) : IRemoteServers, IAsyncDisposable
 {
-    /// <summary>To one server. The last takes no blocking queries: anyone can send those, and writes and the resolution of tokens must go on.</summary>
+    /// <summary>
+    /// To one server. The last takes no blocking queries: anyone can send those, and writes and the resolution of
+    /// tokens must go on.
+    /// </summary>
     internal const int ConnectionsMax = 16;
 
-    /// <summary>With this many calls that do not block, a connection has a backlog. So few replies of a usual size delay no other call.</summary>
+    /// <summary>
+    /// With this many calls that do not block, a connection has a backlog. So few replies of a usual size delay no
+    /// other call.
+    /// </summary>
     internal const int BacklogMin = 8;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
@@ -43,10 +51,14 @@ public sealed partial class ServerConnections(
     private readonly List<Entry> _replaced = [];
     private bool _isDisposed;
 
-    /// <summary>How long an answer may take, beside the time that a blocking query waits. May change at any time.</summary>
+    /// <summary>
+    /// How long an answer may take, beside the time that a blocking query waits. May change at any time.
+    /// </summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
 
-    /// <summary>Half of the streams of a connection: that of a finished call counts until both ends have closed it.</summary>
+    /// <summary>
+    /// Half of the streams of a connection: that of a finished call counts until both ends have closed it.
+    /// </summary>
     internal int CallsPerConnectionMax { get; init; } = 4096;
 
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -197,8 +209,8 @@ public sealed partial class ServerConnections(
     }
 
     /// <summary>
-    /// Takes the first connection that has room. The confirmation of an agent's views skips a connection with a backlog: the reads in that
-    /// backlog stop coming only after a confirmation has got through.
+    /// Takes the first connection that has room. The confirmation of an agent's views skips a connection with a
+    /// backlog: the reads in that backlog stop coming only after a confirmation has got through.
     /// </summary>
     private Call BeginCall<TRequest>(ServerAddress server, TRequest request)
     {

@@ -9,18 +9,23 @@ namespace Praetor.Rpc.Pool;
 /// <summary>Opens connections to the port of servers.</summary>
 /// <param name="tls">How TLS is used at the moment.</param>
 /// <param name="time">For timeouts.</param>
-/// <param name="source">The agent's <c>bind_addr</c>, from which its connections come; null or a wildcard leaves the choice to the kernel.</param>
+/// <param name="source">
+/// The agent's <c>bind_addr</c>, from which its connections come; null or a wildcard leaves the choice to the kernel.
+/// </param>
 public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress? source = null)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
 
-    /// <summary>Takes the connections to other datacenters; null if their servers are reached at their addresses. Set before the first call.</summary>
+    /// <summary>
+    /// Takes the connections to other datacenters; null if their servers are reached at their addresses. Set before the
+    /// first call.
+    /// </summary>
     public GatewayDialer? Gateways { get; set; }
 
     /// <summary>Connects and says what the connection is for. The caller owns the stream.</summary>
     /// <remarks>
-    /// TLS is used if the configuration demands it, or if both sides can: the server says so in its tag <c>use_tls</c>. So a cluster can
-    /// change to TLS one agent at a time.
+    /// TLS is used if the configuration demands it, or if both sides can: the server says so in its tag <c>use_tls</c>.
+    /// So a cluster can change to TLS one agent at a time.
     /// </remarks>
     /// <param name="server">The server.</param>
     /// <param name="kind">What for.</param>

@@ -33,8 +33,8 @@ internal sealed class ServerSession : IAsyncDisposable
     public bool IsOpen => _session.IsOpen;
 
     /// <summary>
-    /// What is probably wrong if the connection ended before the server sent anything; null otherwise. A server that refuses a client
-    /// closes the connection without a word, and only its own log has the reason.
+    /// What is probably wrong if the connection ended before the server sent anything; null otherwise. A server that
+    /// refuses a client closes the connection without a word, and only its own log has the reason.
     /// </summary>
     public string? ProbableRefusal
     {

@@ -3,8 +3,9 @@ using System.Net.Security;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// The names by which a client chooses the kind of its connection while it does the TLS handshake (ALPN). Such a client sends no byte for the
-/// kind, neither before the handshake nor after it: mesh gateways forward only connections that begin with a handshake.
+/// The names by which a client chooses the kind of its connection while it does the TLS handshake (ALPN). Such a client
+/// sends no byte for the kind, neither before the handshake nor after it: mesh gateways forward only connections that
+/// begin with a handshake.
 /// </summary>
 public static class ApplicationProtocols
 {

@@ -19,14 +19,17 @@ public enum ConnectionKind : byte
     Snapshot = 5,
 
     /// <summary>
-    /// A TLS handshake follows in which the client need not have a certificate, and then calls: an agent gets its certificate this way.
+    /// A TLS handshake follows in which the client need not have a certificate, and then calls: an agent gets its
+    /// certificate this way.
     /// </summary>
     TlsInsecure = 7,
 
     /// <summary>The connection carries gRPC over HTTP/2.</summary>
     Grpc = 8,
 
-    /// <summary>Packets of the WAN pool. It is no first byte: only <see cref="ApplicationProtocols"/> choose it.</summary>
+    /// <summary>
+    /// Packets of the WAN pool. It is no first byte: only <see cref="ApplicationProtocols"/> choose it.
+    /// </summary>
     GossipPackets = 0xfe,
 
     /// <summary>One stream of the WAN pool. It is no first byte either.</summary>

@@ -3,7 +3,9 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Rpc.Port;
 
-/// <summary>An accepted connection whose reads obey <see cref="HandshakeLimit"/> until its TLS handshake has ended.</summary>
+/// <summary>
+/// An accepted connection whose reads obey <see cref="HandshakeLimit"/> until its TLS handshake has ended.
+/// </summary>
 public sealed class HandshakeStream(Socket socket, HandshakeLimit limit) : NetworkStream(socket, ownsSocket: true)
 {
     public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default) =>

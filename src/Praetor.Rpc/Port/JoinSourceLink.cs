@@ -5,7 +5,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Port;
 
-/// <summary>Appends the client's address to <see cref="MachineRequest.Source"/>, so that the leader can log where a request to join came from.</summary>
+/// <summary>
+/// Appends the client's address to <see cref="MachineRequest.Source"/>, so that the leader can log where a request to
+/// join came from.
+/// </summary>
 internal sealed class JoinSourceLink(IServerLink inner, IPAddress client) : IServerLink
 {
     // Room for the IPv6 addresses of the node and of several servers. Older text is dropped.

@@ -3,8 +3,8 @@ using System.Net.Sockets;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// Has the kernel close a connection whose peer has vanished without closing it. Connections for single calls and snapshots have no pings of
-/// their own, and would count against <c>limits.rpc_max_conns_per_client</c> for ever.
+/// Has the kernel close a connection whose peer has vanished without closing it. Connections for single calls and
+/// snapshots have no pings of their own, and would count against <c>limits.rpc_max_conns_per_client</c> for ever.
 /// </summary>
 internal static class KeepAlive
 {

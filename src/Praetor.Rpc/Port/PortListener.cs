@@ -9,7 +9,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Rpc.Port;
 
-/// <summary>Serves one connection; completes when it is done with. The client of a Unix socket has the loopback address.</summary>
+/// <summary>
+/// Serves one connection; completes when it is done with. The client of a Unix socket has the loopback address.
+/// </summary>
 public delegate Task ServeConnection(NetworkStream connection, IPAddress client, CancellationToken stopping);
 
 /// <summary>Accepts the connections of a port, limits them by address, and is the boundary of each.</summary>
@@ -33,10 +35,13 @@ public sealed partial class PortListener(
     private readonly ClientCounts<IPAddress> _connections = new();
     private readonly RateLimitedLog _tooMany = new(time, TimeSpan.FromSeconds(10));
 
-    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a wrong certificate.
+    // Any host that reaches the port can make a connection fail. The burst shows each agent of a small cluster with a
+    // wrong certificate.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(1), burst: 60);
 
-    /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
+    /// <summary>
+    /// How many connections a client address may have at once; 0 is no limit. May change at any time.
+    /// </summary>
     public int ConnectionsPerClientMax { get; set; }
 
     /// <summary>Binds the addresses; connections wait until <see cref="RunAsync"/>.</summary>
@@ -47,7 +52,8 @@ public sealed partial class PortListener(
         {
             try
             {
-                // .NET sets SO_REUSEADDR only if the protocol is named. Without it a restart fails while closed connections are in TIME_WAIT.
+                // .NET sets SO_REUSEADDR only if the protocol is named. Without it a restart fails while closed
+                // connections are in TIME_WAIT.
                 var type = address is IPEndPoint ? ProtocolType.Tcp : ProtocolType.Unspecified;
                 _sockets.Add(new Socket(address.AddressFamily, SocketType.Stream, type));
                 if (address is IPEndPoint ip && ip.Address.Equals(IPAddress.IPv6Any))

@@ -4,8 +4,8 @@ using Praetor.Model.Membership;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// How connections between agents and servers use TLS at the moment. It is read again for each connection, because certificates and
-/// rules are reloaded while the agent runs.
+/// How connections between agents and servers use TLS at the moment. It is read again for each connection, because
+/// certificates and rules are reloaded while the agent runs.
 /// </summary>
 public sealed record PortTls
 {
@@ -16,13 +16,14 @@ public sealed record PortTls
     public Func<Stream, CancellationToken, ValueTask<SslStream>>? Accept { get; init; }
 
     /// <summary>
-    /// Does the server's side of a handshake with a client that need not have a certificate; null: such connections are refused.
+    /// Does the server's side of a handshake with a client that need not have a certificate; null: such connections are
+    /// refused.
     /// </summary>
     public Func<Stream, CancellationToken, ValueTask<SslStream>>? AcceptInsecure { get; init; }
 
     /// <summary>
-    /// Does the server's side of a handshake with which a connection begins. Mesh gateways pass such connections on from anywhere, so the
-    /// client must have a trusted certificate whatever the rules say. Null: they are refused.
+    /// Does the server's side of a handshake with which a connection begins. Mesh gateways pass such connections on
+    /// from anywhere, so the client must have a trusted certificate whatever the rules say. Null: they are refused.
     /// </summary>
     public Func<Stream, CancellationToken, ValueTask<SslStream>>? AcceptNative { get; init; }
 
@@ -36,8 +37,9 @@ public sealed record PortTls
     public Func<SslStream, bool> IsFederatedServer { get; init; } = static _ => false;
 
     /// <summary>
-    /// Does the client's side of a handshake through mesh gateways, which names the server and the protocol. The server's certificate is
-    /// verified for that name whatever the rules say. Null if the agent lacks a certificate or authorities.
+    /// Does the client's side of a handshake through mesh gateways, which names the server and the protocol. The
+    /// server's certificate is verified for that name whatever the rules say. Null if the agent lacks a certificate or
+    /// authorities.
     /// </summary>
     public Func<
         Stream,
@@ -47,7 +49,9 @@ public sealed record PortTls
         ValueTask<SslStream>
     >? ConnectNative { get; init; }
 
-    /// <summary>Does the client's side of a handshake with a server of the named datacenter; null: no TLS is used.</summary>
+    /// <summary>
+    /// Does the client's side of a handshake with a server of the named datacenter; null: no TLS is used.
+    /// </summary>
     public Func<Stream, string, CancellationToken, ValueTask<SslStream>>? Connect { get; init; }
 
     /// <summary>Whether no connection without TLS may be opened (<c>verify_outgoing</c>).</summary>

@@ -14,12 +14,14 @@ using Praetor.Rpc.Yamux;
 namespace Praetor.Rpc.Port;
 
 /// <summary>
-/// The port on which servers are reached by agents and by each other (8300). The first byte of a connection says what it is for.
+/// The port on which servers are reached by agents and by each other (8300). The first byte of a connection says what
+/// it is for.
 /// </summary>
 public sealed partial class ServerPort(ServerPortOptions options, TimeProvider time, ILogger<ServerPort> logger)
     : IDisposable
 {
-    // Each other voter opens up to three connections, and one for a snapshot. Further ones are served on the pool: refused, they could lock the leader out.
+    // Each other voter opens up to three connections, and one for a snapshot. Further ones are served on the pool:
+    // refused, they could lock the leader out.
     private const int RaftThreadsMax = 24;
 
     // What the connection of a client without a certificate holds at most: TLS, its buffer, and the decoded request.
@@ -33,7 +35,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     private readonly PortMetrics _metrics = new(options.Meters);
     private int _raftConnections;
 
-    /// <summary>How many connections a client address may have at once; 0 is no limit. May change at any time.</summary>
+    /// <summary>
+    /// How many connections a client address may have at once; 0 is no limit. May change at any time.
+    /// </summary>
     public int ConnectionsPerClientMax
     {
         get => _listener.ConnectionsPerClientMax;
@@ -116,7 +120,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         await ServeAsync(inner, secured, socket, client, stopping);
     }
 
-    /// <summary>Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number are bounded first.</summary>
+    /// <summary>
+    /// Answers the one call with which an agent gets its certificate. Anyone can make it, so its size, time and number
+    /// are bounded first.
+    /// </summary>
     private async Task ServeFirstCallAsync(
         Func<Stream, CancellationToken, ValueTask<SslStream>> accept,
         Socket socket,
@@ -265,7 +272,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
     }
 
-    /// <summary>Whether the client chooses the kind by ALPN. The byte is peeked, not consumed: the handshake needs it.</summary>
+    /// <summary>
+    /// Whether the client chooses the kind by ALPN. The byte is peeked, not consumed: the handshake needs it.
+    /// </summary>
     private async ValueTask<bool> BeginsWithHandshakeAsync(Socket socket, CancellationToken stopping)
     {
         var first = new byte[1];

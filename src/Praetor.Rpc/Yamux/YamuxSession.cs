@@ -9,12 +9,13 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Rpc.Yamux;
 
 /// <summary>
-/// Many streams on one connection, as HashiCorp's yamux does it. Both sides may open streams. <see cref="RunAsync"/> moves the
-/// bytes; its caller owns the session. Everything else may be called from any thread.
+/// Many streams on one connection, as HashiCorp's yamux does it. Both sides may open streams. <see cref="RunAsync"/>
+/// moves the bytes; its caller owns the session. Everything else may be called from any thread.
 /// </summary>
 /// <remarks>
 /// Memory: a stream holds at most <see cref="WindowBytes"/> that its reader has not taken; a connection has at most
-/// <see cref="StreamsMax"/> streams, and <see cref="UnsentMax"/> bytes that are not sent, whatever windows the peer grants.
+/// <see cref="StreamsMax"/> streams, and <see cref="UnsentMax"/> bytes that are not sent, whatever windows the peer
+/// grants.
 /// </remarks>
 public sealed class YamuxSession
 {
@@ -27,10 +28,12 @@ public sealed class YamuxSession
     // As yamux: the streams that wait to be accepted.
     private const int BacklogMax = 256;
 
-    // Above this the accepting side reads no further frames. Each may ask for an answer, so a peer that reads slowly would fill the memory.
+    // Above this the accepting side reads no further frames. Each may ask for an answer, so a peer that reads slowly
+    // would fill the memory.
     private const int UnsentMax = 1024 * 1024;
 
-    // Above this the writers of streams wait. It is less than UnsentMax, so that data alone does not stop the reading of frames.
+    // Above this the writers of streams wait. It is less than UnsentMax, so that data alone does not stop the reading
+    // of frames.
     private const int UnsentDataMax = UnsentMax / 2;
 
     // What is written with one timeout.
@@ -64,7 +67,9 @@ public sealed class YamuxSession
     private volatile bool _hasHeard;
     private long _heardAt;
 
-    /// <param name="transport">The connection; the caller owns it and closes it when <see cref="RunAsync"/> has ended.</param>
+    /// <param name="transport">
+    /// The connection; the caller owns it and closes it when <see cref="RunAsync"/> has ended.
+    /// </param>
     /// <param name="isClient">Whether this side made the connection: its streams have odd numbers.</param>
     /// <param name="time">For keep-alive and timeouts.</param>
     public YamuxSession(Stream transport, bool isClient, TimeProvider time)
@@ -74,7 +79,10 @@ public sealed class YamuxSession
         _heardAt = time.GetTimestamp();
     }
 
-    /// <summary>Makes the claim of a stream for the bytes that its reader has not taken; a stream without room is reset. Null for no limit.</summary>
+    /// <summary>
+    /// Makes the claim of a stream for the bytes that its reader has not taken; a stream without room is reset. Null
+    /// for no limit.
+    /// </summary>
     internal Func<BudgetClaim>? NewClaim { get; init; }
 
     /// <summary>Whether a stream can still be opened.</summary>
@@ -92,8 +100,12 @@ public sealed class YamuxSession
     /// <summary>Whether the peer has sent anything yet.</summary>
     public bool HasHeard => _hasHeard;
 
-    /// <summary>Moves the bytes of the session until the connection ends, the peer breaks the protocol, or stopping.</summary>
-    /// <returns>Why it ended, for a log; empty if the peer closed the connection between frames or on stopping.</returns>
+    /// <summary>
+    /// Moves the bytes of the session until the connection ends, the peer breaks the protocol, or stopping.
+    /// </summary>
+    /// <returns>
+    /// Why it ended, for a log; empty if the peer closed the connection between frames or on stopping.
+    /// </returns>
     public async Task<string> RunAsync(CancellationToken stopping)
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
@@ -113,7 +125,8 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// Opens a stream. It can be written to at once; only while as many streams as the peer queues are not accepted yet, this waits.
+    /// Opens a stream. It can be written to at once; only while as many streams as the peer queues are not accepted
+    /// yet, this waits.
     /// </summary>
     /// <exception cref="YamuxException">The session has ended, or the peer accepts no more streams.</exception>
     internal async ValueTask<YamuxStream> OpenAsync(CancellationToken cancellationToken)
@@ -188,7 +201,10 @@ public sealed class YamuxSession
         return null;
     }
 
-    /// <summary>Counts the content of a data frame as unsent, and waits until there is room for it. Writers get room in the order of their calls.</summary>
+    /// <summary>
+    /// Counts the content of a data frame as unsent, and waits until there is room for it. Writers get room in the
+    /// order of their calls.
+    /// </summary>
     internal ValueTask ReserveAsync(int length, CancellationToken cancellationToken)
     {
         TaskCompletionSource reserved;
@@ -239,7 +255,10 @@ public sealed class YamuxSession
         }
     }
 
-    /// <summary>Forgets a stream that both sides have closed. If it is forgotten already, the peer may have given its number to another.</summary>
+    /// <summary>
+    /// Forgets a stream that both sides have closed. If it is forgotten already, the peer may have given its number to
+    /// another.
+    /// </summary>
     internal void Remove(YamuxStream stream)
     {
         lock (_gate)
@@ -355,7 +374,9 @@ public sealed class YamuxSession
         return YamuxHeader.Read(bytes);
     }
 
-    /// <summary>The stream that a frame is for; a new one if the peer opens it; null for one that this side has forgotten.</summary>
+    /// <summary>
+    /// The stream that a frame is for; a new one if the peer opens it; null for one that this side has forgotten.
+    /// </summary>
     private YamuxStream? StreamOf(YamuxHeader header)
     {
         lock (_gate)

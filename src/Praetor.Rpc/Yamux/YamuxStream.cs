@@ -24,7 +24,9 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
     public uint Id => id;
 
-    /// <summary>Whether the peer has not accepted the stream yet. Only the session changes it, under its lock.</summary>
+    /// <summary>
+    /// Whether the peer has not accepted the stream yet. Only the session changes it, under its lock.
+    /// </summary>
     public bool IsUnaccepted { get; set; }
 
     /// <summary>How much the peer may still send.</summary>
@@ -208,7 +210,8 @@ internal sealed class YamuxStream(YamuxSession session, uint id) : Stream
 
         session.Send(new YamuxHeader(FrameType.WindowUpdate, FrameFlags.Fin, id, 0), default);
 
-        // Without waiting for the peer's end, which may never come: the stream and its unread bytes no longer count for any budget.
+        // Without waiting for the peer's end, which may never come: the stream and its unread bytes no longer count for
+        // any budget.
         session.Remove(this);
         Break("stream closed");
     }

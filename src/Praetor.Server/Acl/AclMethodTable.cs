@@ -5,7 +5,10 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Acl;
 
-/// <summary>Adds the <c>ACL.*</c> methods to the table. While access control is off, each server refuses them without asking a leader.</summary>
+/// <summary>
+/// Adds the <c>ACL.*</c> methods to the table. While access control is off, each server refuses them without asking a
+/// leader.
+/// </summary>
 internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 {
     private static readonly RpcError Disabled = RpcError.Invalid(WellKnownErrors.AclDisabled);
@@ -14,7 +17,9 @@ internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
     /// <param name="servedBy">Which server may run it.</param>
     /// <param name="run">The code.</param>
     /// <param name="resolvesToken">False for a method that needs no rights, or checks the token itself.</param>
-    /// <param name="inPrimary">Whether a request to this secondary datacenter must be answered by the primary one.</param>
+    /// <param name="inPrimary">
+    /// Whether a request to this secondary datacenter must be answered by the primary one.
+    /// </param>
     public void Add<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         ServedBy servedBy,

@@ -19,7 +19,8 @@ namespace Praetor.Server.AgentCommands;
 /// <summary>Passes orders to agents, which have no port on which a server could call them.</summary>
 /// <remarks>
 /// 1. The leader checks the caller's rights and keeps the order. The caller's token goes no further.
-/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds nothing.
+/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds
+///    nothing.
 /// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
 /// </remarks>
 internal sealed class AgentCommandHandlers(
@@ -36,7 +37,8 @@ internal sealed class AgentCommandHandlers(
 
     private readonly PendingAgentCommands _pending = new();
 
-    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens without operator:write are refused.
+    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens
+    // without operator:write are refused.
     private readonly TokenBucket _rate = new(perSecond: 5, burst: 100, time);
 
     public void AddTo(MethodTable table)
@@ -101,8 +103,9 @@ internal sealed class AgentCommandHandlers(
         command.Fault() is { } fault ? RpcError.Invalid(fault) : null;
 
     /// <summary>
-    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to read it. A new instance
-    /// stays on the node's disk and has the agent open connections, which needs the right to write the node.
+    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to
+    /// read it. A new instance stays on the node's disk and has the agent open connections, which needs the right to
+    /// write the node.
     /// </summary>
     private RpcError? DenialOf(AgentCommand command, Authorizer permissions) =>
         command switch
@@ -133,7 +136,9 @@ internal sealed class AgentCommandHandlers(
             : RpcError.Invalid("An agent of Consul takes no orders");
     }
 
-    /// <summary>The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.</summary>
+    /// <summary>
+    /// The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.
+    /// </summary>
     private bool NamesInstanceOfOtherService(AgentCommand command) =>
         command.Action != AgentCommandActions.Register
         && store.View().FindService(command.Node, command.ServiceID) is { } instance

@@ -2,7 +2,9 @@ using Praetor.Model.AgentCommands;
 
 namespace Praetor.Server.AgentCommands;
 
-/// <summary>The orders whose callers are waiting, in the leader's memory. Each is handed out at most once. From any thread.</summary>
+/// <summary>
+/// The orders whose callers are waiting, in the leader's memory. Each is handed out at most once. From any thread.
+/// </summary>
 internal sealed class PendingAgentCommands
 {
     // Orders come from people, and each one sends gossip events while it waits. Further orders are refused.
@@ -13,8 +15,12 @@ internal sealed class PendingAgentCommands
     private readonly Lock _gate = new();
     private readonly List<Entry> _entries = [];
 
-    /// <param name="isOperator">Operators have as many places again, so that other tokens cannot keep them from acting.</param>
-    /// <returns>Completes with the agent's error, which is empty after success. Null if too many orders are waiting.</returns>
+    /// <param name="isOperator">
+    /// Operators have as many places again, so that other tokens cannot keep them from acting.
+    /// </param>
+    /// <returns>
+    /// Completes with the agent's error, which is empty after success. Null if too many orders are waiting.
+    /// </returns>
     public TaskCompletionSource<string>? TryAdd(AgentCommand command, string accessor, bool isOperator = false)
     {
         lock (_gate)

@@ -3,7 +3,10 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Server.AutoConfig;
 
-/// <summary>How a server answers <c>auto_config</c>: the keys under <c>auto_config.authorization.static</c>, and what it passes on.</summary>
+/// <summary>
+/// How a server answers <c>auto_config</c>: the keys under <c>auto_config.authorization.static</c>, and what it passes
+/// on.
+/// </summary>
 /// <param name="Jwt">Checks the JWT of an agent, as an auth method of the type <c>jwt</c> would.</param>
 /// <param name="Assertions">Filter expressions over its claims, with <c>${node}</c>. All must hold.</param>
 public sealed record AutoConfigSettings(JwtConfig Jwt, IReadOnlyList<string> Assertions)

@@ -9,13 +9,16 @@ using Praetor.Server.Acl.Login.Jwt;
 
 namespace Praetor.Server.AutoConfig;
 
-/// <summary>Decides whether the JWT of a request proves that its sender may be the node that it names. From any thread.</summary>
+/// <summary>
+/// Decides whether the JWT of a request proves that its sender may be the node that it names. From any thread.
+/// </summary>
 internal sealed class IntroTokens
 {
     // The longest name in DNS.
     private const int NameLengthMax = 253;
 
-    // As for a login. A request that is forwarded, or sent with a certificate, is not bounded by the connection of type 7.
+    // As for a login. A request that is forwarded, or sent with a certificate, is not bounded by the connection of type
+    // 7.
     private const int TokenLengthMax = 128 * 1024;
 
     private const string Setting = "auto_config.authorization.static";
@@ -70,8 +73,8 @@ internal sealed class IntroTokens
     }
 
     /// <summary>
-    /// A name becomes part of an assertion and of a token's rules. None of these characters ends a text or a word in either language, so a
-    /// name is always one value, and ASCII has only one way of folding case.
+    /// A name becomes part of an assertion and of a token's rules. None of these characters ends a text or a word in
+    /// either language, so a name is always one value, and ASCII has only one way of folding case.
     /// </summary>
     private static RpcError? FaultOf(string field, string name, bool isOptional) =>
         (isOptional || name.Length > 0)

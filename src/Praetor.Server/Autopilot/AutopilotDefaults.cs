@@ -6,7 +6,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Autopilot;
 
-/// <summary>The leader's task that writes the autopilot configuration of its own files while the state has none.</summary>
+/// <summary>
+/// The leader's task that writes the autopilot configuration of its own files while the state has none.
+/// </summary>
 internal sealed partial class AutopilotDefaults(
     StateStore store,
     Proposals proposals,

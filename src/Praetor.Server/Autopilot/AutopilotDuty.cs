@@ -10,8 +10,9 @@ using Praetor.State;
 namespace Praetor.Server.Autopilot;
 
 /// <summary>
-/// The leader's duty to watch the health of the Raft group, to give new servers a vote and to remove dead ones, by the rules of
-/// <see cref="AutopilotRules"/>. Called by <see cref="GroupLoop"/> only; <see cref="Health"/> may be read from any thread.
+/// The leader's duty to watch the health of the Raft group, to give new servers a vote and to remove dead ones, by the
+/// rules of <see cref="AutopilotRules"/>. Called by <see cref="GroupLoop"/> only; <see cref="Health"/> may be read from
+/// any thread.
 /// </summary>
 internal sealed partial class AutopilotDuty(
     RaftNode raft,
@@ -63,8 +64,8 @@ internal sealed partial class AutopilotDuty(
 
         _nextHealth = now + HealthInterval;
 
-        // Sends a heartbeat to every follower: the time since their last contact then shows the delay of the connection, and not the
-        // pause between two heartbeats, which may be longer than the threshold.
+        // Sends a heartbeat to every follower: the time since their last contact then shows the delay of the
+        // connection, and not the pause between two heartbeats, which may be longer than the threshold.
         if (raft.View.Configuration.Servers is not [_])
         {
             await raft.ReadIndexAsync(cancellationToken);

@@ -42,17 +42,20 @@ internal static class AutopilotRules
 
     /// <summary>The health of the group now.</summary>
     /// <param name="input">What is known.</param>
-    /// <param name="before">The last result, from which a server keeps the time since when it is stable; null in the first round.</param>
+    /// <param name="before">
+    /// The last result, from which a server keeps the time since when it is stable; null in the first round.
+    /// </param>
     public static GroupHealth Health(AutopilotInput input, GroupHealth? before) =>
         new(input.Leader, [.. input.Group.Servers.Select(server => Health(input, server, before))]);
 
     /// <summary>
-    /// The servers whose vote changes: a non-voter that has been healthy for the stabilization time gets one, and a read replica
-    /// has none.
+    /// The servers whose vote changes: a non-voter that has been healthy for the stabilization time gets one, and a
+    /// read replica has none.
     /// </summary>
     public static IReadOnlyList<RaftServer> Suffrages(AutopilotInput input, GroupHealth health)
     {
-        // A leader that has not led for that long cannot have seen any server be stable: the first servers of a new group vote at once.
+        // A leader that has not led for that long cannot have seen any server be stable: the first servers of a new
+        // group vote at once.
         var stabilization = input.Config.ServerStabilizationTime.ToTimeSpan();
         var needed = input.Led < stabilization ? TimeSpan.Zero : stabilization;
         return
@@ -70,10 +73,10 @@ internal static class AutopilotRules
     }
 
     /// <summary>
-    /// The servers that are dead and are removed: those that failed by gossip, and those that gossip does not know and that do not
-    /// answer. No voter is removed if fewer than <see cref="AutopilotConfig.MinQuorum"/> voters would be left, and never half of the voters
-    /// at once. Nor is one if the healthy voters could not commit that: the removed server would be ignored when it comes back, although the group
-    /// needs it.
+    /// The servers that are dead and are removed: those that failed by gossip, and those that gossip does not know and
+    /// that do not answer. No voter is removed if fewer than <see cref="AutopilotConfig.MinQuorum"/> voters would be
+    /// left, and never half of the voters at once. Nor is one if the healthy voters could not commit that: the removed
+    /// server would be ignored when it comes back, although the group needs it.
     /// </summary>
     public static IReadOnlyList<ServerHealth> Dead(AutopilotInput input, GroupHealth health)
     {
@@ -123,7 +126,8 @@ internal static class AutopilotRules
     private static bool IsCurrent(AutopilotInput input, RaftProgress progress)
     {
         var leader = input.Progress[input.Leader];
-        // The only voter confirms a read by itself, so the round has sent no heartbeat, and the last contact is a regular one.
+        // The only voter confirms a read by itself, so the round has sent no heartbeat, and the last contact is a
+        // regular one.
         var pause = input.Group.VoterCount == 1 ? HeartbeatIntervalMax : TimeSpan.Zero;
         return progress.LastContact is { } contact
             && contact.ToTimeSpan() - pause <= input.Config.LastContactThreshold.ToTimeSpan()
@@ -131,7 +135,9 @@ internal static class AutopilotRules
             && progress.LastIndex + input.Config.MaxTrailingLogs >= leader.LastIndex;
     }
 
-    /// <summary>The member with the server's ID. Of several, a living one, and of those the one at the server's address.</summary>
+    /// <summary>
+    /// The member with the server's ID. Of several, a living one, and of those the one at the server's address.
+    /// </summary>
     private static GroupMember? MemberOf(IReadOnlyList<GroupMember> members, RaftServer server) =>
         members.Where(it => it.Id == server.Id).MaxBy(it => (it.IsAlive, it.Address == server.Address));
 }

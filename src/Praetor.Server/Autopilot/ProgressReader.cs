@@ -10,7 +10,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Autopilot;
 
-/// <summary>Reads the last log index and term of every server of the Raft group (<c>Status.RaftStats</c>). From any thread.</summary>
+/// <summary>
+/// Reads the last log index and term of every server of the Raft group (<c>Status.RaftStats</c>). From any thread.
+/// </summary>
 internal sealed class ProgressReader(
     RaftNode raft,
     ServerId local,
@@ -50,7 +52,9 @@ internal sealed class ProgressReader(
         return found;
     }
 
-    /// <summary>The quota does not rise while a voter is silent, because that voter may be the one with the least memory.</summary>
+    /// <summary>
+    /// The quota does not rise while a voter is silent, because that voter may be the one with the least memory.
+    /// </summary>
     private void UpdateQuota(IReadOnlyList<RaftProgress?> voters) =>
         quota.VotersBytesMax = voters
             .Select(it => it?.StateQuotaBytes ?? quota.VotersBytesMax)

@@ -7,7 +7,9 @@ using Praetor.Server.Group;
 namespace Praetor.Server.Autopilot;
 
 /// <summary>How far a server of the Raft group has come with the log, when it was asked last.</summary>
-/// <param name="LastContact">The time since its last contact with the leader; zero on the leader, null before the first.</param>
+/// <param name="LastContact">
+/// The time since its last contact with the leader; zero on the leader, null before the first.
+/// </param>
 /// <param name="LastTerm">The term of its last entry.</param>
 /// <param name="LastIndex">The index of its last entry.</param>
 internal readonly record struct RaftProgress(

@@ -3,7 +3,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Backups;
 
-/// <summary>Reports the age of the last good backup, on every server, whether a leader or a snapshot agent has taken it.</summary>
+/// <summary>
+/// Reports the age of the last good backup, on every server, whether a leader or a snapshot agent has taken it.
+/// </summary>
 /// <remarks>A time in the future counts by its distance too: a negative age would silence every alert.</remarks>
 internal static class BackupMetrics
 {

@@ -10,7 +10,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Backups;
 
-/// <summary>The leader's task to take the backups of the configuration's block <c>backups</c>. It needs no token.</summary>
+/// <summary>
+/// The leader's task to take the backups of the configuration's block <c>backups</c>. It needs no token.
+/// </summary>
 internal sealed partial class LeaderBackups(
     SnapshotHandlers snapshots,
     Proposals proposals,
@@ -20,7 +22,9 @@ internal sealed partial class LeaderBackups(
     ILogger<LeaderBackups> logger
 ) : IBackupSource
 {
-    /// <summary>The last good backup of a leader or of a snapshot agent; null if there is none. From any thread.</summary>
+    /// <summary>
+    /// The last good backup of a leader or of a snapshot agent; null if there is none. From any thread.
+    /// </summary>
     public static GoodBackup? LastIn(StateStore store) =>
         GoodBackup.FromJson(store.View().KvGet(null, GoodBackup.Key).Value?.Value ?? default);
 

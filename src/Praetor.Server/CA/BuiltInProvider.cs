@@ -101,8 +101,8 @@ internal sealed class BuiltInProvider(
     }
 
     /// <summary>
-    /// The key of the next intermediate. The first one is stored at once, by Consul's two entries, so that retries do not make a key each. A
-    /// later one is not: it would replace the key that still signs.
+    /// The key of the next intermediate. The first one is stored at once, by Consul's two entries, so that retries do
+    /// not make a key each. A later one is not: it would replace the key that still signs.
     /// </summary>
     private async ValueTask<string> NextKeyAsync(CAState state, CancellationToken cancellationToken)
     {

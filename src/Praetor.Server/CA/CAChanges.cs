@@ -11,8 +11,9 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// All changes of the certificate authority, one at a time. Each reads the state anew and proposes only what differs, so a leader continues
-/// what an earlier one began, whether that was Praetor or Consul, and a restored state needs nothing special.
+/// All changes of the certificate authority, one at a time. Each reads the state anew and proposes only what differs,
+/// so a leader continues what an earlier one began, whether that was Praetor or Consul, and a restored state needs
+/// nothing special.
 /// </summary>
 internal sealed partial class CAChanges(
     CAStore store,
@@ -31,7 +32,10 @@ internal sealed partial class CAChanges(
     private readonly AsyncSlots _turn = new(1);
     private long _pruned = seams.Time.GetTimestamp();
 
-    /// <summary>Gives the primary datacenter a root if it has none, and Vault a current intermediate. Answers the index of the roots.</summary>
+    /// <summary>
+    /// Gives the primary datacenter a root if it has none, and Vault a current intermediate. Answers the index of the
+    /// roots.
+    /// </summary>
     public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
         ChangeAsync(first, (state, stored) => primary.SettleAsync(state, stored, cancellationToken), cancellationToken);
 
@@ -54,10 +58,13 @@ internal sealed partial class CAChanges(
             cancellationToken
         );
 
-    /// <summary>Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new intermediate.</summary>
+    /// <summary>
+    /// Replaces the configuration. Other settings of key or root are a rotation, or in a secondary datacenter a new
+    /// intermediate.
+    /// </summary>
     /// <remarks>
-    /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last entry of this one is
-    /// applied, and delete the key of the new root as unused.
+    /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last
+    /// entry of this one is applied, and delete the key of the new root as unused.
     /// </remarks>
     public ValueTask<RpcResult<ulong>> ConfigureAsync(CAConfiguration given, CancellationToken cancellationToken) =>
         ChangeAsync(
@@ -128,7 +135,9 @@ internal sealed partial class CAChanges(
         }
     }
 
-    /// <summary>The change is done, and stays so if the old Vault cannot be reached: that may be the reason for it.</summary>
+    /// <summary>
+    /// The change is done, and stays so if the old Vault cannot be reached: that may be the reason for it.
+    /// </summary>
     private async ValueTask CleanUpAsync(
         CAState before,
         CAConfiguration old,

@@ -4,7 +4,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// A step of the certificate authority failed. Its changes take up to seven proposals, each of which can fail, and none goes on after that.
+/// A step of the certificate authority failed. Its changes take up to seven proposals, each of which can fail, and none
+/// goes on after that.
 /// </summary>
 internal sealed class CAException(RpcError error) : Exception(error.Text)
 {
@@ -17,7 +18,10 @@ internal sealed class CAException(RpcError error) : Exception(error.Text)
     public static T ValueOf<T>(RpcResult<T> result) =>
         result.TryGet(out var value, out var failure) ? value : throw new CAException(failure);
 
-    /// <summary>Runs steps, and returns the failure of one as an error. So it does with a key or certificate that cannot be used.</summary>
+    /// <summary>
+    /// Runs steps, and returns the failure of one as an error. So it does with a key or certificate that cannot be
+    /// used.
+    /// </summary>
     public static async ValueTask<RpcResult<T>> CatchAsync<T>(Func<ValueTask<T>> steps)
     {
         try

@@ -8,7 +8,10 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>The methods for the roots, which are public, and for the configuration, which may contain a key and so needs <c>operator:write</c>.</summary>
+/// <summary>
+/// The methods for the roots, which are public, and for the configuration, which may contain a key and so needs
+/// <c>operator:write</c>.
+/// </summary>
 internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChanges changes)
 {
     public void AddTo(CAMethodTable table)

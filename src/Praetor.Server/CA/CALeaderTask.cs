@@ -10,8 +10,9 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or configuration change
-/// and once an hour, or with Vault once a minute; in a secondary one when the primary's roots change and once a minute.
+/// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or
+/// configuration change and once an hour, or with Vault once a minute; in a secondary one when the primary's roots
+/// change and once a minute.
 /// </summary>
 internal sealed partial class CALeaderTask(
     CAChanges changes,
@@ -29,7 +30,8 @@ internal sealed partial class CALeaderTask(
     // Vault can lose or replace its intermediate without a change of the state. A look costs two requests.
     private static readonly TimeSpan VaultInterval = TimeSpan.FromMinutes(1);
 
-    // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not hide the next cause.
+    // The first failure of a secondary datacenter often says only that the WAN pool is not joined yet, which must not
+    // hide the next cause.
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5), burst: 2);
     private bool _hasHadRound;
 
@@ -49,7 +51,10 @@ internal sealed partial class CALeaderTask(
         tasks.Add("ca", term => follower.RunAsync((index, ended) => RunOnceAsync(first, index, ended), term));
     }
 
-    /// <summary>As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports errors.</summary>
+    /// <summary>
+    /// As in Consul, the root exists before the leader registers the members, which clients wait for. The loop reports
+    /// errors.
+    /// </summary>
     /// <remarks>Not with Vault, which may be away: the leader's other tasks must not wait for it.</remarks>
     private async ValueTask FirstRoundAsync(CAConfiguration first, CancellationToken term)
     {

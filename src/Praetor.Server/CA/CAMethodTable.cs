@@ -3,7 +3,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Adds methods that are refused while the mesh is turned off, and that report failures by <see cref="CAException"/>.</summary>
+/// <summary>
+/// Adds methods that are refused while the mesh is turned off, and that report failures by <see cref="CAException"/>.
+/// </summary>
 internal sealed class CAMethodTable(MethodTable table, ServerSettings settings)
 {
     public void Add<TRequest, TReply>(

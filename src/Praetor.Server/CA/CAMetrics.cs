@@ -4,7 +4,10 @@ using Praetor.Foundation.Signing;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Reports when the certificates of the authority expire. Every server does, so that a change of the leader leaves no gap.</summary>
+/// <summary>
+/// Reports when the certificates of the authority expire. Every server does, so that a change of the leader leaves no
+/// gap.
+/// </summary>
 internal static class CAMetrics
 {
     public static void Observe(Meter meter, CAStore store, ICertificateIssuer issuer, TimeProvider time)

@@ -4,13 +4,18 @@ using Praetor.Mesh.Spiffe;
 
 namespace Praetor.Server.CA;
 
-/// <summary>The names in roots and intermediates. Each has a random part, so that no two authorities of a cluster have one name.</summary>
+/// <summary>
+/// The names in roots and intermediates. Each has a random part, so that no two authorities of a cluster have one name.
+/// </summary>
 internal static class CANames
 {
     public static SubjectNames OfPrimary(string provider, string trustDomain, IIdSource ids) =>
         Of($"pri-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
 
-    /// <summary>Consul's built-in provider leaves the subject of an intermediate empty, which RFC 5280, section 4.1.2.6, forbids.</summary>
+    /// <summary>
+    /// Consul's built-in provider leaves the subject of an intermediate empty, which RFC 5280, section 4.1.2.6,
+    /// forbids.
+    /// </summary>
     public static SubjectNames OfSecondary(string provider, string trustDomain, IIdSource ids) =>
         Of($"sec-{ids.NewUuid()[^8..]}.{provider}", trustDomain);
 

@@ -5,7 +5,10 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Gives the provider of a configuration. Those of Vault are kept while this server leads, for their tokens. From any thread.</summary>
+/// <summary>
+/// Gives the provider of a configuration. Those of Vault are kept while this server leads, for their tokens. From any
+/// thread.
+/// </summary>
 internal sealed class CAProviders(CAStore store, ServerSettings settings, ServerSeams seams)
 {
     // That of the stored configuration, and that of the one which replaces it.
@@ -33,7 +36,10 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
         return new BuiltInProvider(common, id, isSame ? state.Signer : null, store, seams);
     }
 
-    /// <summary>Drops the providers of Vault, so that the next one logs in and sets up its mount again: another leader may have changed it.</summary>
+    /// <summary>
+    /// Drops the providers of Vault, so that the next one logs in and sets up its mount again: another leader may have
+    /// changed it.
+    /// </summary>
     public void Forget()
     {
         lock (_gate)

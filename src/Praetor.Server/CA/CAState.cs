@@ -7,7 +7,9 @@ using Praetor.State;
 
 namespace Praetor.Server.CA;
 
-/// <summary>What one version of the state says about the certificate authority. No server keeps more of it in memory.</summary>
+/// <summary>
+/// What one version of the state says about the certificate authority. No server keeps more of it in memory.
+/// </summary>
 internal sealed class CAState
 {
     public CAState(StateView view, bool isPrimary)
@@ -45,10 +47,14 @@ internal sealed class CAState
     /// <summary>The record that belongs to the configuration.</summary>
     public CAProviderState? Provider { get; }
 
-    /// <summary>The built-in provider's key and certificate; null unless the active root publishes that certificate.</summary>
+    /// <summary>
+    /// The built-in provider's key and certificate; null unless the active root publishes that certificate.
+    /// </summary>
     public Signer? Signer { get; }
 
-    /// <summary>The certificate that signs this datacenter's leaves, in PEM; null where the root does, or nothing.</summary>
+    /// <summary>
+    /// The certificate that signs this datacenter's leaves, in PEM; null where the root does, or nothing.
+    /// </summary>
     public string? Intermediate { get; }
 
     /// <summary>Whether leaves can be signed, as far as the state knows.</summary>

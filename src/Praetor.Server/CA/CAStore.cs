@@ -19,10 +19,15 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
 
     public CAState Read() => new(store.View(), settings.IsPrimary);
 
-    /// <summary>The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a condition.</summary>
+    /// <summary>
+    /// The state with all entries of earlier leaders. A change must begin with it, because keys are deleted without a
+    /// condition.
+    /// </summary>
     public CAState ReadNewest() => proposals.HasNewestState ? Read() : throw new CAException(RpcError.NoLeader);
 
-    /// <summary>Begins to watch roots and configuration. A task calls it before it reads them, so that it misses no change.</summary>
+    /// <summary>
+    /// Begins to watch roots and configuration. A task calls it before it reads them, so that it misses no change.
+    /// </summary>
     public WatchSet Watch()
     {
         var watch = new WatchSet();
@@ -38,11 +43,15 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         await watch.WaitAsync(ended.Token);
     }
 
-    /// <summary>Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.</summary>
+    /// <summary>
+    /// Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.
+    /// </summary>
     public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>
         ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, cancellationToken);
 
-    /// <summary>Replaces the roots, and the configuration if one is given, unless they have changed since they were read.</summary>
+    /// <summary>
+    /// Replaces the roots, and the configuration if one is given, unless they have changed since they were read.
+    /// </summary>
     public ValueTask SetAsync(
         CAState read,
         IReadOnlyList<StoredRecord<CARoot>> roots,

@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Builds the parts of the mesh's certificate authority, for its methods and its leader task: docs/internals/ca.md.</summary>
+/// <summary>
+/// Builds the parts of the mesh's certificate authority, for its methods and its leader task: docs/internals/ca.md.
+/// </summary>
 internal sealed class CertificateAuthority
 {
     private readonly StateStore _state;

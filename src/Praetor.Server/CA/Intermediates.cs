@@ -5,10 +5,14 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Replaces the intermediate that signs the leaves of this datacenter: in a secondary one, and with Vault in the primary one too.</summary>
+/// <summary>
+/// Replaces the intermediate that signs the leaves of this datacenter: in a secondary one, and with Vault in the
+/// primary one too.
+/// </summary>
 internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time)
 {
-    // Every leaf carries the whole list, and Go tries 100 signatures. Renewals add two a year; repairs could add one a minute.
+    // Every leaf carries the whole list, and Go tries 100 signatures. Renewals add two a year; repairs could add one a
+    // minute.
     private const int KeptMax = 8;
 
     /// <summary>Whether the state has an intermediate that is in the first half of its life.</summary>

@@ -10,7 +10,9 @@ namespace Praetor.Server.CA;
 /// <summary>A request for a leaf whose form is checked. The right to its identity is not.</summary>
 internal sealed record LeafRequest(string Pem, SigningRequest RecordQuery, SpiffeId Id);
 
-/// <summary>Signs leaves on the leader, for callers whose right to the identity is established. From any thread.</summary>
+/// <summary>
+/// Signs leaves on the leader, for callers whose right to the identity is established. From any thread.
+/// </summary>
 /// <remarks>Every method throws <see cref="CAException"/>, or what <see cref="CatchAsync"/> catches.</remarks>
 internal sealed class LeafSigner(
     CAStore store,

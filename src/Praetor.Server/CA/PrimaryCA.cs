@@ -8,8 +8,9 @@ namespace Praetor.Server.CA;
 
 /// <summary>Makes and replaces the root in the primary datacenter, and with Vault the intermediate under it.</summary>
 /// <remarks>
-/// A rotation is: 1. the new provider makes its root; 2. the old provider cross-signs that root; 3. Vault gets an intermediate; 4. one entry
-/// replaces roots and configuration. Nothing uses the new root before step 4, so a leader may be lost at any point.
+/// A rotation is: 1. the new provider makes its root; 2. the old provider cross-signs that root; 3. Vault gets an
+/// intermediate; 4. one entry replaces roots and configuration. Nothing uses the new root before step 4, so a leader
+/// may be lost at any point.
 /// </remarks>
 internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeams seams)
 {
@@ -21,8 +22,13 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
     private readonly ICertificateIssuer _issuer = seams.Certificates;
     private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
 
-    /// <summary>Makes the first root, or gives Vault a new intermediate if it has not the stored one or half of that one's life is over.</summary>
-    /// <exception cref="CAException">Among others: the root's key is lost. Another root would cut off every proxy, so that is left to an operator.</exception>
+    /// <summary>
+    /// Makes the first root, or gives Vault a new intermediate if it has not the stored one or half of that one's life
+    /// is over.
+    /// </summary>
+    /// <exception cref="CAException">
+    /// Among others: the root's key is lost. Another root would cut off every proxy, so that is left to an operator.
+    /// </exception>
     public async ValueTask SettleAsync(CAState state, CAConfiguration stored, CancellationToken cancellationToken)
     {
         var provider = providers.Of(state, stored);

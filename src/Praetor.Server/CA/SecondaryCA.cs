@@ -8,16 +8,20 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Gets the intermediate with which a secondary datacenter signs its leaves, under the active root of the primary one.</summary>
+/// <summary>
+/// Gets the intermediate with which a secondary datacenter signs its leaves, under the active root of the primary one.
+/// </summary>
 /// <remarks>
-/// The provider takes the intermediate first, and the roots follow in an entry of their own. A leader that finds only the first step done
-/// has a provider that is not in use, and begins again.
+/// The provider takes the intermediate first, and the roots follow in an entry of their own. A leader that finds only
+/// the first step done has a provider that is not in use, and begins again.
 /// </remarks>
 internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSettings settings, ServerSeams seams)
 {
     private readonly Intermediates _intermediates = new(seams.Certificates, seams.Time);
 
-    /// <summary>The roots of the primary datacenter, once their index has passed the given one or after a minute.</summary>
+    /// <summary>
+    /// The roots of the primary datacenter, once their index has passed the given one or after a minute.
+    /// </summary>
     public async ValueTask<IndexedCARoots> PrimaryRootsAsync(ulong index, CancellationToken cancellationToken)
     {
         var request = new DCSpecificRequest
@@ -30,7 +34,9 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
         return ValueOf(await primary.CallAsync(CAMethods.Roots, request, cancellationToken));
     }
 
-    /// <summary>Whether the intermediate is under the active root of the primary datacenter, and in the first half of its life.</summary>
+    /// <summary>
+    /// Whether the intermediate is under the active root of the primary datacenter, and in the first half of its life.
+    /// </summary>
     public bool IsCurrent(CAState state, IndexedCARoots roots) =>
         state.Active?.ID == roots.ActiveRootID && _intermediates.IsYoung(state);
 
@@ -57,7 +63,8 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
         };
         var pem = ValueOf(await primary.CallAsync(CAMethods.SignIntermediate, request, cancellationToken));
 
-        // As in Consul, a renewal appends the intermediate certificate, and a change of the configuration replaces the earlier ones.
+        // As in Consul, a renewal appends the intermediate certificate, and a change of the configuration replaces the
+        // earlier ones.
         var before =
             isRenewal && state.Active?.ID == root.ID
                 ? root with

@@ -10,7 +10,10 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.CA;
 
-/// <summary>The methods that sign: <c>ConnectCA.Sign</c> for leaves, <c>ConnectCA.SignIntermediate</c> for secondary datacenters.</summary>
+/// <summary>
+/// The methods that sign: <c>ConnectCA.Sign</c> for leaves, <c>ConnectCA.SignIntermediate</c> for secondary
+/// datacenters.
+/// </summary>
 internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings, IIdSource ids)
 {
     public void AddTo(CAMethodTable table)

@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Keeps the signing of leaves from using up the leader after a rotation: by <c>CSRMaxPerSecond</c>, or else by <c>CSRMaxConcurrent</c>.
-/// From any thread.
+/// Keeps the signing of leaves from using up the leader after a rotation: by <c>CSRMaxPerSecond</c>, or else by
+/// <c>CSRMaxConcurrent</c>. From any thread.
 /// </summary>
 internal sealed class SigningLimits(TimeProvider time)
 {

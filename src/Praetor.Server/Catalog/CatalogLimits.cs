@@ -7,7 +7,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>Checks a registration or a transaction against <see cref="SizeLimits.Catalog"/> before the leader proposes it.</summary>
+/// <summary>
+/// Checks a registration or a transaction against <see cref="SizeLimits.Catalog"/> before the leader proposes it.
+/// </summary>
 /// <remarks>Concurrent requests are checked independently. The state quota bounds their sum.</remarks>
 internal static class CatalogLimits
 {
@@ -31,7 +33,10 @@ internal static class CatalogLimits
             ) ?? FaultOfChecks(view, services, checks);
     }
 
-    /// <summary>An instance of a terminating gateway is stored with an address for each linked service. These take about as much as the config entry.</summary>
+    /// <summary>
+    /// An instance of a terminating gateway is stored with an address for each linked service. These take about as much
+    /// as the config entry.
+    /// </summary>
     private static long AddressBytesOf(StateView view, NodeService service) =>
         service.Kind == ServiceKinds.TerminatingGateway
         && view.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, service.Service).Value is { } entry

@@ -84,7 +84,8 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                // Services that the caller may not read stay until their names are removed below, whether they are wanted or not.
+                // Services that the caller may not read stay until their names are removed below, whether they are
+                // wanted or not.
                 Func<ServiceNode, bool>? isWanted =
                     filter.MatchesAll && request.NodeMetaFilters is null
                         ? null
@@ -113,7 +114,10 @@ internal sealed class CatalogReadHandlers(
             cancellationToken
         );
 
-    /// <summary>The list of services needs no right on nodes, so its filter and <c>node-meta</c> must not tell what is in a node that the caller may not read.</summary>
+    /// <summary>
+    /// The list of services needs no right on nodes, so its filter and <c>node-meta</c> must not tell what is in a node
+    /// that the caller may not read.
+    /// </summary>
     private static ServiceNode WithoutHiddenNode(ServiceNode instance, Authorizer permissions) =>
         permissions.CanRead(instance)
             ? instance

@@ -12,7 +12,9 @@ namespace Praetor.Server.Catalog;
 /// </summary>
 internal static class CatalogRules
 {
-    /// <summary>Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.</summary>
+    /// <summary>
+    /// Only the stream of a peering writes what is imported from it: no rule of this cluster means those names.
+    /// </summary>
     public static RpcError PeerNameRefused { get; } =
         RpcError.Invalid("cannot register requests with PeerName in them");
 
@@ -45,7 +47,9 @@ internal static class CatalogRules
             : refusal;
     }
 
-    /// <summary>The operation as it goes into the log, or why it is refused. An operation that only reads is not checked.</summary>
+    /// <summary>
+    /// The operation as it goes into the log, or why it is refused. An operation that only reads is not checked.
+    /// </summary>
     /// <param name="operation">One operation of a transaction.</param>
     /// <param name="datacenter">The datacenter of nodes that name none.</param>
     public static RpcResult<TxnOp> Apply(TxnOp operation, string datacenter)

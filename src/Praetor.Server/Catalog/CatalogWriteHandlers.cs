@@ -34,7 +34,8 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             return denial;
         }
 
-        // Without the right to write the node, it was allowed because it does not change the node. That must hold when it is applied, too.
+        // Without the right to write the node, it was allowed because it does not change the node. That must hold when
+        // it is applied, too.
         if (permissions.WriteNode(completed.Node) is not null)
         {
             if (completed is { Service: null, Checks: null or [] })
@@ -146,7 +147,9 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         : request.CheckID.Length > 0 ? [RecordKey.OfCheck(request.Node, request.CheckID)]
         : RecordKey.OfNode(request.Node, "");
 
-    /// <summary>The first check of a service that neither the request nor the catalog has; null if there is none.</summary>
+    /// <summary>
+    /// The first check of a service that neither the request nor the catalog has; null if there is none.
+    /// </summary>
     private string? UnknownServiceOf(RegisterRequest request)
     {
         foreach (var check in request.Checks ?? [])

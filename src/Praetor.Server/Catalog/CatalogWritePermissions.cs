@@ -10,9 +10,9 @@ using Praetor.State.Catalog;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// The rights that a change of the catalog needs: for what the request names, and for the stored record that it replaces or removes.
-/// The two differ because records are found by ID and without regard to case, while rules match exact names. Each method returns the
-/// refusal, or null.
+/// The rights that a change of the catalog needs: for what the request names, and for the stored record that it
+/// replaces or removes. The two differ because records are found by ID and without regard to case, while rules match
+/// exact names. Each method returns the refusal, or null.
 /// </summary>
 internal readonly struct CatalogWritePermissions(Authorizer permissions, StateView view)
 {
@@ -39,7 +39,10 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         NodeNamed(request.Node) is not { } present
         || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
 
-    /// <summary>The right to write a node includes removing everything on it: its agent removes the services that it does not know.</summary>
+    /// <summary>
+    /// The right to write a node includes removing everything on it: its agent removes the services that it does not
+    /// know.
+    /// </summary>
     public RpcError? Deregister(DeregisterRequest request)
     {
         var refusal = WriteNode(request.Node);
@@ -77,8 +80,8 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         ?? permissions.RequireForCode(NewCodeOf(view, node, service));
 
     /// <param name="check">
-    /// The check of the request. Its <c>ServiceName</c> counts only if no service has its <c>ServiceID</c>. A check of a node keeps that name,
-    /// and is listed among the checks of that service.
+    /// The check of the request. Its <c>ServiceName</c> counts only if no service has its <c>ServiceID</c>. A check of
+    /// a node keeps that name, and is listed among the checks of that service.
     /// </param>
     /// <param name="registered">The service that the same request writes; null for none.</param>
     public RpcError? WriteCheck(HealthCheck check, NodeService? registered) =>
@@ -87,8 +90,8 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         ?? (view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null);
 
     /// <summary>
-    /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with the proxy's token. So code
-    /// needs its right only if neither the entries nor the stored instance have it.
+    /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with
+    /// the proxy's token. So code needs its right only if neither the entries nor the stored instance have it.
     /// </summary>
     private static IEnumerable<string> NewCodeOf(StateView view, string node, NodeService service)
     {

@@ -3,7 +3,9 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>The <c>Type</c> of checks that others than agents register, which follows from how the check is done.</summary>
+/// <summary>
+/// The <c>Type</c> of checks that others than agents register, which follows from how the check is done.
+/// </summary>
 internal static class CheckTypeNames
 {
     /// <summary>The type's name; empty for a definition that says too little to do the check.</summary>

@@ -101,12 +101,18 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         return central is null ? responding : central.UnlessCutOffAsync(responding);
     }
 
-    /// <summary>Proxies and gateways have other names than the service behind them, so filtering them does not protect that service.</summary>
+    /// <summary>
+    /// Proxies and gateways have other names than the service behind them, so filtering them does not protect that
+    /// service.
+    /// </summary>
     private static bool MayRequest(ServiceSpecificRequest request, Authorizer permissions) =>
         !(request.Connect || request.Ingress)
         || permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
 
-    /// <summary>The answer of the first member of a sameness group that has an instance which is not critical, or else of its first member.</summary>
+    /// <summary>
+    /// The answer of the first member of a sameness group that has an instance which is not critical, or else of its
+    /// first member.
+    /// </summary>
     private async ValueTask<RpcResult<IndexedCheckServiceNodes>> InGroupAsync(
         ServiceSpecificRequest request,
         Caller caller,
@@ -236,7 +242,8 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                 var (index, checks) = query(view, watch, nodeMeta);
                 var readable = permissions.Readable(checks, CatalogPermissions.CanRead);
 
-                // Whether something is hidden must not depend on the metadata, or it would confirm a guess at that of a hidden node.
+                // Whether something is hidden must not depend on the metadata, or it would confirm a guess at that of a
+                // hidden node.
                 var isFiltered =
                     nodeMeta is null || permissions.AllowsEverything
                         ? readable.Count < checks.Count

@@ -14,9 +14,10 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Makes the catalog agree with gossip: which agents exist, and which of them are alive. By level: each round compares members
-/// with nodes and writes what differs, at once when the members changed or a snapshot was restored, and every minute for the
-/// case that a client changed the catalog. A member that cannot be written waits for its retry; the others are not affected.
+/// Makes the catalog agree with gossip: which agents exist, and which of them are alive. By level: each round compares
+/// members with nodes and writes what differs, at once when the members changed or a snapshot was restored, and every
+/// minute for the case that a client changed the catalog. A member that cannot be written waits for its retry; the
+/// others are not affected.
 /// </summary>
 internal sealed partial class MemberReconciler(
     GossipPool lan,
@@ -31,8 +32,8 @@ internal sealed partial class MemberReconciler(
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// A server that has just started knows no other member until it has rejoined the pool, and may lead before that. Until then it removes no
-    /// node for being unknown: an agent that runs would lose its services, sessions and locks.
+    /// A server that has just started knows no other member until it has rejoined the pool, and may lead before that.
+    /// Until then it removes no node for being unknown: an agent that runs would lose its services, sessions and locks.
     /// </summary>
     private static readonly TimeSpan RejoinMax = TimeSpan.FromSeconds(30);
 
@@ -120,8 +121,8 @@ internal sealed partial class MemberReconciler(
     }
 
     /// <summary>
-    /// Gossip carries no token. So with access control it changes only nodes that it has registered itself, or that an agent with the right to
-    /// write the node has registered under the member's ID.
+    /// Gossip carries no token. So with access control it changes only nodes that it has registered itself, or that an
+    /// agent with the right to write the node has registered under the member's ID.
     /// </summary>
     private Node? ExternalNode(string name, SerfMember? member) =>
         settings.Acl.Enabled && name != settings.NodeName
@@ -203,8 +204,8 @@ internal sealed partial class MemberReconciler(
     }
 
     /// <summary>
-    /// Names that differ only in case are two members to gossip and one node to the catalog. What one of them does must not take that node from
-    /// the other while it is alive.
+    /// Names that differ only in case are two members to gossip and one node to the catalog. What one of them does must
+    /// not take that node from the other while it is alive.
     /// </summary>
     private T? UnlessNamesakeLives<T>(T? request, string name)
         where T : class =>

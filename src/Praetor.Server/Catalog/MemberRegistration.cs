@@ -8,9 +8,9 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// What the catalog should hold for a member of the LAN pool: its node, the <c>serfHealth</c> check, and for a server the
-/// <c>consul</c> service by which clients find servers. Pure: each method returns the request to write, or null if the catalog
-/// already holds it.
+/// What the catalog should hold for a member of the LAN pool: its node, the <c>serfHealth</c> check, and for a server
+/// the <c>consul</c> service by which clients find servers. Pure: each method returns the request to write, or null if
+/// the catalog already holds it.
 /// </summary>
 internal static class MemberRegistration
 {
@@ -23,7 +23,8 @@ internal static class MemberRegistration
         && member.Tags.GetValueOrDefault("dc") == datacenter;
 
     /// <summary>
-    /// A node with the member's name or ID that was registered through the API, and not by that member's agent; null if there is none.
+    /// A node with the member's name or ID that was registered through the API, and not by that member's agent; null if
+    /// there is none.
     /// </summary>
     /// <param name="snapshot">The catalog.</param>
     /// <param name="name">The member's name.</param>
@@ -56,15 +57,16 @@ internal static class MemberRegistration
             isNodeThere
             && HasService(known!, wanted.Service) // There is a node.
             && SerfHealthOf(snapshot, member.Name) == HealthStatus.Passing;
-        // The agent itself writes its node's metadata and further addresses, perhaps at this moment: they stay, unless the catalog
-        // has the node with another ID or address. A node that does not exist is created all the same.
+        // The agent itself writes its node's metadata and further addresses, perhaps at this moment: they stay, unless
+        // the catalog has the node with another ID or address. A node that does not exist is created all the same.
         return isThere ? null : wanted with { SkipNodeUpdate = isNodeThere || known?.Node is null };
     }
 
     /// <summary>
-    /// What marks the node that a living member replaces as critical: an agent that came back with an empty data directory has
-    /// its old name and a new ID. Gossip knows one member of a name, so the agent with the old ID is gone, and the state
-    /// store gives the name of a critical node to the new one. Null if the catalog's node is the member, or is not healthy.
+    /// What marks the node that a living member replaces as critical: an agent that came back with an empty data
+    /// directory has its old name and a new ID. Gossip knows one member of a name, so the agent with the old ID is
+    /// gone, and the state store gives the name of a critical node to the new one. Null if the catalog's node is the
+    /// member, or is not healthy.
     /// </summary>
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
@@ -77,7 +79,9 @@ internal static class MemberRegistration
             }
             : null;
 
-    /// <summary>Marks a failed member critical; null also if its name is not in the catalog, or belongs to another node ID.</summary>
+    /// <summary>
+    /// Marks a failed member critical; null also if its name is not in the catalog, or belongs to another node ID.
+    /// </summary>
     public static RegisterRequest? Failed(StateView snapshot, SerfMember member, string datacenter)
     {
         var id = member.Tags.GetValueOrDefault("id", "");

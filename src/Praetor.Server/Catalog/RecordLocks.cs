@@ -7,9 +7,10 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Lets one write at a time concern a node, an instance or a check. The rights of a write depend on the stored record, and a registration that is
-/// still in the log is not stored yet: without these locks a token could delete, or attach a check to, another service's instance in the moment
-/// of its registration. Writes of other records do not wait. The leader asks before it proposes, from any thread.
+/// Lets one write at a time concern a node, an instance or a check. The rights of a write depend on the stored record,
+/// and a registration that is still in the log is not stored yet: without these locks a token could delete, or attach a
+/// check to, another service's instance in the moment of its registration. Writes of other records do not wait. The
+/// leader asks before it proposes, from any thread.
 /// </summary>
 /// <param name="isEnabled">Whether access control is on. Without it nothing is locked.</param>
 /// <param name="stillHas">Whether the token with a secret still has these rights.</param>
@@ -17,15 +18,18 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
 {
     private static readonly Hold Nothing = new(null, []);
 
-    // Guards _last: for each record the write that has asked for it last. Its size is bounded by the budget of requests.
+    // Guards _last: for each record the write that has asked for it last. Its size is bounded by the budget of
+    // requests.
     private readonly Lock _gate = new();
     private readonly Dictionary<RecordKey, Hold> _last = [];
 
     /// <summary>
-    /// Waits until the earlier writes of the records are applied, and checks the rights again. The caller disposes the result when its entry is
-    /// applied, or will not be proposed.
+    /// Waits until the earlier writes of the records are applied, and checks the rights again. The caller disposes the
+    /// result when its entry is applied, or will not be proposed.
     /// </summary>
-    /// <param name="records">Those of a request that was allowed, so that no caller holds up the records of others.</param>
+    /// <param name="records">
+    /// Those of a request that was allowed, so that no caller holds up the records of others.
+    /// </param>
     /// <param name="caller">Whose request it is.</param>
     /// <param name="denialOf">Checks the rights of the request against the present state.</param>
     public async ValueTask<Hold> LockAsync(IEnumerable<RecordKey> records, Caller caller, Func<RpcError?> denialOf)
@@ -109,7 +113,9 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
     }
 }
 
-/// <summary>A record of the catalog, by a hash of its names: two records with the same hash merely wait for each other.</summary>
+/// <summary>
+/// A record of the catalog, by a hash of its names: two records with the same hash merely wait for each other.
+/// </summary>
 internal readonly record struct RecordKey(int Hash)
 {
     /// <summary>A node is found by its name, and by its ID.</summary>

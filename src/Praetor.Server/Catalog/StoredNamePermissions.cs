@@ -6,7 +6,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary>Records are found without regard to case, and rules match exact names. So a request needs its right for the stored name too.</summary>
+/// <summary>
+/// Records are found without regard to case, and rules match exact names. So a request needs its right for the stored
+/// name too.
+/// </summary>
 internal static class StoredNamePermissions
 {
     extension(Authorizer permissions)
@@ -41,7 +44,9 @@ internal static class StoredNamePermissions
                 .Prepend(permissions.Require(AclResource.Service, AclAccess.Read, gateway))
                 .FirstOrDefault(static denial => denial is not null);
 
-        /// <summary>The right to read the discovery chain of a service, and to send requests to it from another service's entry.</summary>
+        /// <summary>
+        /// The right to read the discovery chain of a service, and to send requests to it from another service's entry.
+        /// </summary>
         public RpcError? RequireChainRead(StateView view, string service) =>
             permissions.RequireDefaultsRead(view, service)
             ?? RoutingEntries

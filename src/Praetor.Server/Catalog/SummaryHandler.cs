@@ -9,7 +9,9 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Catalog;
 
-/// <summary><c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.</summary>
+/// <summary>
+/// <c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.
+/// </summary>
 internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings settings)
 {
     public void AddTo(MethodTable table) => table.Add(CatalogMethods.Summary, ServedBy.UpToDateServer, SummarizeAsync);

@@ -17,7 +17,10 @@ internal static class Command
     [ThreadStatic]
     private static ArrayBufferWriter<byte>? Scratch;
 
-    /// <summary>The result has no spare room: the log keeps thousands of commands in memory, and the garbage collector moves them.</summary>
+    /// <summary>
+    /// The result has no spare room: the log keeps thousands of commands in memory, and the garbage collector moves
+    /// them.
+    /// </summary>
     public static ReadOnlyMemory<byte> Encode<T>(MessageType type, T record)
         where T : IWireRecord<T>
     {
@@ -52,8 +55,9 @@ internal static class Command
     }
 
     /// <summary>
-    /// A server of Consul stops, at every start, at an entry whose type it does not know, unless the entry has the flag. So only the types that
-    /// Consul 1.16 writes without the flag are listed here, and every other type has it, also one that is added later.
+    /// A server of Consul stops, at every start, at an entry whose type it does not know, unless the entry has the
+    /// flag. So only the types that Consul 1.16 writes without the flag are listed here, and every other type has it,
+    /// also one that is added later.
     /// </summary>
     private static byte FirstByteOf(MessageType type) =>
         type

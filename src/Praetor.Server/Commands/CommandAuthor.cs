@@ -5,8 +5,9 @@ using Praetor.Model.Operations;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// The accessor of the token that caused a command, as the first field of the command's map. Consul, like our own readers, skips a field that
-/// it does not know. The extensions of a log entry cannot carry it: Consul takes any extension for a part of a large command.
+/// The accessor of the token that caused a command, as the first field of the command's map. Consul, like our own
+/// readers, skips a field that it does not know. The extensions of a log entry cannot carry it: Consul takes any
+/// extension for a part of a large command.
 /// </summary>
 internal static class CommandAuthor
 {
@@ -19,7 +20,9 @@ internal static class CommandAuthor
     /// <summary>Names the author of all that the calling async method proposes from here on.</summary>
     public static void Set(string accessorId) => Running.Value = accessorId;
 
-    /// <summary>The command with the present author; unchanged if there is none, or if the command has no map.</summary>
+    /// <summary>
+    /// The command with the present author; unchanged if there is none, or if the command has no map.
+    /// </summary>
     public static ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
     {
         if (
@@ -63,7 +66,10 @@ internal static class CommandAuthor
             : "";
     }
 
-    /// <summary>Empty for lists and protobuf. The command of a configuration entry is a byte string that holds the entry's kind, then the map.</summary>
+    /// <summary>
+    /// Empty for lists and protobuf. The command of a configuration entry is a byte string that holds the entry's kind,
+    /// then the map.
+    /// </summary>
     private static ReadOnlySpan<byte> MapOf(ReadOnlySpan<byte> command, out ReadOnlySpan<byte> kind)
     {
         kind = [];

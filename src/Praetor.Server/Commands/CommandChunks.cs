@@ -7,8 +7,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Commands that are too large for one entry of Consul's log travel in several. What an entry is a part of stands in its extensions,
-/// as a <see cref="ChunkPlace"/>.
+/// Commands that are too large for one entry of Consul's log travel in several. What an entry is a part of stands in
+/// its extensions, as a <see cref="ChunkPlace"/>.
 /// </summary>
 internal static class CommandChunks
 {
@@ -17,7 +17,9 @@ internal static class CommandChunks
 
     /// <summary>Divides a command into the entries that are to be proposed one after the other, in one term.</summary>
     /// <param name="command">A command of more than <see cref="BytesMax"/> bytes.</param>
-    /// <param name="opNum">The number by which the parts are found together; no other command of the term may have it.</param>
+    /// <param name="opNum">
+    /// The number by which the parts are found together; no other command of the term may have it.
+    /// </param>
     public static IReadOnlyList<(ReadOnlyMemory<byte> Data, ReadOnlyMemory<byte> Extensions)> Split(
         ReadOnlyMemory<byte> command,
         ulong opNum

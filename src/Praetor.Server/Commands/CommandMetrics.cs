@@ -4,7 +4,9 @@ using Praetor.Model.Operations;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>Measures how long the state machine takes for an entry of the log, by type. Called by the apply loop only.</summary>
+/// <summary>
+/// Measures how long the state machine takes for an entry of the log, by type. Called by the apply loop only.
+/// </summary>
 internal sealed class CommandMetrics
 {
     private static readonly (string Name, string What, MessageType[] Types)[] Series =

@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Every answer that <see cref="ServerStateMachine"/> can give to an entry. <see cref="Proposals"/> turns it into the reply of a method.
-/// The frequent answers are shared instances, so that they allocate nothing.
+/// Every answer that <see cref="ServerStateMachine"/> can give to an entry. <see cref="Proposals"/> turns it into the
+/// reply of a method. The frequent answers are shared instances, so that they allocate nothing.
 /// </summary>
 internal abstract record CommandResult : ApplyResult
 {
@@ -19,7 +19,9 @@ internal abstract record CommandResult : ApplyResult
     /// <summary>The condition of a check-and-set or of a lock did not hold.</summary>
     public static CommandResult NotDone { get; } = new ConditionFailed();
 
-    /// <summary>The entry is a part of a command that still lacks other parts. The last part answers for the whole command.</summary>
+    /// <summary>
+    /// The entry is a part of a command that still lacks other parts. The last part answers for the whole command.
+    /// </summary>
     public static CommandResult Incomplete { get; } = new PartStored();
 
     /// <summary>Whether the entry's transaction is rolled back.</summary>

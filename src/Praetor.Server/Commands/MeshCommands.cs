@@ -5,7 +5,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>What the commands of the service mesh do: configuration entries, intentions and the certificate authority.</summary>
+/// <summary>
+/// What the commands of the service mesh do: configuration entries, intentions and the certificate authority.
+/// </summary>
 internal static class MeshCommands
 {
     public static WriteOutcome ApplyConfigEntry(StateTransaction transaction, ConfigEntryRequest request)

@@ -15,11 +15,14 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
 {
     private static readonly EmptyReply Nothing = new();
 
-    // Numbers the commands that need several entries. Parts from another term are discarded, and a process leads in a term only once, so
-    // a counter that restarts with each process gives no number twice.
+    // Numbers the commands that need several entries. Parts from another term are discarded, and a process leads in a
+    // term only once, so a counter that restarts with each process gives no number twice.
     private ulong _lastChunked;
 
-    /// <summary>False in a new leader until it has applied what its predecessors committed: it does not know their lock delays before.</summary>
+    /// <summary>
+    /// False in a new leader until it has applied what its predecessors committed: it does not know their lock delays
+    /// before.
+    /// </summary>
     public bool KnowsLockDelays => HasNewestState;
 
     /// <summary>Whether this server leads and has applied what its predecessors committed.</summary>
@@ -52,7 +55,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         where TRecord : IWireRecord<TRecord> =>
         ProposeAsync(type, Command.EncodeList(type, records), NothingOf, cancellationToken);
 
-    /// <summary>Proposes a command of peerings, which is a protobuf message. One that has nothing to change is no error.</summary>
+    /// <summary>
+    /// Proposes a command of peerings, which is a protobuf message. One that has nothing to change is no error.
+    /// </summary>
     public ValueTask<RpcResult<EmptyReply>> ProposeMessageAsync(
         MessageType type,
         IMessage command,
@@ -79,7 +84,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
             cancellationToken
         );
 
-    /// <summary>Proposes a transaction. One that is rolled back is no error: its response lists the operations that failed.</summary>
+    /// <summary>
+    /// Proposes a transaction. One that is rolled back is no error: its response lists the operations that failed.
+    /// </summary>
     public ValueTask<RpcResult<TxnResponse>> ProposeTxnAsync(TxnRequest request, CancellationToken cancellationToken) =>
         ProposeAsync(
             MessageType.Txn,
@@ -97,7 +104,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
             cancellationToken
         );
 
-    /// <summary>Proposes a command of the certificate authority that answers a number which no certificate has had.</summary>
+    /// <summary>
+    /// Proposes a command of the certificate authority that answers a number which no certificate has had.
+    /// </summary>
     public ValueTask<RpcResult<ulong>> ProposeNumberAsync<TCommand>(
         MessageType type,
         TCommand command,
@@ -143,7 +152,8 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CancellationToken cancellationToken
     )
     {
-        // The write of a key has no free-form field, and is the most frequent command. Those of peerings are no msgpack.
+        // The write of a key has no free-form field, and is the most frequent command. Those of peerings are no
+        // msgpack.
         var mayBeDeep =
             type is not (MessageType.Kvs or (>= MessageType.PeeringWrite and <= MessageType.PeeringSecretsWrite));
         if (mayBeDeep && StoredValues.FaultOf(command.Span[1..]) is { } fault)
@@ -188,9 +198,10 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         };
 
     /// <summary>
-    /// Proposes a command that is too large for one entry, as Consul does: an entry of many megabytes would hold up heartbeats and the writes
-    /// of others. All servers that a group can have join the parts again, Consul's among them. Ignores that its caller goes away: parts
-    /// of a command that is never complete would stay in the state of every server.
+    /// Proposes a command that is too large for one entry, as Consul does: an entry of many megabytes would hold up
+    /// heartbeats and the writes of others. All servers that a group can have join the parts again, Consul's among
+    /// them. Ignores that its caller goes away: parts of a command that is never complete would stay in the state of
+    /// every server.
     /// </summary>
     private async ValueTask<ProposeOutcome> ProposeChunksAsync(ReadOnlyMemory<byte> command)
     {

@@ -25,7 +25,9 @@ internal static class QuotaRules
                 or MessageType.Intention
         || IsAclWrite(TypeOf(command));
 
-    /// <summary>Recognizes the deletions that can have a condition. They need no room even if the condition fails.</summary>
+    /// <summary>
+    /// Recognizes the deletions that can have a condition. They need no room even if the condition fails.
+    /// </summary>
     public static bool IsDeletion(ReadOnlySpan<byte> command) =>
         TypeOf(command) switch
         {
@@ -37,7 +39,9 @@ internal static class QuotaRules
             _ => false,
         };
 
-    /// <summary>Whether the command may use the reserve, because health checks, locks or security depend on it.</summary>
+    /// <summary>
+    /// Whether the command may use the reserve, because health checks, locks or security depend on it.
+    /// </summary>
     public static bool IsEssential(ReadOnlySpan<byte> command, StateView state) =>
         TypeOf(command) switch
         {
@@ -59,7 +63,9 @@ internal static class QuotaRules
 
     private static bool IsDeletion(string verb) => verb.StartsWith("delete", StringComparison.Ordinal);
 
-    /// <summary>A Consul agent stops its sync at the first rejection, and would then send no results of checks either.</summary>
+    /// <summary>
+    /// A Consul agent stops its sync at the first rejection, and would then send no results of checks either.
+    /// </summary>
     private static bool IsForAgentOrKnownChecks(RegisterRequest request, StateView state) =>
         state.FindCheck(request.Node, MemberRegistration.SerfHealth) is not null
         || (

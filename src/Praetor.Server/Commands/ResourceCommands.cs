@@ -5,7 +5,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Commands;
 
-/// <summary>What the commands of Consul's experimental resource API do. An entry that is no <see cref="ResourceOperation"/> is not applied.</summary>
+/// <summary>
+/// What the commands of Consul's experimental resource API do. An entry that is no <see cref="ResourceOperation"/> is
+/// not applied.
+/// </summary>
 internal static class ResourceCommands
 {
     /// <summary>Null, without a change, if the entry does not have the expected form.</summary>

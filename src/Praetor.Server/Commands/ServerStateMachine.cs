@@ -14,8 +14,8 @@ using Praetor.State;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// Applies the log to the state. Each entry is one transaction: all of it is published or nothing. Called by the apply loop
-/// only; a function of the state and the entry alone.
+/// Applies the log to the state. Each entry is one transaction: all of it is published or nothing. Called by the apply
+/// loop only; a function of the state and the entry alone.
 /// </summary>
 internal sealed partial class ServerStateMachine(
     StateStore store,
@@ -30,7 +30,10 @@ internal sealed partial class ServerStateMachine(
     private readonly StateCommands _commands = new(metrics);
     private LogIndex _applied;
 
-    /// <summary>How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk begins so.</summary>
+    /// <summary>
+    /// How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk
+    /// begins so.
+    /// </summary>
     private static ReadOnlySpan<byte> VerifierMark => [0x03, 0xa5, 0x92, 0x03, 0xd6, 0xf9, 0xd1, 0xaf];
 
     ApplyResult IStateMachine.Apply(LogEntry entry) => Apply(entry);
@@ -137,7 +140,10 @@ internal sealed partial class ServerStateMachine(
         }
     }
 
-    /// <summary>Another server of the group knows the type: skipping it would make the states diverge, unless the entry is marked as safe to skip.</summary>
+    /// <summary>
+    /// Another server of the group knows the type: skipping it would make the states diverge, unless the entry is
+    /// marked as safe to skip.
+    /// </summary>
     private CommandResult Unknown(byte flaggedType)
     {
         var type = flaggedType & ~Command.IgnoreUnknownFlag;

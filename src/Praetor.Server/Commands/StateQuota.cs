@@ -10,8 +10,8 @@ namespace Praetor.Server.Commands;
 
 /// <summary>Keeps the replicated state from outgrowing the memory of the servers. Thread-safe.</summary>
 /// <remarks>
-/// The leader checks the quota before it proposes a command, so the log is still applied as Consul applies it. A command
-/// that enlarges no record always passes. See docs/decisions/0010-a-quota-for-the-state.md.
+/// The leader checks the quota before it proposes a command, so the log is still applied as Consul applies it. A
+/// command that enlarges no record always passes. See docs/decisions/0010-a-quota-for-the-state.md.
 /// </remarks>
 /// <param name="lockDelays">Lock delays count as state, because they outlast the keys that a session deletes.</param>
 internal sealed partial class StateQuota(
@@ -28,7 +28,8 @@ internal sealed partial class StateQuota(
     // For a command whose condition fails in the trial, but may hold when it is applied. An ordinary record grows less.
     private const int GrowthFactorUsual = 4;
 
-    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the free room.
+    // Commands without a trial reserve far more than they need, so together they may reserve only this part of the free
+    // room.
     private const int UnmeasuredDivisor = 8;
 
     private static readonly StateCommands Trials = new(metrics: null);
@@ -78,7 +79,9 @@ internal sealed partial class StateQuota(
         );
     }
 
-    /// <summary>Reserves room for a command. The caller proposes the command, and then calls <see cref="Release"/>.</summary>
+    /// <summary>
+    /// Reserves room for a command. The caller proposes the command, and then calls <see cref="Release"/>.
+    /// </summary>
     /// <returns>Null if the quota has no room.</returns>
     public Reservation? Reserve(ReadOnlySpan<byte> command)
     {
@@ -134,7 +137,9 @@ internal sealed partial class StateQuota(
         return false;
     }
 
-    /// <summary>Applies the command to a copy of the state, so that no kind of command needs an estimate of its own.</summary>
+    /// <summary>
+    /// Applies the command to a copy of the state, so that no kind of command needs an estimate of its own.
+    /// </summary>
     private long GrowthOf(ReadOnlySpan<byte> command, out bool conditionFails)
     {
         conditionFails = false;
@@ -157,6 +162,8 @@ internal sealed partial class StateQuota(
 
     /// <summary>Room for a command that is not applied yet.</summary>
     /// <param name="Bytes">How much the command may add.</param>
-    /// <param name="IsMeasured">Whether the command needed a trial, because it is large or the state is nearly full.</param>
+    /// <param name="IsMeasured">
+    /// Whether the command needed a trial, because it is large or the state is nearly full.
+    /// </param>
     public readonly record struct Reservation(long Bytes, bool IsMeasured);
 }

@@ -10,8 +10,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Merges configuration entries into the proxies and gateways that one request has found and may read, for clients that ask for it
-/// (<c>merge-central-config</c>). The index becomes that of the entries where they changed later.
+/// Merges configuration entries into the proxies and gateways that one request has found and may read, for clients that
+/// ask for it (<c>merge-central-config</c>). The index becomes that of the entries where they changed later.
 /// </summary>
 internal sealed class CentralConfigQuery
 {

@@ -9,8 +9,8 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Writes the configuration entries of <c>config_entries.bootstrap</c> that do not exist, once for each leader and each reload: an entry
-/// that an operator deletes afterwards stays deleted until then. A task of the leader.
+/// Writes the configuration entries of <c>config_entries.bootstrap</c> that do not exist, once for each leader and each
+/// reload: an entry that an operator deletes afterwards stays deleted until then. A task of the leader.
 /// </summary>
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,

@@ -58,7 +58,9 @@ internal sealed class ConfigEntryHandlers(
             );
     }
 
-    /// <summary>Exports are not replicated, so a client that means its own datacenter would change those of another one.</summary>
+    /// <summary>
+    /// Exports are not replicated, so a client that means its own datacenter would change those of another one.
+    /// </summary>
     private static RpcError? FaultOfSecondary(ConfigEntryRequest request) =>
         request.Entry.Kind != ConfigEntryKinds.ExportedServices
             ? null
@@ -154,7 +156,8 @@ internal sealed class ConfigEntryHandlers(
         }
 
         // No other field of the caller reaches the log: Consul's servers might not be able to decode it.
-        // The name has its stored spelling, because the checks between config entries would miss the deletion under another spelling.
+        // The name has its stored spelling, because the checks between config entries would miss the deletion under
+        // another spelling.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, stored.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
         var result = await ProposeAsync(request with { Entry = named, Op = op });
@@ -282,7 +285,9 @@ internal sealed class ConfigEntryHandlers(
                 .Select(service => permissions.RequireChainRead(view, service))
                 .FirstOrDefault(static denial => denial is not null);
 
-    /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
+    /// <summary>
+    /// Entries are found without regard to case, and rules match exact names: the stored name decides too.
+    /// </summary>
     private ConfigEntry? Stored(string kind, string name) => store.View().ConfigEntry(null, kind, name).Value;
 
     /// <summary>Whether this version knows the kind, or a newer Consul has left entries of it.</summary>

@@ -10,11 +10,14 @@ namespace Praetor.Server.ConfigEntries;
 /// <summary>Decides what of a client's configuration entry goes into the log. Pure.</summary>
 internal static class EntryDecision
 {
-    // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name" for the entry's name.
+    // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name"
+    // for the entry's name.
     private const string UnknownFields =
         "The entry has a field that this version does not know, which needs mesh:write";
 
-    /// <summary>The entry as it is stored; null if the state has one that says the same; or why it is refused.</summary>
+    /// <summary>
+    /// The entry as it is stored; null if the state has one that says the same; or why it is refused.
+    /// </summary>
     /// <param name="entry">As the client sent it.</param>
     /// <param name="view">The state on which it will be applied.</param>
     /// <param name="isLimited">See <see cref="EntryLimits.IsLimited"/>.</param>

@@ -2,12 +2,14 @@ using Praetor.Model.ConfigEntries;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>Finds what a secondary datacenter has to write to have the configuration entries of the primary one. Pure.</summary>
+/// <summary>
+/// Finds what a secondary datacenter has to write to have the configuration entries of the primary one. Pure.
+/// </summary>
 internal static class EntryDifference
 {
     /// <summary>
-    /// The changes, deletions first: an entry may have taken the place of another. Entries are compared by their hashes, which the leader of
-    /// the primary datacenter has computed, and which stay with them.
+    /// The changes, deletions first: an entry may have taken the place of another. Entries are compared by their
+    /// hashes, which the leader of the primary datacenter has computed, and which stay with them.
     /// </summary>
     /// <param name="local">The entries of this datacenter.</param>
     /// <param name="primary">Those of the primary one.</param>

@@ -15,12 +15,14 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// What our leader refuses before it proposes a change of an entry, and Consul does not: what would cost every server much time or memory,
-/// and what servers of Consul in the cluster could not keep. Applying the log stays as it is, so the log of a leader of Consul is decided as
-/// Consul decides it. Pure.
+/// What our leader refuses before it proposes a change of an entry, and Consul does not: what would cost every server
+/// much time or memory, and what servers of Consul in the cluster could not keep. Applying the log stays as it is, so
+/// the log of a leader of Consul is decided as Consul decides it. Pure.
 /// </summary>
 /// <param name="view">The state on which the change will be applied.</param>
-/// <param name="permissions">With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.</param>
+/// <param name="permissions">
+/// With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.
+/// </param>
 /// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
 internal sealed class EntryLimits(StateView view, Authorizer permissions, string? consulServer)
 {
@@ -54,7 +56,10 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
     public static RpcError? FaultOfChainSize(StateView view, ConfigEntry changed, bool isDeleted = false) =>
         ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(view.EntrySet(null).Value, changed, isDeleted)));
 
-    /// <summary>Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would fail.</summary>
+    /// <summary>
+    /// Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would
+    /// fail.
+    /// </summary>
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
             ? FaultOfChainSize(view, entry)
@@ -74,7 +79,9 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
                 _ => null,
             };
 
-    /// <summary>The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.</summary>
+    /// <summary>
+    /// The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.
+    /// </summary>
     public RpcError? FaultOfDeletion(ConfigEntry stored) =>
         FaultOfChainSize(view, stored, isDeleted: true)
         ?? (
@@ -86,7 +93,10 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
             ? NameLength.FaultOf(("A name in the entry", EntryNames.In(entry).MaxBy(Encoding.UTF8.GetByteCount) ?? ""))
             : null;
 
-    /// <summary>An entry that an operator or Consul has made larger than a limit may still be changed, as long as it does not grow.</summary>
+    /// <summary>
+    /// An entry that an operator or Consul has made larger than a limit may still be changed, as long as it does not
+    /// grow.
+    /// </summary>
     private string? FaultOfSize(ConfigEntry entry)
     {
         var stored = view.ConfigEntry(null, entry.Kind, entry.Name).Value;

@@ -4,7 +4,10 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>The names in the entries of a service. Queries and a proxy's resources repeat them, often for each instance or route.</summary>
+/// <summary>
+/// The names in the entries of a service. Queries and a proxy's resources repeat them, often for each instance or
+/// route.
+/// </summary>
 internal static class EntryNames
 {
     public static IEnumerable<string> In(ConfigEntry entry) => GroupsIn(entry).SelectMany(static names => names);

@@ -14,7 +14,8 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Keeps the configuration entries of a secondary datacenter equal to those of the primary one, which takes all changes. A task of the leader.
+/// Keeps the configuration entries of a secondary datacenter equal to those of the primary one, which takes all
+/// changes. A task of the leader.
 /// </summary>
 internal sealed partial class EntryReplication(
     StateStore store,
@@ -60,7 +61,8 @@ internal sealed partial class EntryReplication(
         var token = tokens[AgentTokenKind.Replication];
         if (token.Length == 0 && settings.Acl is { Enabled: true, AllowsByDefault: false })
         {
-            // The primary datacenter would answer with a filtered list, and the entries that are missing in it would be deleted here.
+            // The primary datacenter would answer with a filtered list, and the entries that are missing in it would be
+            // deleted here.
             return RpcError.Invalid("no replication token is set");
         }
 

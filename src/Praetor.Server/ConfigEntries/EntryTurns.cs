@@ -8,8 +8,8 @@ using Praetor.State;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Lets clients change entries and intentions one at a time. So the leader checks <see cref="EntryLimits"/> on the state to which the change
-/// will be applied: concurrent changes could each keep a limit, and exceed it together.
+/// Lets clients change entries and intentions one at a time. So the leader checks <see cref="EntryLimits"/> on the
+/// state to which the change will be applied: concurrent changes could each keep a limit, and exceed it together.
 /// </summary>
 internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDirectory servers)
 {
@@ -17,7 +17,9 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
 
     /// <summary>Runs a change in its turn. </summary>
     /// <param name="permissions">Those of the caller.</param>
-    /// <param name="change">Decides on the view and proposes. It must wait until the proposal is applied, also if the caller disconnects.</param>
+    /// <param name="change">
+    /// Decides on the view and proposes. It must wait until the proposal is applied, also if the caller disconnects.
+    /// </param>
     /// <param name="cancellationToken">Ends the wait for the turn.</param>
     public async ValueTask<RpcResult<T>> RunAsync<T>(
         Authorizer permissions,

@@ -9,14 +9,17 @@ using Praetor.State.Watches;
 namespace Praetor.Server.ConfigEntries;
 
 /// <summary>
-/// Computes what configuration entries say about a service's proxy. The defaults of the service go before those of all proxies; for an
-/// upstream, its own entry comes first, then the defaults for all upstreams, the registration's mesh gateway, and the override for this one.
+/// Computes what configuration entries say about a service's proxy. The defaults of the service go before those of all
+/// proxies; for an upstream, its own entry comes first, then the defaults for all upstreams, the registration's mesh
+/// gateway, and the override for this one.
 /// </summary>
 internal static class ServiceConfigResolution
 {
     private const string Wildcard = "*";
 
-    /// <summary>Null if the settings of the upstreams are longer than <see cref="SizeLimits.Proxies.CentralUpstreamBytes"/>.</summary>
+    /// <summary>
+    /// Null if the settings of the upstreams are longer than <see cref="SizeLimits.Proxies.CentralUpstreamBytes"/>.
+    /// </summary>
     public static ServiceConfigResponse? Resolve(StateView view, WatchSet? watch, ServiceConfigRequest request)
     {
         var (index, global) = view.ConfigEntry(watch, ConfigEntryKinds.ProxyDefaults, ProxyDefaults.Global);
@@ -51,7 +54,10 @@ internal static class ServiceConfigResolution
         }
     }
 
-    /// <summary>The length of the settings once they are merged. A proxy may name one service as an upstream in many datacenters.</summary>
+    /// <summary>
+    /// The length of the settings once they are merged. A proxy may name one service as an upstream in many
+    /// datacenters.
+    /// </summary>
     public static long MergedBytes(ServiceConfigRequest request, IReadOnlyList<UpstreamSettings> upstreams)
     {
         var counts = (request.UpstreamServiceNames ?? []).CountBy(static it => it).ToDictionary();

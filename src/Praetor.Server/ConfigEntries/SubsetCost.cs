@@ -5,7 +5,10 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Server.ConfigEntries;
 
-/// <summary>What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its filter a query that every change of the instances repeats.</summary>
+/// <summary>
+/// What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its
+/// filter a query that every change of the instances repeats.
+/// </summary>
 internal static class SubsetCost
 {
     // Sixteen costly filters take about ten seconds at worst.

@@ -37,7 +37,9 @@ internal sealed class CoordinateHandlers(
         table.Add(CoordinateMethods.Node, ServedBy.UpToDateServer, NodeAsync);
     }
 
-    /// <summary>Accepts a coordinate. It is usually written later, in a batch, and the sender does not wait for that.</summary>
+    /// <summary>
+    /// Accepts a coordinate. It is usually written later, in a batch, and the sender does not wait for that.
+    /// </summary>
     private async ValueTask<RpcResult<EmptyReply>> UpdateAsync(
         CoordinateUpdateRequest request,
         Caller caller,

@@ -1,11 +1,13 @@
 namespace Praetor.Server.Coordinates;
 
-/// <summary>Datacenters in order of their estimated round trip from this server, as <c>/v1/catalog/datacenters</c> lists them.</summary>
+/// <summary>
+/// Datacenters in order of their estimated round trip from this server, as <c>/v1/catalog/datacenters</c> lists them.
+/// </summary>
 internal static class DatacenterOrder
 {
     /// <summary>
-    /// This datacenter first, then the others by the median round trip to their servers. Those whose servers have no comparable
-    /// coordinate are last; datacenters at the same distance keep their order.
+    /// This datacenter first, then the others by the median round trip to their servers. Those whose servers have no
+    /// comparable coordinate are last; datacenters at the same distance keep their order.
     /// </summary>
     /// <param name="datacenters">Their names.</param>
     /// <param name="settings">Names this server.</param>

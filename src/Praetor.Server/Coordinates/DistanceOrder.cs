@@ -8,12 +8,13 @@ namespace Praetor.Server.Coordinates;
 internal static class DistanceOrder
 {
     /// <summary>
-    /// Sorts the items by the distance of their nodes, those of nodes without a coordinate last; items at the same distance keep
-    /// their order. Returns them unsorted if the source is no node of this datacenter or has no coordinate.
+    /// Sorts the items by the distance of their nodes, those of nodes without a coordinate last; items at the same
+    /// distance keep their order. Returns them unsorted if the source is no node of this datacenter or has no
+    /// coordinate.
     /// </summary>
     /// <remarks>
-    /// Coordinates are read from the same view of the state and not watched: they change every few seconds, and would wake every
-    /// blocking query of the catalog.
+    /// Coordinates are read from the same view of the state and not watched: they change every few seconds, and would
+    /// wake every blocking query of the catalog.
     /// </remarks>
     public static IReadOnlyList<T> NearestFirst<T>(
         this IReadOnlyList<T> items,
@@ -37,7 +38,8 @@ internal static class DistanceOrder
     /// <summary>The round trip between two nodes; infinite if one of them has no coordinate.</summary>
     internal static double Seconds(IReadOnlyList<Coordinate> here, IReadOnlyList<Coordinate> there)
     {
-        // A client is in one segment, a server in all of them: the node that has only one coordinate decides which segment is compared.
+        // A client is in one segment, a server in all of them: the node that has only one coordinate decides which
+        // segment is compared.
         var segment =
             there is [var theirs] ? theirs.Segment
             : here is [var ours] ? ours.Segment

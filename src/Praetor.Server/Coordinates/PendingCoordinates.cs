@@ -5,16 +5,17 @@ using Praetor.Model.Coordinates;
 namespace Praetor.Server.Coordinates;
 
 /// <summary>
-/// The coordinates that arrived since the last batch, the newest of each node and segment. Requests add them from any thread;
-/// only <see cref="CoordinateLoop"/> takes them.
+/// The coordinates that arrived since the last batch, the newest of each node and segment. Requests add them from any
+/// thread; only <see cref="CoordinateLoop"/> takes them.
 /// </summary>
 /// <param name="placesMax">
-/// How many are kept; more are counted and discarded, and their nodes send newer ones. It is the number that one period may
-/// write, so that the coordinates of a large datacenter do not delay other writes.
+/// How many are kept; more are counted and discarded, and their nodes send newer ones. It is the number that one period
+/// may write, so that the coordinates of a large datacenter do not delay other writes.
 /// </param>
 internal sealed class PendingCoordinates(int placesMax)
 {
-    // The length of all names together: enough for some thousands of nodes, and a bound for requests with very long names.
+    // The length of all names together: enough for some thousands of nodes, and a bound for requests with very long
+    // names.
     private const int NamesLengthMax = 1024 * 1024;
 
     private readonly Channel<bool> _arrivals = Channel.CreateBounded<bool>(
@@ -60,10 +61,13 @@ internal sealed class PendingCoordinates(int placesMax)
             "The channel of arrivals is never closed."
         );
 
-    /// <summary>Takes all coordinates, in the order in which their nodes first arrived, and the number of discarded ones.</summary>
+    /// <summary>
+    /// Takes all coordinates, in the order in which their nodes first arrived, and the number of discarded ones.
+    /// </summary>
     public (IReadOnlyList<Coordinate> Places, int Discarded) Take()
     {
-        // Reset before the coordinates are taken: one that is added in between then wakes the loop once more, and is not missed.
+        // Reset before the coordinates are taken: one that is added in between then wakes the loop once more, and is
+        // not missed.
         _arrivals.Reader.TryRead(out _);
         lock (_gate)
         {

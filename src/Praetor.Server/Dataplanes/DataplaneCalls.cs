@@ -12,7 +12,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Dataplanes;
 
-/// <summary>Answers the calls of dataplanes that have no method in the server's table. Each is counted, waits for a state, and has its token checked.</summary>
+/// <summary>
+/// Answers the calls of dataplanes that have no method in the server's table. Each is counted, waits for a state, and
+/// has its token checked.
+/// </summary>
 internal sealed class DataplaneCalls(
     StateStore store,
     ReadyServers servers,
@@ -140,7 +143,9 @@ internal sealed class DataplaneCalls(
         yield return fault;
     }
 
-    /// <summary>Waits for as long as the token exists. Other rules for it change nothing: these streams need no rights.</summary>
+    /// <summary>
+    /// Waits for as long as the token exists. Other rules for it change nothing: these streams need no rights.
+    /// </summary>
     private async ValueTask<RpcResult<T>> WaitAsync<T>(
         string token,
         Func<CancellationToken, ValueTask<RpcResult<T>>> wait,

@@ -7,8 +7,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Dataplanes;
 
 /// <summary>
-/// The servers of the Raft group that are alive in gossip, but for those that still wait for their vote. The list depends on the group and on two
-/// pools, so one timer compares it for all callers, and only while one waits. From any thread.
+/// The servers of the Raft group that are alive in gossip, but for those that still wait for their vote. The list
+/// depends on the group and on two pools, so one timer compares it for all callers, and only while one waits. From any
+/// thread.
 /// </summary>
 internal sealed class ReadyServers(RaftNode raft, ServerDirectory directory, ServerSettings settings, TimeProvider time)
 {

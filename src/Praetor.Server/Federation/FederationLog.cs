@@ -8,7 +8,10 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>Proposes changes of federation states, unless a server would stop at their log entries. Each method answers null when it is done.</summary>
+/// <summary>
+/// Proposes changes of federation states, unless a server would stop at their log entries. Each method answers null
+/// when it is done.
+/// </summary>
 internal sealed class FederationLog(Proposals proposals, ServerDirectory servers, ServerSettings settings)
 {
     private static readonly RpcError Disabled = RpcError.Invalid(

@@ -5,7 +5,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>The task of the primary datacenter's leader that deletes the federation states of datacenters which have left the WAN pool.</summary>
+/// <summary>
+/// The task of the primary datacenter's leader that deletes the federation states of datacenters which have left the
+/// WAN pool.
+/// </summary>
 internal sealed partial class FederationPruning(
     StateStore store,
     FederationLog log,

@@ -9,7 +9,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>Keeps the federation states of a secondary datacenter equal to those of the primary one. A task of the leader.</summary>
+/// <summary>
+/// Keeps the federation states of a secondary datacenter equal to those of the primary one. A task of the leader.
+/// </summary>
 internal sealed partial class FederationReplication(
     StateStore store,
     FederationLog log,

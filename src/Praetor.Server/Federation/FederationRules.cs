@@ -22,13 +22,16 @@ internal static class FederationRules
         FederationState? written
     )
     {
-        // A primary datacenter of Consul drops the fields that it does not know, so the stored copy alone might differ for ever.
+        // A primary datacenter of Consul drops the fields that it does not know, so the stored copy alone might differ
+        // for ever.
         var known = written is not null && stored?.UpdatedAt == written.UpdatedAt ? written : stored;
         return known is not null
             && ContentEquality.Lists(gateways, known.MeshGateways ?? [], static (one, other) => one.SameContent(other));
     }
 
-    /// <summary>The states of the primary datacenter that a secondary one lacks or has in another version, as it stores them.</summary>
+    /// <summary>
+    /// The states of the primary datacenter that a secondary one lacks or has in another version, as it stores them.
+    /// </summary>
     public static IEnumerable<FederationState> ToCopy(
         IReadOnlyList<FederationState> local,
         IReadOnlyList<FederationState> primary

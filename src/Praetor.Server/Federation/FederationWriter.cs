@@ -14,7 +14,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>The leader's task that writes this datacenter's mesh gateways into its federation state, which the primary datacenter keeps.</summary>
+/// <summary>
+/// The leader's task that writes this datacenter's mesh gateways into its federation state, which the primary
+/// datacenter keeps.
+/// </summary>
 internal sealed partial class FederationWriter(
     StateStore store,
     FederationLog log,
@@ -38,7 +41,9 @@ internal sealed partial class FederationWriter(
         tasks.Add("federation-state", term => follower.RunAsync((index, ended) => RoundAsync(index, ended), term));
     }
 
-    /// <summary>Waits until the state differs from the catalog, and writes it once: so the rate is that of writes.</summary>
+    /// <summary>
+    /// Waits until the state differs from the catalog, and writes it once: so the rate is that of writes.
+    /// </summary>
     /// <returns>How many rounds have succeeded.</returns>
     private async ValueTask<RpcResult<ulong>> RoundAsync(ulong rounds, CancellationToken term)
     {

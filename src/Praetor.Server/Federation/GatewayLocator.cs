@@ -5,10 +5,13 @@ using Praetor.State;
 
 namespace Praetor.Server.Federation;
 
-/// <summary>Chooses the mesh gateways through which this server connects to other datacenters. From any thread; never waits.</summary>
+/// <summary>
+/// Chooses the mesh gateways through which this server connects to other datacenters. From any thread; never waits.
+/// </summary>
 public sealed class GatewayLocator
 {
-    // As in Consul: so many failed rounds of replication in a row suggest that the local gateways do not reach the primary datacenter.
+    // As in Consul: so many failed rounds of replication in a row suggest that the local gateways do not reach the
+    // primary datacenter.
     private const int FailuresMax = 3;
 
     // Of each of the two sets, so that a connection to a datacenter that is down fails within seconds.
@@ -28,7 +31,8 @@ public sealed class GatewayLocator
 
     /// <summary>The gateways to try for one connection, in this order; empty if none is known.</summary>
     /// <remarks>
-    /// A server uses the gateways of its own datacenter. A secondary datacenter can also use those of the primary one, for the primary one only:
+    /// A server uses the gateways of its own datacenter. A secondary datacenter can also use those of the primary one,
+    /// for the primary one only:
     /// its own gateways get no certificates, and are unknown there, before that has worked.
     /// </remarks>
     public IReadOnlyList<DnsEndPoint> To(string datacenter)
@@ -71,8 +75,8 @@ public sealed class GatewayLocator
     }
 
     /// <summary>
-    /// The federation states, with that of the own datacenter taken from the catalog. The stored one comes back from the primary datacenter, so it
-    /// would never show that the only gateway which leads there has recovered.
+    /// The federation states, with that of the own datacenter taken from the catalog. The stored one comes back from
+    /// the primary datacenter, so it would never show that the only gateway which leads there has recovered.
     /// </summary>
     internal static IReadOnlyList<FederationState> StatesIn(StateView view, string datacenter) =>
         [
@@ -84,7 +88,9 @@ public sealed class GatewayLocator
             },
         ];
 
-    /// <summary>Takes note of the replication of federation states, which shows whether the primary datacenter is reached.</summary>
+    /// <summary>
+    /// Takes note of the replication of federation states, which shows whether the primary datacenter is reached.
+    /// </summary>
     internal void Report(ReplicationEvent happened)
     {
         lock (_gate)

@@ -15,8 +15,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Gateways;
 
 /// <summary>
-/// The leader's task that binds routes to api gateways and writes their statuses. It proposes what <see cref="ApiGatewayPlan"/> finds, and waits
-/// until an entry changes that the plan has read. It keeps nothing between rounds, so the next leader continues wherever this one stops.
+/// The leader's task that binds routes to api gateways and writes their statuses. It proposes what
+/// <see cref="ApiGatewayPlan"/> finds, and waits until an entry changes that the plan has read. It keeps nothing
+/// between rounds, so the next leader continues wherever this one stops.
 /// </summary>
 internal sealed partial class ApiGatewayController(
     StateStore store,

@@ -10,8 +10,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Gateways;
 
 /// <summary>
-/// Which gateway serves which service, by the entries of ingress and terminating gateways. Consul keeps a table of these links; here each
-/// query derives them, so that they cannot depend on the order of earlier writes.
+/// Which gateway serves which service, by the entries of ingress and terminating gateways. Consul keeps a table of
+/// these links; here each query derives them, so that they cannot depend on the order of earlier writes.
 /// </summary>
 internal sealed class GatewayLinks(StateView view, WatchSet? watch)
 {
@@ -31,7 +31,10 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
     public Indexed<IReadOnlyList<GatewayService>> OfGateway(string name) =>
         Expand([.. Kinds.Select(kind => Entries.Find(kind, name)).OfType<ConfigEntry>()]);
 
-    /// <summary>The instances of the ingress gateways that offer a service. As in Consul, every instance with a gateway's name counts, whatever its kind.</summary>
+    /// <summary>
+    /// The instances of the ingress gateways that offer a service. As in Consul, every instance with a gateway's name
+    /// counts, whatever its kind.
+    /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> IngressInstances(string service)
     {
         List<ConfigEntry> gateways = [.. Entries.OfKind(ConfigEntryKinds.IngressGateway)];
@@ -52,7 +55,10 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         return new(index, instances);
     }
 
-    /// <summary>Replaces each wildcard by a link for each service that fits it. A link by name takes precedence over the wildcard.</summary>
+    /// <summary>
+    /// Replaces each wildcard by a link for each service that fits it. A link by name takes precedence over the
+    /// wildcard.
+    /// </summary>
     private Indexed<IReadOnlyList<GatewayService>> Expand(List<ConfigEntry> gateways)
     {
         var links =
@@ -82,7 +88,10 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             ? view.MeshServiceNames()
             : view.NamesOfKind(null, ServiceKinds.Typical).Value.Concat(view.DestinationNames(null).Value);
 
-    /// <summary>An ingress gateway takes services in the mesh with the listener's protocol; a terminating gateway takes those outside of it.</summary>
+    /// <summary>
+    /// An ingress gateway takes services in the mesh with the listener's protocol; a terminating gateway takes those
+    /// outside of it.
+    /// </summary>
     private bool Fits(GatewayService wildcard, string service) =>
         wildcard.GatewayKind == ConfigEntryKinds.IngressGateway
             ? !NameCase.Same(service, ConsulService)

@@ -9,9 +9,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Gossip;
 
 /// <summary>
-/// Lists, installs, uses and removes gossip keys on all members: <c>Internal.KeyringOperation</c>. Any server does it. The server
-/// that gets the client's request also changes the WAN pool, and forwards the request to one server of each other datacenter, which
-/// changes only its LAN pool.
+/// Lists, installs, uses and removes gossip keys on all members: <c>Internal.KeyringOperation</c>. Any server does it.
+/// The server that gets the client's request also changes the WAN pool, and forwards the request to one server of each
+/// other datacenter, which changes only its LAN pool.
 /// </summary>
 /// <param name="lan">The LAN pool.</param>
 /// <param name="wan">The WAN pool; null where it is disabled.</param>
@@ -53,8 +53,8 @@ internal sealed class KeyringHandlers(
             return RpcError.Invalid("local-only can only be set for list requests");
         }
 
-        // A change that has reached one pool is finished in the other: a client that disconnects must not leave them with
-        // different keys.
+        // A change that has reached one pool is finished in the other: a client that disconnects must not leave them
+        // with different keys.
         var aborted = operation == KeyOperation.List ? cancellationToken : CancellationToken.None;
         var isForAll = !request.Forwarded && !request.LocalOnly;
         var others = isForAll
@@ -123,8 +123,8 @@ internal sealed class KeyringHandlers(
     }
 
     /// <summary>
-    /// Has a server of another datacenter do the same with its LAN pool. An operator who rotates keys must see which datacenters were not
-    /// reached before the old key is removed, so a failure becomes a response.
+    /// Has a server of another datacenter do the same with its LAN pool. An operator who rotates keys must see which
+    /// datacenters were not reached before the old key is removed, so a failure becomes a response.
     /// </summary>
     private async Task<IReadOnlyList<KeyringResponse>> ForwardAsync(
         string datacenter,

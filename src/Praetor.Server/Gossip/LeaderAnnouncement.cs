@@ -6,7 +6,9 @@ using Praetor.Server.Leadership;
 
 namespace Praetor.Server.Gossip;
 
-/// <summary>The leader's task that sends the event on which agents write at once what they could not write without a leader.</summary>
+/// <summary>
+/// The leader's task that sends the event on which agents write at once what they could not write without a leader.
+/// </summary>
 internal sealed partial class LeaderAnnouncement(
     GossipPool lan,
     ServerSettings settings,

@@ -8,16 +8,22 @@ internal abstract record BootstrapStep
     /// <summary>Too few voters are alive.</summary>
     internal sealed record Wait : BootstrapStep;
 
-    /// <summary>The servers contradict each other: nothing is founded until an operator has changed one of them.</summary>
+    /// <summary>
+    /// The servers contradict each other: nothing is founded until an operator has changed one of them.
+    /// </summary>
     /// <param name="Reason">What the log says.</param>
     /// <param name="Member">The server that contradicts this one.</param>
     internal sealed record Refuse(string Reason, string Member) : BootstrapStep;
 
-    /// <summary>Enough voters are alive: ask each server whether there is a group already, and found it if there is none.</summary>
+    /// <summary>
+    /// Enough voters are alive: ask each server whether there is a group already, and found it if there is none.
+    /// </summary>
     /// <param name="Servers">The servers, this one included, in the order of the configuration.</param>
     internal sealed record QueryServers(IReadOnlyList<GroupMember> Servers) : BootstrapStep
     {
-        /// <summary>The first configuration. Every founder writes the same one, as the first entry of its log.</summary>
+        /// <summary>
+        /// The first configuration. Every founder writes the same one, as the first entry of its log.
+        /// </summary>
         public ServerConfiguration Configuration =>
             new([
                 .. Servers.Select(static it => new RaftServer(

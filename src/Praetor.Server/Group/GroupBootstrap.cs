@@ -10,16 +10,19 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// Bootstraps the Raft group of a new datacenter once <see cref="ServerSettings.BootstrapExpect"/> servers have found each other by
-/// gossip. Runs until this server has a log: because it founded the group, or because a group that existed has added it.
+/// Bootstraps the Raft group of a new datacenter once <see cref="ServerSettings.BootstrapExpect"/> servers have found
+/// each other by gossip. Runs until this server has a log: because it founded the group, or because a group that
+/// existed has added it.
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>Wait until enough servers are alive, none of them contradicts another (<see cref="BootstrapStep"/>), and no further one has come for a
-/// second.</item>
-/// <item>Ask each of them for the members of its group. If one has a group, no other may be founded: two groups would each accept
-/// writes. This server then waits for that group's leader to add it.</item>
-/// <item>If none has one, write the first configuration. All servers do this, each for itself, with the same configuration.</item>
+/// <item>Wait until enough servers are alive, none of them contradicts another (<see cref="BootstrapStep"/>), and no
+/// further one has come for a second.</item>
+/// <item>Ask each of them for the members of its group. If one has a group, no other may be founded: two groups would
+/// each accept writes. This server then waits for that group's leader to add it.</item>
+/// <item>
+/// If none has one, write the first configuration. All servers do this, each for itself, with the same configuration.
+/// </item>
 /// </list>
 /// </remarks>
 internal sealed partial class GroupBootstrap(
@@ -32,11 +35,12 @@ internal sealed partial class GroupBootstrap(
     ILogger<GroupBootstrap> logger
 )
 {
-    // Members are compared at this interval, and not on each event: this runs only while there is no group, and misses nothing.
+    // Members are compared at this interval, and not on each event: this runs only while there is no group, and misses
+    // nothing.
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
 
-    // One second without a change. More servers may come than are expected: when three that expect two join each other at once, the first
-    // and the third could found one group, and the second and the third another.
+    // One second without a change. More servers may come than are expected: when three that expect two join each other
+    // at once, the first and the third could found one group, and the second and the third another.
     private const int UnchangedRoundsMin = 4;
 
     // As Consul: after 1, 2, 4, 8 and 16 s.
@@ -82,7 +86,10 @@ internal sealed partial class GroupBootstrap(
         LogAddedToGroup(logger, members.FirstOrDefault(it => it.Id == leader)?.Name ?? "a leader");
     }
 
-    /// <summary>Whether the servers have been the same for long enough. A server that expects only itself need not wait for others.</summary>
+    /// <summary>
+    /// Whether the servers have been the same for long enough. A server that expects only itself need not wait for
+    /// others.
+    /// </summary>
     private bool IsSettled(BootstrapStep.QueryServers send)
     {
         _unchangedRounds = IsSame(send, _last) ? _unchangedRounds + 1 : 0;
@@ -106,8 +113,8 @@ internal sealed partial class GroupBootstrap(
             return true;
         }
 
-        // A server that did not answer may have a group. One that came or went meanwhile would be missing in, or too many for, the
-        // configurations of the others, which have to be the same.
+        // A server that did not answer may have a group. One that came or went meanwhile would be missing in, or too
+        // many for, the configurations of the others, which have to be the same.
         if (!responses.All(static it => it.IsKnown) || !IsSame(send, Next()))
         {
             return false;

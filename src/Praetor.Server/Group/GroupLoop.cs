@@ -8,8 +8,8 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// The leader's task that changes the Raft group. It has a loop of its own, because it asks other servers. It sleeps until one of its
-/// duties is due, or until <see cref="Wake"/>.
+/// The leader's task that changes the Raft group. It has a loop of its own, because it asks other servers. It sleeps
+/// until one of its duties is due, or until <see cref="Wake"/>.
 /// </summary>
 internal sealed class GroupLoop(
     GossipPool lan,

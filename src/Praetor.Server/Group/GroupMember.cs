@@ -20,7 +20,9 @@ internal sealed record GroupMember(ServerMember Server, MemberStatus Status, str
 
     public bool IsAlive => Status == MemberStatus.Alive;
 
-    /// <summary>The servers among the members, in the order of their names, which is the same on every server.</summary>
+    /// <summary>
+    /// The servers among the members, in the order of their names, which is the same on every server.
+    /// </summary>
     public static IReadOnlyList<GroupMember> Of(ImmutableArray<SerfMember> members, string datacenter) =>
         [
             .. from member in members

@@ -10,11 +10,13 @@ namespace Praetor.Server.Group;
 internal sealed record GroupChange(RaftServer Server, bool IsRemoval, string Reason);
 
 /// <summary>
-/// What has to change in the Raft group so that it agrees with gossip. Pure. A server that failed stays: <c>Autopilot</c> decides
-/// when it is removed, and when a new server may vote.
+/// What has to change in the Raft group so that it agrees with gossip. Pure. A server that failed stays:
+/// <c>Autopilot</c> decides when it is removed, and when a new server may vote.
 /// </summary>
 /// <param name="Changes">The changes, to be made one at a time in this order.</param>
-/// <param name="Conflicts">Servers that contradict each other, and are left as they are until an operator has changed one.</param>
+/// <param name="Conflicts">
+/// Servers that contradict each other, and are left as they are until an operator has changed one.
+/// </param>
 internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyList<string> Conflicts)
 {
     /// <summary>Compares the group with the members of the pool.</summary>
@@ -91,8 +93,8 @@ internal sealed record GroupPlan(IReadOnlyList<GroupChange> Changes, IReadOnlyLi
             yield break;
         }
 
-        // A server whose data directory was lost came back with another ID: the server that had its address before no longer exists. A
-        // living server that has only moved gets its own change.
+        // A server whose data directory was lost came back with another ID: the server that had its address before no
+        // longer exists. A living server that has only moved gets its own change.
         foreach (var old in current.Servers)
         {
             if (

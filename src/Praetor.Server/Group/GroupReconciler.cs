@@ -10,8 +10,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Group;
 
 /// <summary>
-/// The leader's duty to keep the Raft group as gossip shows the servers: makes the changes of <see cref="GroupPlan"/>. A server is
-/// compared when it has changed, until that succeeds, and every minute. Called by <see cref="GroupLoop"/> only.
+/// The leader's duty to keep the Raft group as gossip shows the servers: makes the changes of <see cref="GroupPlan"/>.
+/// A server is compared when it has changed, until that succeeds, and every minute. Called by <see cref="GroupLoop"/>
+/// only.
 /// </summary>
 internal sealed partial class GroupReconciler(
     RaftNode raft,
@@ -32,7 +33,9 @@ internal sealed partial class GroupReconciler(
     private TimeSpan? _retryAt;
     private int _failures;
 
-    /// <summary>When it has something to do although no member changes: a retry, or the next comparison of all servers.</summary>
+    /// <summary>
+    /// When it has something to do although no member changes: a retry, or the next comparison of all servers.
+    /// </summary>
     public TimeSpan NextDue => _retryAt is { } retry && retry < _next ? retry : _next;
 
     /// <summary>Another server leads: the first round of the next leadership compares all servers.</summary>
@@ -81,7 +84,10 @@ internal sealed partial class GroupReconciler(
         }
     }
 
-    /// <returns>False if some change must be tried again. One server that does not answer does not hold up the changes of others.</returns>
+    /// <returns>
+    /// False if some change must be tried again. One server that does not answer does not hold up the changes of
+    /// others.
+    /// </returns>
     private async ValueTask<bool> TryChangeAsync(
         IReadOnlyList<GroupChange> changes,
         IReadOnlyList<GroupMember> members,
@@ -107,7 +113,8 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <summary>
-    /// Whether a server that would be added has a group already, none of whose servers is in this one. Two clusters were joined then:
+    /// Whether a server that would be added has a group already, none of whose servers is in this one. Two clusters
+    /// were joined then:
     /// the leader's log would replace the other cluster's data. Null if the server does not answer.
     /// </summary>
     private async ValueTask<bool?> IsOfOtherGroupAsync(
@@ -145,8 +152,8 @@ internal sealed partial class GroupReconciler(
     }
 
     /// <summary>
-    /// Whether the group that a server remembers has servers of this one, by their IDs: after all of them have moved to other addresses, the
-    /// addresses say nothing.
+    /// Whether the group that a server remembers has servers of this one, by their IDs: after all of them have moved to
+    /// other addresses, the addresses say nothing.
     /// </summary>
     private async ValueTask<bool> HasServersOfAsync(
         ServerConfiguration group,
@@ -161,7 +168,8 @@ internal sealed partial class GroupReconciler(
             return remembered.Servers?.Any(it => group.Find(new ServerId(it.ID)) is not null) == true;
         }
 
-        // With access control no token would do: the server may be a stranger, and without a leader it has no tokens to compare with.
+        // With access control no token would do: the server may be a stranger, and without a leader it has no tokens to
+        // compare with.
         var open = await remote.CallAsync(server, StatusMethods.RaftServerIds, request, cancellationToken);
         return open.TryGet(out var ids, out _) && ids?.Any(id => group.Find(new ServerId(id)) is not null) == true;
     }

@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Group;
 
-/// <summary>What operators ask of the Raft group and of autopilot: <c>Operator.*</c>. Needs <c>operator</c> rights.</summary>
+/// <summary>
+/// What operators ask of the Raft group and of autopilot: <c>Operator.*</c>. Needs <c>operator</c> rights.
+/// </summary>
 internal sealed class OperatorHandlers(
     RaftNode raft,
     StateStore store,

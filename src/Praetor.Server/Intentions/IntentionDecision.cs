@@ -14,7 +14,8 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>
-/// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log is applied. Pure.
+/// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log
+/// is applied. Pure.
 /// </summary>
 /// <param name="view">The leader's state.</param>
 /// <param name="permissions">What the caller may do.</param>
@@ -126,7 +127,9 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             ? RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'")
         : DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
 
-    /// <summary>Entries are found without regard to case, and rules match exact names: the stored name decides too.</summary>
+    /// <summary>
+    /// Entries are found without regard to case, and rules match exact names: the stored name decides too.
+    /// </summary>
     private RpcError? DenialOf(string destination) =>
         destination.Length > 0
         && permissions.Allows(AclResource.Intention, AclAccess.Write, destination)
@@ -134,7 +137,10 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             ? null
             : RpcError.PermissionDenied;
 
-    /// <summary>Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer or a group.</summary>
+    /// <summary>
+    /// Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer
+    /// or a group.
+    /// </summary>
     private string? FaultOfPeer(Intention requested) =>
         EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
         {

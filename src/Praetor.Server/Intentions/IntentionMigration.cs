@@ -11,8 +11,9 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>
-/// The leader's switch from the table of intentions that Consul had before 1.9 to configuration entries, and the refusal of writes until
-/// then. Every new cluster goes through it, with an empty table. It keeps no state: the next leader repeats what was interrupted.
+/// The leader's switch from the table of intentions that Consul had before 1.9 to configuration entries, and the
+/// refusal of writes until then. Every new cluster goes through it, with an empty table. It keeps no state: the next
+/// leader repeats what was interrupted.
 /// </summary>
 internal sealed class IntentionMigration(
     StateStore store,
@@ -23,8 +24,9 @@ internal sealed class IntentionMigration(
 )
 {
     /// <summary>
-    /// Writes the entries for the old table, and then empties it. That also sets the index of the configuration entries, by which clients
-    /// can wait for the first one. The caller has made sure that all servers know these log entries.
+    /// Writes the entries for the old table, and then empties it. That also sets the index of the configuration
+    /// entries, by which clients can wait for the first one. The caller has made sure that all servers know these log
+    /// entries.
     /// </summary>
     public async ValueTask<RpcError?> RoundAsync(CancellationToken cancellationToken)
     {
@@ -50,7 +52,9 @@ internal sealed class IntentionMigration(
         return await SwitchAsync(cancellationToken);
     }
 
-    /// <summary>A secondary datacenter gives up its old table once it has the entries that the primary one made of its own.</summary>
+    /// <summary>
+    /// A secondary datacenter gives up its old table once it has the entries that the primary one made of its own.
+    /// </summary>
     /// <param name="index">The index of the primary datacenter up to which its entries are stored here.</param>
     /// <param name="token">The replication token.</param>
     /// <param name="cancellationToken">Cancelled when the term ends.</param>
@@ -85,7 +89,9 @@ internal sealed class IntentionMigration(
             : result.Error;
     }
 
-    /// <summary>Why entries of a kind cannot be changed now; null if they can, and for every kind but intentions.</summary>
+    /// <summary>
+    /// Why entries of a kind cannot be changed now; null if they can, and for every kind but intentions.
+    /// </summary>
     public async ValueTask<RpcError?> FaultOfChangeAsync(string kind, CancellationToken cancellationToken)
     {
         var view = store.View();

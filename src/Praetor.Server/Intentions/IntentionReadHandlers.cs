@@ -15,13 +15,17 @@ using Praetor.State;
 
 namespace Praetor.Server.Intentions;
 
-/// <summary>Reads intentions and decides by them: <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.</summary>
+/// <summary>
+/// Reads intentions and decides by them: <c>Intention.Get</c>, <c>List</c>, <c>Match</c> and <c>Check</c>.
+/// </summary>
 internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSettings settings)
 {
-    // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those of the wildcard.
+    // Proxies and the command line ask for one name. Each name can cost a pass over all intentions, and repeats those
+    // of the wildcard.
     private const int MatchNamesMax = 64;
 
-    // Some 180,000 intentions. Each repeats a part of its entry, and a match may repeat each, so a reply can be far longer than the state.
+    // Some 180,000 intentions. Each repeats a part of its entry, and a match may repeat each, so a reply can be far
+    // longer than the state.
     private const int ReplyBytesMax = 64 * 1024 * 1024;
 
     private RpcError? Disabled => settings.IsMeshEnabled ? null : RpcError.Invalid(WellKnownErrors.MeshDisabled);
@@ -288,7 +292,9 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         };
     }
 
-    /// <summary>The right to either end suffices. Rules for local services say nothing about a peer's service of the same name.</summary>
+    /// <summary>
+    /// The right to either end suffices. Rules for local services say nothing about a peer's service of the same name.
+    /// </summary>
     private static bool CanRead(Authorizer permissions, Intention intention) =>
         permissions.Allows(AclResource.Intention, AclAccess.Read, intention.DestinationName)
         || (

@@ -12,8 +12,14 @@ using Praetor.State;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>Says what the journal remembers of a changed record. Nothing else copies from the state, so this decides which secrets stay out. Pure.</summary>
-/// <remarks>Records stay in msgpack until they are read: a conversion to JSON can fail, and the loop that applies the log must not.</remarks>
+/// <summary>
+/// Says what the journal remembers of a changed record. Nothing else copies from the state, so this decides which
+/// secrets stay out. Pure.
+/// </summary>
+/// <remarks>
+/// Records stay in msgpack until they are read: a conversion to JSON can fail, and the loop that applies the log must
+/// not.
+/// </remarks>
 internal static class ChangeEvents
 {
     // Enough for the reason in a check's output.

@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>What one caller sees of events. An event needs the rights that reading its object needs now. Pure.</summary>
+/// <summary>
+/// What one caller sees of events. An event needs the rights that reading its object needs now. Pure.
+/// </summary>
 internal sealed class EventDisclosure(JournalRequest request, Authorizer permissions, AclSettings acl, StateView state)
 {
     private readonly bool _readsAcl = permissions.Allows(AclResource.Acl, AclAccess.Read, "");

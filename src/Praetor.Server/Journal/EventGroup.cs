@@ -3,8 +3,8 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Each group has a queue, and the largest queue loses its oldest event when the journal is full. So the keys of a busy Vault do not displace
-/// the one change of a policy. The numbers are positions in the journal's file.
+/// Each group has a queue, and the largest queue loses its oldest event when the journal is full. So the keys of a busy
+/// Vault do not displace the one change of a policy. The numbers are positions in the journal's file.
 /// </summary>
 internal enum EventGroup
 {

@@ -4,8 +4,8 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Events in the order of the log, with one writer. A view shares the array, so it costs no copy: the writer appends behind the view's end, and
-/// within it only clears the oldest places and removes values. Pure.
+/// Events in the order of the log, with one writer. A view shares the array, so it costs no copy: the writer appends
+/// behind the view's end, and within it only clears the oldest places and removes values. Pure.
 /// </summary>
 internal sealed class EventQueue
 {
@@ -89,5 +89,7 @@ internal sealed class EventQueue
     }
 }
 
-/// <summary>A queue as readers see it. An event is null if it has been dropped since, and then all older ones are too.</summary>
+/// <summary>
+/// A queue as readers see it. An event is null if it has been dropped since, and then all older ones are too.
+/// </summary>
 internal readonly record struct EventQueueView(ArraySegment<JournalEvent?> Events, GoTime KnownSince);

@@ -4,7 +4,10 @@ using Praetor.Model.Journal;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>The events that a server remembers, within the bounds of bytes and age. Its only clock is the time of log entries. Pure.</summary>
+/// <summary>
+/// The events that a server remembers, within the bounds of bytes and age. Its only clock is the time of log entries.
+/// Pure.
+/// </summary>
 internal sealed class JournalCore(JournalSettings settings)
 {
     /// <summary>The actions of an event of a key that make the journal forget values.</summary>
@@ -35,7 +38,10 @@ internal sealed class JournalCore(JournalSettings settings)
     public JournalView ViewAt(ulong index) => new(index, Array.ConvertAll(_queues, static it => it.View), Kept);
 
     /// <summary>Tells the time of a log entry, before its events are added.</summary>
-    /// <remarks>After a long gap the expiry catches up at twice the speed, so one wrong clock does not erase the journal. Reads hide what is too old.</remarks>
+    /// <remarks>
+    /// After a long gap the expiry catches up at twice the speed, so one wrong clock does not erase the journal. Reads
+    /// hide what is too old.
+    /// </remarks>
     public void Advance(GoTime now)
     {
         var newest = _clock is null ? _queues.Max(static it => it.View.Events.LastOrDefault()?.Time.Seconds) : null;

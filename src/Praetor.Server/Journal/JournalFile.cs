@@ -8,8 +8,8 @@ using Praetor.Model.Journal;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// The journal on disk: a <see cref="SavedJournal"/> in msgpack, then its SHA-256. A failure is logged and costs only the past: a server
-/// must still start, and still take the snapshot that frees its disk.
+/// The journal on disk: a <see cref="SavedJournal"/> in msgpack, then its SHA-256. A failure is logged and costs only
+/// the past: a server must still start, and still take the snapshot that frees its disk.
 /// </summary>
 internal sealed partial class JournalFile(IDisk disk, ILogger<JournalFile> logger)
 {

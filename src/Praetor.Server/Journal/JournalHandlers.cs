@@ -25,7 +25,10 @@ internal sealed class JournalHandlers(
         table.Add(JournalMethods.SetPrefixes, ServedBy.Leader, SetPrefixesAsync);
     }
 
-    /// <summary>The reply does not say that events were left out: with a chosen prefix, that would spell the names of hidden keys.</summary>
+    /// <summary>
+    /// The reply does not say that events were left out: with a chosen prefix, that would spell the names of hidden
+    /// keys.
+    /// </summary>
     private ValueTask<RpcResult<JournalReply>> ListAsync(
         JournalRequest request,
         Caller caller,

@@ -7,7 +7,10 @@ using Praetor.Server.Leadership;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>Proposes the events that change no record. One that fails is not repeated: the leader has lost its term, or is overloaded.</summary>
+/// <summary>
+/// Proposes the events that change no record. One that fails is not repeated: the leader has lost its term, or is
+/// overloaded.
+/// </summary>
 internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
 {
     public void AddTo(LeaderTasks tasks)

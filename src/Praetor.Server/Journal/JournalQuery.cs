@@ -7,7 +7,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Journal;
 
-/// <summary>Finds one page of events. It has no index: at worst it looks once at each event of the bounded journal. Pure.</summary>
+/// <summary>
+/// Finds one page of events. It has no index: at worst it looks once at each event of the bounded journal. Pure.
+/// </summary>
 internal sealed class JournalQuery(JournalRequest request, JournalView journal, StateView state)
 {
     private const int LimitDefault = 100;
@@ -70,7 +72,9 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
         return new() { Events = events };
     }
 
-    /// <summary>The groups that can have selected events. Keys and access control belong to no node or service.</summary>
+    /// <summary>
+    /// The groups that can have selected events. Keys and access control belong to no node or service.
+    /// </summary>
     private IEnumerable<EventGroup> Groups() =>
         _kinds
             .SelectMany(static kind =>

@@ -8,8 +8,8 @@ using Praetor.State;
 namespace Praetor.Server.Journal;
 
 /// <summary>
-/// Derives this server's journal from the entries that it applies; see docs/decisions/0008-the-journal-is-derived.md. Called by the loop that
-/// applies the log, but for <see cref="View"/>.
+/// Derives this server's journal from the entries that it applies; see docs/decisions/0008-the-journal-is-derived.md.
+/// Called by the loop that applies the log, but for <see cref="View"/>.
 /// </summary>
 internal sealed class JournalRecorder(JournalSettings settings, JournalFile file)
 {
@@ -71,8 +71,8 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
     }
 
     /// <summary>
-    /// Continues from a snapshot. If the file ends before it, this server has missed entries, perhaps a purge, or the state is from an
-    /// archive, with other tokens. The journal then begins anew.
+    /// Continues from a snapshot. If the file ends before it, this server has missed entries, perhaps a purge, or the
+    /// state is from an archive, with other tokens. The journal then begins anew.
     /// </summary>
     public void Restore(StateView state, ulong index)
     {

@@ -10,7 +10,9 @@ namespace Praetor.Server.Journal;
 /// <summary>Decides whether the values of a key are kept. Pure.</summary>
 internal sealed class KeptKeys(JournalPrefixes prefixes)
 {
-    /// <summary>The entry of the system metadata with an operator's prefixes. Consul stores such an entry and does not read it.</summary>
+    /// <summary>
+    /// The entry of the system metadata with an operator's prefixes. Consul stores such an entry and does not read it.
+    /// </summary>
     public const string MetadataKey = "praetor-journal-prefixes";
 
     // The longest first; the sort is stable, so an exception comes before the same prefix that is kept.

@@ -7,7 +7,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Kv;
 
-/// <summary><c>Praetor.SearchKeys</c>. Nothing in the answer depends on the value of a key that the caller may not read.</summary>
+/// <summary>
+/// <c>Praetor.SearchKeys</c>. Nothing in the answer depends on the value of a key that the caller may not read.
+/// </summary>
 internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings settings, TimeProvider time)
 {
     // More than a person reads. Later keys are left out.
@@ -16,7 +18,8 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
     // In the worst case a search compares this many characters for each byte of the values.
     private const int TextLengthMax = 256;
 
-    // Chosen values and texts take a hundred times as long as usual ones. Small stores never fail, however busy the machine is.
+    // Chosen values and texts take a hundred times as long as usual ones. Small stores never fail, however busy the
+    // machine is.
     private const long BytesWithoutLimit = 4 * 1024 * 1024;
     private static readonly TimeSpan TimeMax = TimeSpan.FromMilliseconds(500);
 

@@ -1,15 +1,17 @@
 namespace Praetor.Server.Kv;
 
 /// <summary>
-/// When the tombstones of deleted keys may be removed. Pure: it is given the time, and is owned by <see cref="TombstoneReaper"/>. A client
-/// that sends an index older than the time to live can see the index of a list decrease, and has to start from 0 again.
+/// When the tombstones of deleted keys may be removed. Pure: it is given the time, and is owned by
+/// <see cref="TombstoneReaper"/>. A client that sends an index older than the time to live can see the index of a list
+/// decrease, and has to start from 0 again.
 /// </summary>
 internal sealed class TombstoneExpiry
 {
     private static readonly TimeSpan Ttl = TimeSpan.FromMinutes(15);
     private static readonly TimeSpan Granularity = TimeSpan.FromSeconds(30);
 
-    // When each bucket is due, and the newest index that it covers. Due times never decrease, so the first bucket is due next.
+    // When each bucket is due, and the newest index that it covers. Due times never decrease, so the first bucket is
+    // due next.
     private readonly Queue<(TimeSpan Due, ulong Index)> _buckets = new();
     private (TimeSpan Due, ulong Index) _newest;
 

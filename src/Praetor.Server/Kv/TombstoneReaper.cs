@@ -7,7 +7,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Kv;
 
-/// <summary>The leader's task that removes the tombstones of deleted keys when <see cref="TombstoneExpiry"/> allows it.</summary>
+/// <summary>
+/// The leader's task that removes the tombstones of deleted keys when <see cref="TombstoneExpiry"/> allows it.
+/// </summary>
 internal sealed partial class TombstoneReaper(
     StateStore store,
     Proposals proposals,

@@ -10,7 +10,10 @@ using Praetor.State.Operations;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>The leader's task that writes the missing <see cref="FeatureFlags"/> into the system metadata, once all servers know them.</summary>
+/// <summary>
+/// The leader's task that writes the missing <see cref="FeatureFlags"/> into the system metadata, once all servers know
+/// them.
+/// </summary>
 internal sealed partial class FeatureFlagWriter(
     StateStore store,
     Proposals proposals,

@@ -6,7 +6,10 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>Follows Raft's changes of leadership, and runs the <see cref="LeaderTasks"/> during each term in which this server leads.</summary>
+/// <summary>
+/// Follows Raft's changes of leadership, and runs the <see cref="LeaderTasks"/> during each term in which this server
+/// leads.
+/// </summary>
 internal sealed partial class LeaderLoop(
     RaftNode raft,
     LeaderTasks tasks,
@@ -35,7 +38,10 @@ internal sealed partial class LeaderLoop(
         }
     }
 
-    /// <summary>Ends with the term. The next one may have begun already with this server as its leader: it is established as any other.</summary>
+    /// <summary>
+    /// Ends with the term. The next one may have begun already with this server as its leader: it is established as any
+    /// other.
+    /// </summary>
     private async ValueTask LeadAsync(Term term, Background background, CancellationToken stopping)
     {
         LogLeadershipAcquired(logger, term.Value);
@@ -51,7 +57,8 @@ internal sealed partial class LeaderLoop(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(stopping);
         try
         {
-            // Raft reports a change only when the state has applied what was committed before it, so its view can be ahead.
+            // Raft reports a change only when the state has applied what was committed before it, so its view can be
+            // ahead.
             if (IsCurrent())
             {
                 tasks.Start(background, IsCurrent, ended.Token);
@@ -68,7 +75,10 @@ internal sealed partial class LeaderLoop(
         bool IsCurrent() => raft.View is { IsLeader: true } view && view.Term == term;
     }
 
-    /// <summary>Waits until the state has everything that earlier leaders committed. False usually because the leadership is lost.</summary>
+    /// <summary>
+    /// Waits until the state has everything that earlier leaders committed. False usually because the leadership is
+    /// lost.
+    /// </summary>
     private async ValueTask<bool> TryApplyEarlierEntriesAsync(CancellationToken stopping)
     {
         using var measured = metrics.Barrier();

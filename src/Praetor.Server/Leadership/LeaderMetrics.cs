@@ -57,7 +57,9 @@ internal sealed class LeaderMetrics
 
     public TimedSection SessionInvalidation() => new(_invalidation, _time);
 
-    /// <param name="lastContact">How long ago it had heard the leader; null if it does not answer, or never has.</param>
+    /// <param name="lastContact">
+    /// How long ago it had heard the leader; null if it does not answer, or never has.
+    /// </param>
     public void FollowerResponded(TimeSpan? lastContact)
     {
         if (lastContact is { } contact)

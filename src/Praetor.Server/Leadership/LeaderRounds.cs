@@ -4,8 +4,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// Runs the tasks of <see cref="LeaderTasks.AddRounds"/> on one thread of its own with one timer. With a timer for each task on the thread
-/// pool, an idle leader would wake three threads a second for each of them.
+/// Runs the tasks of <see cref="LeaderTasks.AddRounds"/> on one thread of its own with one timer. With a timer for each
+/// task on the thread pool, an idle leader would wake three threads a second for each of them.
 /// </summary>
 internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 {
@@ -14,7 +14,8 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 
     private readonly List<RoundTask> _tasks = [];
 
-    // Has an item when the loop is to look at its tasks: after a wake-up, the timer, or the end of a round that had to wait.
+    // Has an item when the loop is to look at its tasks: after a wake-up, the timer, or the end of a round that had to
+    // wait.
     private readonly Channel<bool> _signals = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
@@ -88,7 +89,8 @@ internal sealed class LeaderRounds(ILoopThreads threads, TimeProvider time)
 
             if (!task.HasRun)
             {
-                // As in Consul, a new leader writes what a cluster starts with before it registers members; clients wait for the latter.
+                // As in Consul, a new leader writes what a cluster starts with before it registers members; clients
+                // wait for the latter.
                 break;
             }
 

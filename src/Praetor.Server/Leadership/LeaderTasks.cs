@@ -3,8 +3,9 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// The work that a server does only while it leads. Features add their tasks while the server is built (docs/contribute/add-a-leader-task.md).
-/// <see cref="LeaderLoop"/> starts all of them in each term of this server, when its state has everything that earlier leaders committed.
+/// The work that a server does only while it leads. Features add their tasks while the server is built
+/// (docs/contribute/add-a-leader-task.md). <see cref="LeaderLoop"/> starts all of them in each term of this server,
+/// when its state has everything that earlier leaders committed.
 /// </summary>
 internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
 {
@@ -12,29 +13,44 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
     private readonly LeaderRounds _rounds = new(threads, time);
     private Task _lastRounds = Task.CompletedTask;
 
-    /// <summary>The time since this server began to run its loops: the clock of rounds and of their due times.</summary>
+    /// <summary>
+    /// The time since this server began to run its loops: the clock of rounds and of their due times.
+    /// </summary>
     public TimeSpan Now => _rounds.Now;
 
-    /// <summary>Adds a task that runs on the thread pool beside all others, once in each term. It may wait for anything, and may end early.</summary>
+    /// <summary>
+    /// Adds a task that runs on the thread pool beside all others, once in each term. It may wait for anything, and may
+    /// end early.
+    /// </summary>
     /// <param name="name">Names the task in the log if it throws, which ends the process.</param>
-    /// <param name="run">Its token is cancelled when the term ends. The run of the next term begins when this one has ended.</param>
+    /// <param name="run">
+    /// Its token is cancelled when the term ends. The run of the next term begins when this one has ended.
+    /// </param>
     public void Add(string name, Func<CancellationToken, Task> run) => _tasks.Add(new LeaderTask(name, run));
 
     /// <summary>
-    /// Adds a task that compares the state with what should be there, every second and after <see cref="Wake"/>. All such tasks share one
-    /// thread and one timer, so a round must not block or open a connection; while it waits for a proposal, the others go on. Only the
-    /// first rounds of a term run one after another, in the order in which they were added.
+    /// Adds a task that compares the state with what should be there, every second and after <see cref="Wake"/>. All
+    /// such tasks share one thread and one timer, so a round must not block or open a connection; while it waits for a
+    /// proposal, the others go on. Only the first rounds of a term run one after another, in the order in which they
+    /// were added.
     /// </summary>
     /// <param name="round">Does what is due. Its token is cancelled when the term ends.</param>
-    /// <param name="nextDue">When a round is needed before the next second, on the clock of <see cref="Now"/>; null if none is.</param>
-    /// <param name="reset">Forgets what the rounds of a term have remembered. Called after the term's last round.</param>
+    /// <param name="nextDue">
+    /// When a round is needed before the next second, on the clock of <see cref="Now"/>; null if none is.
+    /// </param>
+    /// <param name="reset">
+    /// Forgets what the rounds of a term have remembered. Called after the term's last round.
+    /// </param>
     public void AddRounds(
         Func<CancellationToken, ValueTask> round,
         Func<TimeSpan?>? nextDue = null,
         Action? reset = null
     ) => _rounds.Add(round, nextDue, reset);
 
-    /// <summary>Begins a round of each task that has rounds, for example because members have changed. From any thread; does not wait.</summary>
+    /// <summary>
+    /// Begins a round of each task that has rounds, for example because members have changed. From any thread; does not
+    /// wait.
+    /// </summary>
     public void Wake() => _rounds.Wake();
 
     /// <summary>Sets <see cref="Now"/> to zero. Called once, before the first term.</summary>
@@ -42,7 +58,9 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
 
     /// <summary>Starts all tasks for one term, and does not wait. The earlier term's token must be cancelled.</summary>
     /// <param name="background">Owns the tasks.</param>
-    /// <param name="isCurrent">False when the term is over, which the token may show later. No round begins then.</param>
+    /// <param name="isCurrent">
+    /// False when the term is over, which the token may show later. No round begins then.
+    /// </param>
     /// <param name="term">Cancelled when the term ends or the server stops.</param>
     public void Start(Background background, Func<bool> isCurrent, CancellationToken term)
     {
@@ -58,7 +76,9 @@ internal sealed class LeaderTasks(ILoopThreads threads, TimeProvider time)
         }
     }
 
-    /// <summary>A task waits only for its own earlier run, so one that is slow to end delays no other in the next term.</summary>
+    /// <summary>
+    /// A task waits only for its own earlier run, so one that is slow to end delays no other in the next term.
+    /// </summary>
     private static Task RunAfterAsync(Task earlier, Background background, LeaderTask task, CancellationToken term)
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

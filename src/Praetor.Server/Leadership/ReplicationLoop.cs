@@ -7,11 +7,19 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>Keeps one table of a secondary datacenter equal to that of the primary one. Runs as a task of the leader.</summary>
-/// <param name="round">Waits for a change in the primary datacenter, compares the whole table and writes what differs.</param>
-/// <param name="logFailure">Called with the error of a round, once a minute, and once more if the error is another one.</param>
+/// <summary>
+/// Keeps one table of a secondary datacenter equal to that of the primary one. Runs as a task of the leader.
+/// </summary>
+/// <param name="round">
+/// Waits for a change in the primary datacenter, compares the whole table and writes what differs.
+/// </param>
+/// <param name="logFailure">
+/// Called with the error of a round, once a minute, and once more if the error is another one.
+/// </param>
 /// <param name="metrics">The gauges of the table.</param>
-/// <param name="jitter">Varies the pauses after errors: all secondary datacenters lose the primary one at the same moment.</param>
+/// <param name="jitter">
+/// Varies the pauses after errors: all secondary datacenters lose the primary one at the same moment.
+/// </param>
 /// <param name="time">The clock.</param>
 internal sealed class ReplicationLoop(
     FollowedQuery round,
@@ -21,7 +29,10 @@ internal sealed class ReplicationLoop(
     TimeProvider time
 )
 {
-    /// <summary>How long a round waits for a change. A restore in either datacenter need not move the index, and is noticed after this time.</summary>
+    /// <summary>
+    /// How long a round waits for a change. A restore in either datacenter need not move the index, and is noticed
+    /// after this time.
+    /// </summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(60);
 
     // As in Consul: a few changes are copied at once, and many cost one round a second.
@@ -33,7 +44,9 @@ internal sealed class ReplicationLoop(
     private readonly RateLimitedLog _changed = new(time, TimeSpan.FromMinutes(1));
     private volatile ReplicationStatus _status = new(Index: 0, GoTime.Zero, GoTime.Zero, Error: "");
 
-    /// <summary>While it is false the loop waits and reports no error, for example until an operator has set a token.</summary>
+    /// <summary>
+    /// While it is false the loop waits and reports no error, for example until an operator has set a token.
+    /// </summary>
     public Func<bool> IsEnabled { get; init; } = static () => true;
 
     /// <summary>The outcome of the latest rounds. May be read from any thread.</summary>
@@ -71,7 +84,8 @@ internal sealed class ReplicationLoop(
         }
         else if (IsEnabled())
         {
-            // The first round often fails only because the WAN pool is not joined yet, which must not hide a wrong token.
+            // The first round often fails only because the WAN pool is not joined yet, which must not hide a wrong
+            // token.
             var isOther = error.Text != _status.Error;
             _status = _status with { LastError = Now, Error = error.Text };
             metrics.Failed();

@@ -2,7 +2,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Server.Leadership;
 
-/// <summary>Reports how far the leader of a secondary datacenter has one table of the primary one. From any thread.</summary>
+/// <summary>
+/// Reports how far the leader of a secondary datacenter has one table of the primary one. From any thread.
+/// </summary>
 internal sealed class ReplicationMetrics
 {
     // Not numbers while this server does not replicate.

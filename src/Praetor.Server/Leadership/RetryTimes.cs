@@ -3,8 +3,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// When each item that failed may be tried again: after a second, then twice as long each time, up to a minute. Pure: it is
-/// given the time. Bounded by its caller, which removes the items that are gone.
+/// When each item that failed may be tried again: after a second, then twice as long each time, up to a minute. Pure:
+/// it is given the time. Bounded by its caller, which removes the items that are gone.
 /// </summary>
 internal sealed class RetryTimes
 {

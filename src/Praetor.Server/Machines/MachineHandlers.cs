@@ -12,7 +12,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Machines;
 
-/// <summary>Admits machines that have a join token: docs/internals/machines.md. Anyone who reaches the server port can call these methods.</summary>
+/// <summary>
+/// Admits machines that have a join token: docs/internals/machines.md. Anyone who reaches the server port can call
+/// these methods.
+/// </summary>
 internal sealed partial class MachineHandlers(
     TokenWriter tokens,
     StateStore store,
@@ -29,7 +32,8 @@ internal sealed partial class MachineHandlers(
 
     private readonly ILogger _logger = seams.Loggers.CreateLogger<MachineHandlers>();
 
-    // Completes when the latest admission is stored or has failed. Each admission waits for the one before it, so that the count of a token is exact.
+    // Completes when the latest admission is stored or has failed. Each admission waits for the one before it, so that
+    // the count of a token is exact.
     private Task _latest = Task.CompletedTask;
 
     public void AddTo(MethodTable table)
@@ -127,7 +131,9 @@ internal sealed partial class MachineHandlers(
             )
         : null;
 
-    /// <summary>The new token may write the node of this name, so no other machine may have it, however that one has joined.</summary>
+    /// <summary>
+    /// The new token may write the node of this name, so no other machine may have it, however that one has joined.
+    /// </summary>
     private RpcError? FaultOfName(string node, StateView view) =>
         node.Length > NameLengthMax || !ObjectNames.IsIdentity(node)
             ? RpcError.Invalid(
@@ -145,7 +151,10 @@ internal sealed partial class MachineHandlers(
             )
         : null;
 
-    /// <summary>A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were made for it.</summary>
+    /// <summary>
+    /// A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were
+    /// made for it.
+    /// </summary>
     private static bool IsGranted(string node, StateView view)
     {
         return view.AclTokens().Any(Grants) || view.AclRoles().Any(Grants) || view.AclPolicies().Any(Names);

@@ -10,7 +10,9 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary><c>DiscoveryChain.Get</c>: the chain that the entries give, with what the rest of the state adds to it.</summary>
+/// <summary>
+/// <c>DiscoveryChain.Get</c>: the chain that the entries give, with what the rest of the state adds to it.
+/// </summary>
 internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettings settings)
 {
     public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, ServedBy.UpToDateServer, GetAsync);

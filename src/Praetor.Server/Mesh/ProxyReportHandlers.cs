@@ -10,7 +10,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>Collects the states and the traffic of proxies on the leader, because client agents have no port on which they could be asked.</summary>
+/// <summary>
+/// Collects the states and the traffic of proxies on the leader, because client agents have no port on which they could
+/// be asked.
+/// </summary>
 internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, RaftNode raft, TimeProvider time)
 {
     private readonly ProxyReports _reports = new(time);
@@ -49,7 +52,8 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             return RpcError.Invalid("The node is not a member of the gossip pool");
         }
 
-        // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot become a voter.
+        // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot
+        // become a voter.
         var view = store.View();
         var id = view.Node(watch: null, report.Node).Value?.ID;
         var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);

@@ -2,7 +2,10 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>The last report of each agent about its proxies. In memory only: a new leader has all again after one interval. From any thread.</summary>
+/// <summary>
+/// The last report of each agent about its proxies. In memory only: a new leader has all again after one interval. From
+/// any thread.
+/// </summary>
 internal sealed class ProxyReports(TimeProvider time)
 {
     // About 80,000 proxies. A report that does not fit is refused.
@@ -16,7 +19,9 @@ internal sealed class ProxyReports(TimeProvider time)
     private readonly SortedDictionary<string, Kept> _byAgent = new(StringComparer.Ordinal);
     private long _size;
 
-    /// <summary>Replaces an agent's report. False if it is too large; the previous one is removed all the same.</summary>
+    /// <summary>
+    /// Replaces an agent's report. False if it is too large; the previous one is removed all the same.
+    /// </summary>
     public bool TryReplace(string agent, IReadOnlyList<ProxyStatus> proxies)
     {
         var kept = new Kept(proxies, proxies.Sum(static it => it.Size()), time.GetTimestamp());

@@ -14,7 +14,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>Which services one service calls and is called by, derived for one query from registrations, entries and intentions. Pure.</summary>
+/// <summary>
+/// Which services one service calls and is called by, derived for one query from registrations, entries and intentions.
+/// Pure.
+/// </summary>
 /// <param name="view">The version of the state that is read.</param>
 /// <param name="watch">Gets everything that the answers depend on.</param>
 /// <param name="service">The name of the service, or of a gateway.</param>
@@ -37,7 +40,8 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             : intentions.Select(static it => it.DestinationName);
         var candidates = Read(areDestinations ? view.DestinationNames(watch) : view.ReachableNames(watch, named));
 
-        // As in Consul, the virtual address of an imported service also makes the local service of that name a candidate.
+        // As in Consul, the virtual address of an imported service also makes the local service of that name a
+        // candidate.
         var imported = areDestinations ? [] : Read(view.ImportedMeshNames(watch));
         var all = candidates.Union(imported.Select(static it => it.ServiceName.Name), NameCase.Comparer);
         return new(_index, [.. Allowed(all, decidingOf)]);

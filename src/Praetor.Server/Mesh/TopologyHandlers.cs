@@ -13,7 +13,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Mesh;
 
-/// <summary>Answers <see cref="TopologyMethods"/>, but for the intentions of gateways, which are read like other intentions.</summary>
+/// <summary>
+/// Answers <see cref="TopologyMethods"/>, but for the intentions of gateways, which are read like other intentions.
+/// </summary>
 internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposals, ServerSettings settings)
 {
     // As in Consul.
@@ -171,7 +173,10 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         return fault ?? await proposals.ProposeAddressesAsync(command, cancellationToken);
     }
 
-    /// <summary>.NET also reads forms that Go refuses, such as <c>1</c>. Consul's text has <c>&lt;nil&gt;</c> for what is no address.</summary>
+    /// <summary>
+    /// .NET also reads forms that Go refuses, such as <c>1</c>. Consul's text has <c>&lt;nil&gt;</c> for what is no
+    /// address.
+    /// </summary>
     private static RpcError? FaultOfAddress(string text) =>
         IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal)
             ? RpcError.Invalid($"\"{address}\" is not a valid IPv4 address")

@@ -10,8 +10,8 @@ namespace Praetor.Server.Mesh;
 internal static class TrafficSums
 {
     /// <summary>
-    /// Whether the catalog confirms the service of a proxy: the token of an agent has rights only on its node. Mesh and terminating gateways carry
-    /// the calls of others.
+    /// Whether the catalog confirms the service of a proxy: the token of an agent has rights only on its node. Mesh and
+    /// terminating gateways carry the calls of others.
     /// </summary>
     public static bool MayReport(ProxyStatus proxy, NodeService? registered) =>
         registered?.Kind switch
@@ -40,8 +40,8 @@ internal static class TrafficSums
         ];
 
     /// <summary>
-    /// Both ends count a call, unless one is Envoy or the call does not arrive, so the larger figure is taken. Only the destination knows what it
-    /// has denied: the source sees a status, or a connection that ends.
+    /// Both ends count a call, unless one is Envoy or the call does not arrive, so the larger figure is taken. Only the
+    /// destination knows what it has denied: the source sees a status, or a connection that ends.
     /// </summary>
     private static EdgeTraffic Sum(IEnumerable<CallCount> counts, DateTimeOffset now)
     {

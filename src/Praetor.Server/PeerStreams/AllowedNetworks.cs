@@ -6,15 +6,20 @@ using Praetor.Model.Protos;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Holds the gateways and servers that a peer names to the networks in the metadata of its peering. Our mesh gateways pass any caller on to those
-/// addresses, so a peer that named an address of ours would reach it. Without that metadata every address is taken, as in Consul. Pure.
+/// Holds the gateways and servers that a peer names to the networks in the metadata of its peering. Our mesh gateways
+/// pass any caller on to those addresses, so a peer that named an address of ours would reach it. Without that metadata
+/// every address is taken, as in Consul. Pure.
 /// </summary>
 internal static class AllowedNetworks
 {
-    /// <summary>Its value is a list of networks in CIDR notation, separated by commas. One that cannot be read allows nothing.</summary>
+    /// <summary>
+    /// Its value is a list of networks in CIDR notation, separated by commas. One that cannot be read allows nothing.
+    /// </summary>
     public const string MetaKey = "allowed-networks";
 
-    /// <summary>The address of a proxy's node does not count: the instances of another name could change it later.</summary>
+    /// <summary>
+    /// The address of a proxy's node does not count: the instances of another name could change it later.
+    /// </summary>
     public static string? FaultOf(Peering peering, IReadOnlyList<CheckServiceNode> instances) =>
         FaultOfHosts(
             peering,

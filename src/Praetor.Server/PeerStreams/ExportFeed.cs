@@ -10,8 +10,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The responses that one stream owes its peer. Each resource has a watch of its own; when that wakes, the resource becomes due, and is read when
-/// its turn comes. So a peer that reads slowly gets the newest content and builds no queue. Owned by the loop that writes the stream.
+/// The responses that one stream owes its peer. Each resource has a watch of its own; when that wakes, the resource
+/// becomes due, and is read when its turn comes. So a peer that reads slowly gets the newest content and builds no
+/// queue. Owned by the loop that writes the stream.
 /// </summary>
 /// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="datacenter">This server's.</param>
@@ -106,7 +107,8 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
         var isSent = !AreSame(_list.Sent, list);
         foreach (var subject in _services.Values)
         {
-            // The importer removes what the list does not keep, also the proxies of a name that is exported for the mesh only.
+            // The importer removes what the list does not keep, also the proxies of a name that is exported for the
+            // mesh only.
             if (isSent && !ExportedInstances.IsKeptBy(plan.Listed, subject.Id))
             {
                 subject.Sent = null;
@@ -128,7 +130,9 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
         return list;
     }
 
-    /// <summary>A resource that is no longer exported is forgotten, and sent empty unless the list has removed it.</summary>
+    /// <summary>
+    /// A resource that is no longer exported is forgotten, and sent empty unless the list has removed it.
+    /// </summary>
     private InstancesResource? InstancesOf(Subject subject, StateView view, WatchSet watch)
     {
         if (_plan?.InstancesOf(subject.Id, view, watch) is { } instances)
@@ -173,7 +177,10 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
             _ => sent == present,
         };
 
-    /// <summary>An instance that was registered under another name meanwhile is sent again: that name's resource has replaced it at the peer.</summary>
+    /// <summary>
+    /// An instance that was registered under another name meanwhile is sent again: that name's resource has replaced it
+    /// at the peer.
+    /// </summary>
     private static bool AreSame(CheckServiceNode sent, CheckServiceNode present) =>
         sent.SameContent(present) && sent.Service?.ModifyIndex == present.Service?.ModifyIndex;
 

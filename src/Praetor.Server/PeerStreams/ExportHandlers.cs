@@ -10,7 +10,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>The methods that list what is exported to peers. A caller sees the services that it may read, and with <c>mesh:write</c> all.</summary>
+/// <summary>
+/// The methods that list what is exported to peers. A caller sees the services that it may read, and with
+/// <c>mesh:write</c> all.
+/// </summary>
 internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings settings)
 {
     public void AddTo(MethodTable table)

@@ -7,7 +7,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>Which resources of services one peer is sent, and all that their made-up proxies are made of, in one version of the state. Pure.</summary>
+/// <summary>
+/// Which resources of services one peer is sent, and all that their made-up proxies are made of, in one version of the
+/// state. Pure.
+/// </summary>
 internal sealed class ExportPlan
 {
     private readonly Dictionary<string, (string Service, PeeringServiceMeta Identity)> _proxies = new(
@@ -18,7 +21,9 @@ internal sealed class ExportPlan
     private readonly (long Epoch, ulong Index) _entriesVersion;
 
     /// <param name="view">The state.</param>
-    /// <param name="watch">Notes what the plan depends on, which the instances of the exported services are not.</param>
+    /// <param name="watch">
+    /// Notes what the plan depends on, which the instances of the exported services are not.
+    /// </param>
     /// <param name="peer">This cluster's name for the peer.</param>
     /// <param name="datacenter">This server's.</param>
     public ExportPlan(StateView view, WatchSet? watch, string peer, string datacenter)

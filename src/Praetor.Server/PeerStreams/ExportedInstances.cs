@@ -6,7 +6,9 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>What a peer is told of instances: no proxies, no checks but their sum, and nothing of the local mesh. Pure.</summary>
+/// <summary>
+/// What a peer is told of instances: no proxies, no checks but their sum, and nothing of the local mesh. Pure.
+/// </summary>
 internal static class ExportedInstances
 {
     /// <summary>After the name of a service, it names the resource with the service's proxies.</summary>
@@ -31,7 +33,9 @@ internal static class ExportedInstances
             ),
         ];
 
-    /// <summary>A proxy for each mesh gateway: traffic from a peer always passes one, so the service's own proxies stay hidden.</summary>
+    /// <summary>
+    /// A proxy for each mesh gateway: traffic from a peer always passes one, so the service's own proxies stay hidden.
+    /// </summary>
     public static List<CheckServiceNode> ProxiesOf(
         string service,
         PeeringServiceMeta identity,

@@ -11,8 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The one place that says which services are exported to which peer, in one version of the state. Pure. The health of instances wakes no
-/// watch here.
+/// The one place that says which services are exported to which peer, in one version of the state. Pure. The health of
+/// instances wakes no watch here.
 /// </summary>
 /// <param name="view">The state.</param>
 /// <param name="watch">Notes what the answers depend on.</param>
@@ -60,7 +60,10 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
         return new(names, candidates.FindAll(IsForMesh));
     }
 
-    /// <summary>The peers whose roots the proxies of a service trust: those of its last item, and only without one those of the wildcard.</summary>
+    /// <summary>
+    /// The peers whose roots the proxies of a service trust: those of its last item, and only without one those of the
+    /// wildcard.
+    /// </summary>
     public IReadOnlyList<string> PeersOf(string service) =>
         !NameCase.Same(service, NeverExported)
         && (
@@ -71,7 +74,9 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
             ? [.. PeersOf(item).Distinct(NameCase.Comparer).Order(StringComparer.Ordinal)]
             : [];
 
-    /// <summary>The targets of a service's chain, in the order of their IDs; none for a chain that does not compile.</summary>
+    /// <summary>
+    /// The targets of a service's chain, in the order of their IDs; none for a chain that does not compile.
+    /// </summary>
     public IReadOnlyList<ChainTarget> TargetsOf(string service) =>
         _targets.TryGetValue(service, out var known) ? known : _targets[service] = CompileTargets(service);
 
@@ -103,7 +108,10 @@ internal sealed class Exports(StateView view, WatchSet? watch, string datacenter
 
 /// <summary>The services that are exported to one peer. Both lists are sorted.</summary>
 /// <param name="Names">Those whose instances it is sent, whether they exist or not.</param>
-/// <param name="MeshNames">Those that it may call through the mesh. Under a wildcard, a name that only has a routing entry is not among the others.</param>
+/// <param name="MeshNames">
+/// Those that it may call through the mesh. Under a wildcard, a name that only has a routing entry is not among the
+/// others.
+/// </param>
 internal sealed record PeerExports(IReadOnlyList<string> Names, IReadOnlyList<string> MeshNames)
 {
     /// <summary>The names of both lists, sorted.</summary>

@@ -6,8 +6,8 @@ using Praetor.State;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The log entries that make the imported instances of one name equal to those that the peer has sent; none if they are. They are Consul's
-/// ordinary registrations and deregistrations, so that any server of a group applies them. Pure.
+/// The log entries that make the imported instances of one name equal to those that the peer has sent; none if they
+/// are. They are Consul's ordinary registrations and deregistrations, so that any server of a group applies them. Pure.
 /// </summary>
 internal sealed class ImportPlan
 {
@@ -34,10 +34,14 @@ internal sealed class ImportPlan
         Remove(stale.Values, nodes);
     }
 
-    /// <summary>Each is a <see cref="RegisterRequest"/> or a <see cref="DeregisterRequest"/>; they are applied in this order.</summary>
+    /// <summary>
+    /// Each is a <see cref="RegisterRequest"/> or a <see cref="DeregisterRequest"/>; they are applied in this order.
+    /// </summary>
     public List<WriteRequest> Entries { get; } = [];
 
-    /// <summary>How many stored instances the entries touch beside their own: a change of a node visits all that are on it.</summary>
+    /// <summary>
+    /// How many stored instances the entries touch beside their own: a change of a node visits all that are on it.
+    /// </summary>
     public int Visits { get; private set; }
 
     private static string KeyOf(Node? node, NodeService? service) =>
@@ -79,7 +83,8 @@ internal sealed class ImportPlan
                     PeerName = _peer,
                     // Also when it is unchanged: a node that comes with the ID of another one has lost its instances.
                     Service = service,
-                    // The state gives each check the tags of its instance. Repeated here, they would multiply what a peer can write to the log.
+                    // The state gives each check the tags of its instance. Repeated here, they would multiply what a
+                    // peer can write to the log.
                     Checks = checks.Count > 0 ? [.. checks.Select(static it => it with { ServiceTags = null })] : null,
                 }
             );
@@ -88,7 +93,9 @@ internal sealed class ImportPlan
 
     private bool IsStored(Node node) => node.SameContent(_view.FindNode(node with { ID = "" }));
 
-    /// <summary>A node goes with its last instance, in one entry: a new leader would not know of a node that was left empty.</summary>
+    /// <summary>
+    /// A node goes with its last instance, in one entry: a new leader would not know of a node that was left empty.
+    /// </summary>
     private void Remove(IEnumerable<CheckServiceNode> stale, HashSet<string> keptNodes)
     {
         foreach (var onNode in stale.GroupBy(static it => it.Node?.Name ?? "", NameCase.Comparer))

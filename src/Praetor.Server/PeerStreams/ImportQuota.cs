@@ -7,8 +7,8 @@ using Praetor.State;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// Limits what one peer makes the state hold. It measures the state itself, so that a peer gains nothing by a new stream. At the limit a peer may
-/// still change health and remove instances. Pure.
+/// Limits what one peer makes the state hold. It measures the state itself, so that a peer gains nothing by a new
+/// stream. At the limit a peer may still change health and remove instances. Pure.
 /// </summary>
 /// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="weightMax">In the unit of <see cref="SizeLimits.Peers.StoredBytes"/>.</param>
@@ -27,7 +27,9 @@ internal sealed class ImportQuota(
     private long? _measured;
     private long _unmeasured;
 
-    /// <summary>Why the instances of a name must not replace the stored ones; null if they may, and then they count.</summary>
+    /// <summary>
+    /// Why the instances of a name must not replace the stored ones; null if they may, and then they count.
+    /// </summary>
     public string? Admit(StateView view, string name, IReadOnlyList<ImportedInstance> wanted)
     {
         if (wanted.GroupBy(static it => it.Node.Name, NameCase.Comparer).Any(onNode => Overfills(view, [.. onNode])))
@@ -75,7 +77,10 @@ internal sealed class ImportQuota(
         view.AllInstances(null, peer).Value.Sum(WeightOf)
         + view.Nodes(null, peer).Value.Where(it => view.ServiceCountOn(it.Name, peer, countMax: 1) == 0).Sum(WeightOf);
 
-    /// <summary>Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other names.</summary>
+    /// <summary>
+    /// Each instance counts with its node, so a node that grows adds to all instances on it, also to those of other
+    /// names.
+    /// </summary>
     private long GrowthOn(StateView view, Node node) =>
         view.FindNode(node with { ID = "" }) is { } stored && WeightOf(node) - WeightOf(stored) is > 0 and var growth
             ? growth * view.ServiceCountOn(node.Name, peer)

@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>Checks what a peer has sent, and rewrites it so that it is under the peer's name and means nothing else here. Pure.</summary>
+/// <summary>
+/// Checks what a peer has sent, and rewrites it so that it is under the peer's name and means nothing else here. Pure.
+/// </summary>
 internal static class ImportRules
 {
     private const int HostLengthMax = 253;
@@ -57,11 +59,14 @@ internal static class ImportRules
         return null;
     }
 
-    /// <summary>Instances without a fault as the catalog will have them, but for indexes and virtual addresses.</summary>
+    /// <summary>
+    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses.
+    /// </summary>
     public static List<ImportedInstance> Rewritten(string peer, IReadOnlyList<CheckServiceNode> instances)
     {
-        // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest form is taken: each
-        // entry of the log repeats the node, so one long form would make a message a thousand times longer there.
+        // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest
+        // form is taken: each entry of the log repeats the node, so one long form would make a message a thousand times
+        // longer there.
         var nodes = instances
             .Select(static it => it.Node ?? Node.Empty)
             .GroupBy(static it => it.Name, NameCase.Comparer)
@@ -81,10 +86,13 @@ internal static class ImportRules
         return rewritten;
     }
 
-    /// <summary>Why a bundle is refused, apart from the content of its certificates; null if it may be stored.</summary>
+    /// <summary>
+    /// Why a bundle is refused, apart from the content of its certificates; null if it may be stored.
+    /// </summary>
     public static string? FaultOf(PeeringTrustBundle bundle, StateView view) =>
         !IsHost(bundle.TrustDomain) ? "the trust domain is not a valid host name"
-        // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass for another.
+        // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass
+        // for another.
         : bundle.TrustDomain.AsSpan().Count('.') != 1 ? "the trust domain does not have exactly one dot"
         : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition name is invalid"
         // Without roots a dialer would use no TLS.
@@ -94,7 +102,10 @@ internal static class ImportRules
             ? "the trust domain belongs to this cluster or to another peer, but the root certificates differ"
         : null;
 
-    /// <summary>Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped character takes six bytes.</summary>
+    /// <summary>
+    /// Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped
+    /// character takes six bytes.
+    /// </summary>
     public static string? FaultOfNames(IReadOnlyList<string> names) =>
         names.Sum(static name => name.Length * (name.AsSpan().ContainsAnyExcept(HostCharacters) ? 6L : 1))
         > SizeLimits.Peers.NamesBytes
@@ -175,8 +186,9 @@ internal static class ImportRules
         };
 
     /// <summary>
-    /// Proxies trust the roots of a bundle for all identities of its trust domain. So a domain belongs to this cluster, or to the peer that has had
-    /// it longest, and other peerings with that mesh may only repeat the owner's roots. Null if the sender is the owner.
+    /// Proxies trust the roots of a bundle for all identities of its trust domain. So a domain belongs to this cluster,
+    /// or to the peer that has had it longest, and other peerings with that mesh may only repeat the owner's roots.
+    /// Null if the sender is the owner.
     /// </summary>
     private static HashSet<string>? RootsOfOwner(PeeringTrustBundle bundle, StateView view)
     {

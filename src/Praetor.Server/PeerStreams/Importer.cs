@@ -9,7 +9,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>Writes what one stream receives to the log, a resource at a time, and only what differs from the state.</summary>
+/// <summary>
+/// Writes what one stream receives to the log, a resource at a time, and only what differs from the state.
+/// </summary>
 /// <param name="peering">As it was when the stream began.</param>
 /// <param name="pace">Of the peering; see <see cref="NewPace"/>.</param>
 /// <param name="parts">The server.</param>
@@ -31,8 +33,9 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     private readonly ImportQuota _quota = new(peering.Name, SizeLimits.Peers.StoredBytes);
 
     /// <summary>
-    /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the first import of 20,000
-    /// instances; the lasting rate takes about a third of the loop that applies the log. A peer above it is read more slowly.
+    /// A message, a KiB of it, a log entry and an instance that an entry visits each count as one. The burst is for the
+    /// first import of 20,000 instances; the lasting rate takes about a third of the loop that applies the log. A peer
+    /// above it is read more slowly.
     /// </summary>
     public static TokenBucket NewPace(TimeProvider time) => new(perSecond: 10_000, burst: 50_000, time);
 
@@ -43,8 +46,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             : Task.CompletedTask;
 
     /// <returns>
-    /// Null if the state has it now. <see cref="RpcErrorKind.NoLeader"/> if it could not be written at this moment, and the stream must begin again;
-    /// any other error refuses the resource.
+    /// Null if the state has it now. <see cref="RpcErrorKind.NoLeader"/> if it could not be written at this moment, and
+    /// the stream must begin again; any other error refuses the resource.
     /// </returns>
     public async ValueTask<RpcError?> ImportAsync(PeerResponse response, CancellationToken cancellationToken) =>
         response.Resource switch
@@ -122,7 +125,10 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         return null;
     }
 
-    /// <summary>Without a token: the leader removes the imports of a deleted peering when its stream has ended, and no entry may follow.</summary>
+    /// <summary>
+    /// Without a token: the leader removes the imports of a deleted peering when its stream has ended, and no entry may
+    /// follow.
+    /// </summary>
     private async Task<RpcError?> ProposeAsync(WriteRequest entry) =>
         (
             entry is RegisterRequest registration

@@ -19,7 +19,9 @@ internal sealed record PeerStreamStatus
     /// <summary>Whether a stream has ever been open.</summary>
     public bool WasConnected { get; init; }
 
-    /// <summary>Whether the last stream has ended with an error. False for a dialer that has never reached the acceptor.</summary>
+    /// <summary>
+    /// Whether the last stream has ended with an error. False for a dialer that has never reached the acceptor.
+    /// </summary>
     public bool IsFailing { get; init; }
 
     /// <summary>Why there is no stream; empty while there is one, and before the first attempt.</summary>
@@ -31,10 +33,15 @@ internal sealed record PeerStreamStatus
     /// <summary>The first NACK that the peer has sent since its last ACK.</summary>
     public DateTimeOffset? RefusedByPeerSince { get; init; }
 
-    /// <summary>The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are still served.</summary>
+    /// <summary>
+    /// The peer's resources whose last version was refused on this stream, the oldest first. Their earlier versions are
+    /// still served.
+    /// </summary>
     public IReadOnlyList<RefusedResource> Refused { get; init; } = [];
 
-    /// <summary>The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.</summary>
+    /// <summary>
+    /// The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.
+    /// </summary>
     public (string Text, DateTimeOffset? Since) Trouble =>
         !IsConnected ? (Failure, FailingSince)
         : Refused is [var first, ..] ? (first.Reason, first.Since)

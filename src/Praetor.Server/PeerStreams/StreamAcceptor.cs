@@ -12,10 +12,14 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>Takes the streams of dialers while this server leads, at most one for each peering. The texts of refusals are Consul's.</summary>
+/// <summary>
+/// Takes the streams of dialers while this server leads, at most one for each peering. The texts of refusals are
+/// Consul's.
+/// </summary>
 internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
 {
-    // A dialer that has closed its stream may open the next before this side has noticed. It waits for up to three seconds.
+    // A dialer that has closed its stream may open the next before this side has noticed. It waits for up to three
+    // seconds.
     private const int PollsMax = 60;
 
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(50);
@@ -193,7 +197,9 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         }
     }
 
-    /// <summary>A stream whose secret was replaced, or whose dialer has missed a heartbeat, gives way to the new one.</summary>
+    /// <summary>
+    /// A stream whose secret was replaced, or whose dialer has missed a heartbeat, gives way to the new one.
+    /// </summary>
     private async ValueTask<bool> TryEnterAsync(Slot slot, StreamSession session, bool isNewSecret)
     {
         for (var polls = 0; Interlocked.CompareExchange(ref slot.Session, session, null) is { } present; polls++)

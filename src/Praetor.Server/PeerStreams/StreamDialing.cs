@@ -11,8 +11,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// The leader's task that keeps a stream open for each peering that this cluster dials. It tries all addresses in turn, since only the peer's
-/// leader takes the stream, and pauses after each such round.
+/// The leader's task that keeps a stream open for each peering that this cluster dials. It tries all addresses in turn,
+/// since only the peer's leader takes the stream, and pauses after each such round.
 /// </summary>
 internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitter jitter)
 {
@@ -70,7 +70,9 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
         }
     }
 
-    /// <summary>Under the lock: a snapshot may bring the peering back at any moment, and must then find it without a loop.</summary>
+    /// <summary>
+    /// Under the lock: a snapshot may bring the peering back at any moment, and must then find it without a loop.
+    /// </summary>
     private bool TryReleaseGone(string peering)
     {
         lock (_gate)
@@ -158,7 +160,9 @@ internal sealed class StreamDialing(StreamParts parts, IPeerDialer dialer, Jitte
         return false;
     }
 
-    /// <summary>Which failure of a round is shown: a refusal by the peer's leader says most, and that of a follower least.</summary>
+    /// <summary>
+    /// Which failure of a round is shown: a refusal by the peer's leader says most, and that of a follower least.
+    /// </summary>
     private static int RankOf(StreamOutcome failure) =>
         failure.Status.Code switch
         {

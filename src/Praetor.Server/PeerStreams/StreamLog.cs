@@ -2,7 +2,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>What the streams of peerings log. A text that a peer has chosen has passed <see cref="StreamOutcome.Printable"/>.</summary>
+/// <summary>
+/// What the streams of peerings log. A text that a peer has chosen has passed <see cref="StreamOutcome.Printable"/>.
+/// </summary>
 internal static partial class StreamLog
 {
     [LoggerMessage(EventId = 5960, Level = LogLevel.Information, Message = "peering stream connected: peer={Peer}")]

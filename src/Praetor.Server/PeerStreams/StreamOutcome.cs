@@ -26,7 +26,9 @@ internal sealed record StreamOutcome(CallStatus Status)
     /// <summary>Whether the peer has taken part in the stream.</summary>
     public bool WasConnected { get; init; }
 
-    /// <summary>Whether the peering is shown as failing. As in Consul, that of a dialer is not before it has reached a server.</summary>
+    /// <summary>
+    /// Whether the peering is shown as failing. As in Consul, that of a dialer is not before it has reached a server.
+    /// </summary>
     public bool IsFailing => IsError && (WasConnected || Status.Code != CallCode.Unavailable);
 
     /// <summary>For the log and for <c>peering read</c>.</summary>

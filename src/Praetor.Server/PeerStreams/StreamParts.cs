@@ -31,7 +31,9 @@ internal sealed record StreamParts
     public async ValueTask<RpcError?> WriteAsync(MessageType type, IMessage request) =>
         (await Proposals.ProposeMessageAsync(type, request, CancellationToken.None)).Error;
 
-    /// <summary>Changes the status of a peering's stream, unless the term has ended: a follower shows the stored state.</summary>
+    /// <summary>
+    /// Changes the status of a peering's stream, unless the term has ended: a follower shows the stored state.
+    /// </summary>
     /// <param name="peering">Whose status.</param>
     /// <param name="change">Gets the status and the time.</param>
     /// <param name="term">The leader's term in which the stream began.</param>

@@ -20,7 +20,8 @@ internal sealed partial class StreamSession
 
     private readonly HashSet<string> _subscribed = new(StringComparer.Ordinal);
 
-    // Refused roots are tried again with each heartbeat: the peering that owns their trust domain may just be late with a rotation.
+    // Refused roots are tried again with each heartbeat: the peering that owns their trust domain may just be late with
+    // a rotation.
     private PeerResponse? _refusedRoots;
 
     private RateLimitedLog Refusals => field ??= new(_parts.Time, TimeSpan.FromMinutes(1), burst: 10);

@@ -11,9 +11,10 @@ using Praetor.State.Watches;
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>
-/// One stream of a peering, the same in both roles. Three loops run until one of them ends the session: the writer sends answers,
-/// heartbeats and what <see cref="ExportFeed"/> has due; the reader imports (StreamSession.Reading.cs); the third watches the peering's record.
-/// The reader never waits for the writer: two peers that both did would stop each other when their buffers are full.
+/// One stream of a peering, the same in both roles. Three loops run until one of them ends the session: the writer
+/// sends answers, heartbeats and what <see cref="ExportFeed"/> has due; the reader imports (StreamSession.Reading.cs);
+/// the third watches the peering's record. The reader never waits for the writer: two peers that both did would stop
+/// each other when their buffers are full.
 /// </summary>
 internal sealed partial class StreamSession
 {
@@ -41,8 +42,8 @@ internal sealed partial class StreamSession
     private StreamOutcome? _outcome;
     private long _lastHeartbeat;
 
-    // Why a message could not be sent. It ends the session only at the next heartbeat: the reader usually learns a better reason before, and what
-    // the peer has sent last may be Terminated.
+    // Why a message could not be sent. It ends the session only at the next heartbeat: the reader usually learns a
+    // better reason before, and what the peer has sent last may be Terminated.
     private CallStatus? _unsendable;
 
     /// <param name="peering">As it is stored.</param>
@@ -91,7 +92,8 @@ internal sealed partial class StreamSession
 
         grace.Restart(Grace);
         await writer;
-        // A dialer that cancels its call may lose its last message, so it waits until the acceptor has closed the stream.
+        // A dialer that cancels its call may lose its last message, so it waits until the acceptor has closed the
+        // stream.
         if (outcome == StreamOutcome.Deleted && _stream is IDialedCall dialed)
         {
             await dialed.CompleteAsync();
@@ -226,7 +228,8 @@ internal sealed partial class StreamSession
 
     private void Beat()
     {
-        // An import that waits for the disk keeps an ended session from returning. It still counts as connected: no removal may begin.
+        // An import that waits for the disk keeps an ended session from returning. It still counts as connected: no
+        // removal may begin.
         if (IsOver && Silence >= HeartbeatTimeout)
         {
             const string Reason = "an import is blocked on a write to the Raft log. Check the disks of the servers";

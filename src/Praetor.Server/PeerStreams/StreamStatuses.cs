@@ -3,7 +3,10 @@ using Praetor.Model.Protos;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>What this server knows of the streams of peerings, by their IDs. Only a leader has streams; nothing here is stored. From any thread.</summary>
+/// <summary>
+/// What this server knows of the streams of peerings, by their IDs. Only a leader has streams; nothing here is stored.
+/// From any thread.
+/// </summary>
 internal sealed class StreamStatuses
 {
     // Guards _byPeering, which has at most one entry for each peering of the state.

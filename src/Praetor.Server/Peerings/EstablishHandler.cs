@@ -13,7 +13,8 @@ namespace Praetor.Server.Peerings;
 /// <summary>The dialer's side of establishing a peering.</summary>
 /// <remarks>
 /// 1. The token is checked.
-/// 2. The record is written with the token's values: mesh gateways learn from it where to pass the call. It stays if the rest fails.
+/// 2. The record is written with the token's values: mesh gateways learn from it where to pass the call. It stays if
+///    the rest fails.
 /// 3. The acceptor exchanges the token's secret for that of the stream (<see cref="SecretExchange"/>).
 /// 4. The record is written again with that secret, and the leader opens the stream.
 /// </remarks>
@@ -40,7 +41,8 @@ internal sealed class EstablishHandler(
             return fault;
         }
 
-        // 2. A peering that works knows the peer better than a token, which may be old or used, and is not touched until the exchange is done.
+        // 2. A peering that works knows the peer better than a token, which may be old or used, and is not touched
+        //    until the exchange is done.
         var peering = RecordOf(request, token, present?.Id ?? seams.Ids.NewUuid());
         var gateways = PeerAddresses.OfLocalGateways(store.View(), null);
         var working = present is { IsActive: true } && streams.IsConnected(present.Id) ? present : null;

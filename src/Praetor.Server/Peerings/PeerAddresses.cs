@@ -9,7 +9,10 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>The addresses at which the servers of peers reach each other. Health does not count: a dialer tries them in turn. Pure.</summary>
+/// <summary>
+/// The addresses at which the servers of peers reach each other. Health does not count: a dialer tries them in turn.
+/// Pure.
+/// </summary>
 internal static class PeerAddresses
 {
     /// <summary>Whether the entry <c>mesh</c> has the streams of this cluster pass its mesh gateways.</summary>
@@ -21,11 +24,15 @@ internal static class PeerAddresses
     public static IReadOnlyList<string> ToDial(StateView view, WatchSet? watch, Peering peering) =>
         [.. OfLocalGateways(view, watch), .. OfPeer(peering)];
 
-    /// <summary>The mesh gateways as the servers of this cluster reach them; none unless <see cref="AreThroughGateways"/>.</summary>
+    /// <summary>
+    /// The mesh gateways as the servers of this cluster reach them; none unless <see cref="AreThroughGateways"/>.
+    /// </summary>
     public static IReadOnlyList<string> OfLocalGateways(StateView view, WatchSet? watch) =>
         AreThroughGateways(view, watch) ? Gateways(view, watch, isWan: false) : [];
 
-    /// <summary>The addresses that the operator of the peer has chosen, or else those that its servers have named.</summary>
+    /// <summary>
+    /// The addresses that the operator of the peer has chosen, or else those that its servers have named.
+    /// </summary>
     public static IReadOnlyList<string> OfPeer(Peering peering) =>
         peering.ManualServerAddresses.Count > 0 ? peering.ManualServerAddresses : peering.PeerServerAddresses;
 
@@ -33,7 +40,10 @@ internal static class PeerAddresses
     public static IReadOnlyList<string> OfGateways(StateView view, WatchSet? watch) =>
         Gateways(view, watch, isWan: true);
 
-    /// <summary>The gRPC port of each server in the catalog as peers reach it, by the name of its node. A server without one is left out.</summary>
+    /// <summary>
+    /// The gRPC port of each server in the catalog as peers reach it, by the name of its node. A server without one is
+    /// left out.
+    /// </summary>
     public static IReadOnlyList<(string Node, string Address)> OfServers(StateView view, WatchSet? watch) =>
         [
             .. from it in view.CheckServiceNodes(watch, "consul").Value

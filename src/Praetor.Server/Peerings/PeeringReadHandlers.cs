@@ -102,7 +102,10 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             cancellationToken
         );
 
-    /// <summary>A sidecar trusts the peers to which its service is exported, or a service whose chain leads to it. A mesh gateway trusts all.</summary>
+    /// <summary>
+    /// A sidecar trusts the peers to which its service is exported, or a service whose chain leads to it. A mesh
+    /// gateway trusts all.
+    /// </summary>
     private IndexedTrustBundles BundlesOf(StateView view, WatchSet? watch, TrustBundleQuery request)
     {
         var (peeringsIndex, peerings) = view.Peerings(watch);

@@ -16,8 +16,9 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Peerings;
 
 /// <summary>
-/// The leader's task that removes what an inactive peering leaves: the imported nodes, then the trust bundle, and then the record if it was
-/// deleted here. Each round proposes one log entry. It keeps nothing between rounds, so the next leader continues wherever this one stops.
+/// The leader's task that removes what an inactive peering leaves: the imported nodes, then the trust bundle, and then
+/// the record if it was deleted here. Each round proposes one log entry. It keeps nothing between rounds, so the next
+/// leader continues wherever this one stops.
 /// </summary>
 internal sealed partial class PeeringRemoval(
     StateStore store,

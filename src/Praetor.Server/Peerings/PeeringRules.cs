@@ -25,7 +25,9 @@ internal static class PeeringRules
     public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>
         settings.IsPeeringEnabled ? caller.Permissions.Require(AclResource.Peering, access) : Disabled;
 
-    /// <summary>The same for a write, which is decided on the state: a new leader holds it until it has applied its log.</summary>
+    /// <summary>
+    /// The same for a write, which is decided on the state: a new leader holds it until it has applied its log.
+    /// </summary>
     public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals) =>
         FaultOfCall(settings, caller, AclAccess.Write) ?? (proposals.HasNewestState ? null : RpcError.NoLeader);
 

@@ -11,7 +11,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>The acceptor's side of establishing a peering: it makes a token, and exchanges the token's secret for that of the stream, once.</summary>
+/// <summary>
+/// The acceptor's side of establishing a peering: it makes a token, and exchanges the token's secret for that of the
+/// stream, once.
+/// </summary>
 internal sealed partial class PeeringTokenHandlers(
     StateStore store,
     Proposals proposals,
@@ -108,7 +111,10 @@ internal sealed partial class PeeringTokenHandlers(
             Remote = new() { Datacenter = settings.Datacenter, Locality = settings.Locality },
         };
 
-    /// <summary>The state compares the secret again when it applies the entry, so of two callers with the same token only one succeeds.</summary>
+    /// <summary>
+    /// The state compares the secret again when it applies the entry, so of two callers with the same token only one
+    /// succeeds.
+    /// </summary>
     private async ValueTask<RpcResult<ExchangedSecret>> ExchangeAsync(
         ExchangeSecretCall request,
         Caller caller,

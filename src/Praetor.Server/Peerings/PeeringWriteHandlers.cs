@@ -10,7 +10,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>Replaces the record of a peering, and marks one for deletion, which <see cref="PeeringRemoval"/> then carries out.</summary>
+/// <summary>
+/// Replaces the record of a peering, and marks one for deletion, which <see cref="PeeringRemoval"/> then carries out.
+/// </summary>
 internal sealed class PeeringWriteHandlers(
     StateStore store,
     Proposals proposals,

@@ -6,7 +6,9 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.Server.Peerings;
 
-/// <summary>Presents the secret of one token at the addresses of the acceptor in turn, until one of them accepts or refuses it.</summary>
+/// <summary>
+/// Presents the secret of one token at the addresses of the acceptor in turn, until one of them accepts or refuses it.
+/// </summary>
 /// <param name="dialer">Null in a server that dials no peers.</param>
 /// <param name="peering">The dialer's record.</param>
 /// <param name="secret">From the token.</param>
@@ -18,8 +20,9 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(150);
     private static readonly TimeSpan RepeatFor = TimeSpan.FromSeconds(3);
 
-    // An attempt that is cancelled may have used up the token, so it gets longer than a slow acceptor needs. An address that drops all
-    // packets takes that long, and must not keep the next ones from being tried. In all, a call ends within an agent's 60 s.
+    // An attempt that is cancelled may have used up the token, so it gets longer than a slow acceptor needs. An address
+    // that drops all packets takes that long, and must not keep the next ones from being tried. In all, a call ends
+    // within an agent's 60 s.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromSeconds(8);
     private static readonly TimeSpan FirstAttemptsFor = TimeSpan.FromSeconds(18);
 

@@ -121,7 +121,10 @@ internal sealed class PreparedQueryHandlers(
             : request with { Query = query };
     }
 
-    /// <summary>A query without a name needs only a session. It must not reach the log if it will fail there, nor fill the state.</summary>
+    /// <summary>
+    /// A query without a name needs only a session. It must not reach the log if it will fail there, nor fill the
+    /// state.
+    /// </summary>
     private RpcError? DenialOfQuery(PreparedQuery query, Authorizer permissions)
     {
         if (permissions.AllowsAny(AclResource.Query, AclAccess.Write))

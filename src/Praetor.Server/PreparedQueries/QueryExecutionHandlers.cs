@@ -30,7 +30,8 @@ internal sealed class QueryExecutionHandlers(
         CancellationToken cancellationToken
     )
     {
-        // Set by the read, which also confirms that this server may answer. The query's own token may need a call, so it runs after it.
+        // Set by the read, which also confirms that this server may answer. The query's own token may need a call, so
+        // it runs after it.
         StateView state = null!;
         RpcResult<PreparedQuery> named = default;
         var read = await ReadAsync(
@@ -120,7 +121,9 @@ internal sealed class QueryExecutionHandlers(
         return result.Error ?? refusal ?? result;
     }
 
-    /// <summary>Reads the state once. A client that waits for a change must watch the service itself, as in Consul.</summary>
+    /// <summary>
+    /// Reads the state once. A client that waits for a change must watch the service itself, as in Consul.
+    /// </summary>
     private ValueTask<RpcResult<TReply>> ReadAsync<TRequest, TReply>(
         TRequest request,
         Caller caller,

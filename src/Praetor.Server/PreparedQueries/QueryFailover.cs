@@ -7,7 +7,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.PreparedQueries;
 
-/// <summary>Asks other datacenters and peers, one after the other, for what a prepared query did not find here.</summary>
+/// <summary>
+/// Asks other datacenters and peers, one after the other, for what a prepared query did not find here.
+/// </summary>
 /// <param name="directory">Knows the datacenters.</param>
 /// <param name="forwarding">Calls their servers.</param>
 /// <param name="servers">The servers of all datacenters with their coordinates.</param>
@@ -27,14 +29,16 @@ internal sealed partial class QueryFailover(
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromSeconds(20), burst: 20);
 
     /// <summary>
-    /// The first answer with instances, or else the last answer, with the number of targets that were asked. A target that fails counts, and
-    /// the next one is asked.
+    /// The first answer with instances, or else the last answer, with the number of targets that were asked. A target
+    /// that fails counts, and the next one is asked.
     /// </summary>
     /// <param name="own">What was found here: nothing.</param>
     /// <param name="query">The query.</param>
     /// <param name="request">What the client asked for.</param>
     /// <param name="token">The token for the other datacenters.</param>
-    /// <param name="executeForPeer">Executes a query for what was imported from a peer, which is in the state of this datacenter.</param>
+    /// <param name="executeForPeer">
+    /// Executes a query for what was imported from a peer, which is in the state of this datacenter.
+    /// </param>
     /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public async ValueTask<PreparedQueryExecuteResponse> RunAsync(
         PreparedQueryExecuteResponse own,
@@ -111,7 +115,9 @@ internal sealed partial class QueryFailover(
             cancellationToken
         );
 
-    /// <summary>The targets in their order, each datacenter and peer once, without this one and those that are not known.</summary>
+    /// <summary>
+    /// The targets in their order, each datacenter and peer once, without this one and those that are not known.
+    /// </summary>
     private IEnumerable<QueryFailoverTarget> TargetsOf(QueryFailoverOptions options)
     {
         if (options is { Targets: not { Count: > 0 }, NearestN: 0, Datacenters: not { Count: > 0 } })

@@ -20,7 +20,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     /// <summary>As far down the list Consul looks for the node itself, which is nearer than any neighbour.</summary>
     private const int OwnPlaceMax = 10;
 
-    // Thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not count.
+    // Thousands of usual expressions. One of 100 characters can take a megabyte, which the quota of the state does not
+    // count.
     private const int TemplateBytesMax = 10_000_000;
 
     // The state gives out the same object until the query is changed.
@@ -72,7 +73,9 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
             ? ExecuteInGroup(view, query, connect, permissions)
             : ExecuteInCluster(view, query, connect, permissions);
 
-    /// <summary>The answer of the first member that has instances, or else of the last. A group that does not exist has none.</summary>
+    /// <summary>
+    /// The answer of the first member that has instances, or else of the last. A group that does not exist has none.
+    /// </summary>
     private PreparedQueryExecuteResponse ExecuteInGroup(
         StateView view,
         PreparedQuery query,
@@ -140,8 +143,8 @@ internal sealed class QueryLookup(ServerSettings settings, Random random)
     }
 
     /// <summary>
-    /// The answer in order of the distance from the node that the request names, or else the query. The node's own instance is the first
-    /// of all, even if another node is estimated to be nearer.
+    /// The answer in order of the distance from the node that the request names, or else the query. The node's own
+    /// instance is the first of all, even if another node is estimated to be nearer.
     /// </summary>
     public PreparedQueryExecuteResponse NearestFirst(
         StateView view,

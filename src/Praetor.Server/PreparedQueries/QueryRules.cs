@@ -7,7 +7,10 @@ using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Server.PreparedQueries;
 
-/// <summary>Checks a prepared query before it goes into the log. The error texts are Consul's, but for sameness groups and the limit of targets.</summary>
+/// <summary>
+/// Checks a prepared query before it goes into the log. The error texts are Consul's, but for sameness groups and the
+/// limit of targets.
+/// </summary>
 internal static class QueryRules
 {
     /// <summary>What stands in place of a token's secret for those who may not see it.</summary>

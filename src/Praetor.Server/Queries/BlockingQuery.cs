@@ -11,21 +11,24 @@ namespace Praetor.Server.Queries;
 
 /// <summary>Reads the state and fills in the reply. Runs again each time something that it read has changed.</summary>
 /// <param name="view">One version of the state.</param>
-/// <param name="watch">Notes what the query reads, so that a change of it wakes the query; null if the query does not wait.</param>
+/// <param name="watch">
+/// Notes what the query reads, so that a change of it wakes the query; null if the query does not wait.
+/// </param>
 /// <param name="permissions">What the caller may read at this moment.</param>
 internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer permissions);
 
 /// <summary>
-/// Answers reads: at once, or when the index has passed the one that the client has. A waiting query watches only the keys and
-/// prefixes that it read, and ends when its client disconnects.
+/// Answers reads: at once, or when the index has passed the one that the client has. A waiting query watches only the
+/// keys and prefixes that it read, and ends when its client disconnects.
 /// </summary>
 /// <remarks>
 /// 1. Consistency: the mode decides whether this server may answer, and what it must confirm first.
 /// 2. The query runs on one version of the state and notes what it reads.
-/// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the wait time
-///    is over, this server stops or the client disconnects. After a change, continue with 1.
-/// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state may be far lower,
-///    and the client would wait for a change that it has missed. One that arrives afterwards, with an index from before, waits only briefly.
+/// 3. If the index has not passed the client's: wait until one of the watched keys changes, the store is replaced, the
+///    wait time is over, this server stops or the client disconnects. After a change, continue with 1.
+/// 4. A query that waited while a snapshot was restored is answered whatever its index is: that of the restored state
+///    may be far lower, and the client would wait for a change that it has missed. One that arrives afterwards, with an
+///    index from before, waits only briefly.
 /// </remarks>
 internal sealed partial class BlockingQuery(
     StateStore store,
@@ -100,7 +103,8 @@ internal sealed partial class BlockingQuery(
                 if (!await watch.WaitAsync(ended.Token))
                 {
                     cancellationToken.ThrowIfCancellationRequested();
-                    // Read again, and not kept while waiting: ten thousand waiting queries would hold ten thousand replies.
+                    // Read again, and not kept while waiting: ten thousand waiting queries would hold ten thousand
+                    // replies.
                     var last = await ServeAsync(options, caller, query, null, cancellationToken);
                     return End(stopping.IsCancellationRequested ? QueryEnd.ServerStopping : QueryEnd.TimedOut, last);
                 }
@@ -137,8 +141,8 @@ internal sealed partial class BlockingQuery(
     }
 
     /// <summary>
-    /// Whether an index that is above the result's comes from a state that was replaced. A follower cannot take the client's word for that,
-    /// because it may only lag behind the server that gave the index.
+    /// Whether an index that is above the result's comes from a state that was replaced. A follower cannot take the
+    /// client's word for that, because it may only lag behind the server that gave the index.
     /// </summary>
     private bool IsFromEarlierState(QueryOptions options) =>
         options.MinQueryIndex < store.ReplacedAt || (options.ReturnIfIndexIsLower && raft.ServesNewest);

@@ -8,8 +8,8 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Queries;
 
 /// <summary>
-/// A <see cref="StateQuery{TReply}"/> that applies the caller's filter. It removes what the caller may not read first: a filter that
-/// ran on other records would tell what is in them.
+/// A <see cref="StateQuery{TReply}"/> that applies the caller's filter. It removes what the caller may not read first:
+/// a filter that ran on other records would tell what is in them.
 /// </summary>
 internal delegate TReply FilteredStateQuery<TRecord, TReply>(
     StateView view,

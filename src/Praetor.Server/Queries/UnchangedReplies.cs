@@ -4,14 +4,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Queries;
 
-/// <summary>Keeps a blocking query waiting while only the index of its reply changes. It is meant for queries that watch much more than they return.</summary>
+/// <summary>
+/// Keeps a blocking query waiting while only the index of its reply changes. It is meant for queries that watch much
+/// more than they return.
+/// </summary>
 internal static class UnchangedReplies
 {
     /// <summary>Wraps the query of one request.</summary>
     public static StateQuery<TReply> Skip<TReply>(QueryOptions options, StateQuery<TReply> query)
         where TReply : QueryMeta, IWireRecord<TReply>
     {
-        // The hash of the reply that the client has. Keeping the reply itself would cost too much memory when thousands of queries wait.
+        // The hash of the reply that the client has. Keeping the reply itself would cost too much memory when thousands
+        // of queries wait.
         byte[] known = [];
         return (view, watch, permissions) =>
         {

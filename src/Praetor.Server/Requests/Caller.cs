@@ -3,15 +3,17 @@ using Praetor.Acl.Authorizer;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Who sent a request, and what that token allows. <see cref="RequestPath"/> makes it before a method runs, so that no method
-/// can forget to ask.
+/// Who sent a request, and what that token allows. <see cref="RequestPath"/> makes it before a method runs, so that no
+/// method can forget to ask.
 /// </summary>
 /// <param name="Method">The method that was called, for logs.</param>
 /// <param name="Token">The secret of the token; empty for the anonymous token.</param>
 /// <param name="Permissions">
-/// What the token allowed when the request arrived. A query that waits runs again when that changes, see <see cref="CallerPermissions"/>.
+/// What the token allowed when the request arrived. A query that waits runs again when that changes, see
+/// <see cref="CallerPermissions"/>.
 /// </param>
 /// <param name="IsStateConfirmed">
-/// Whether this follower has applied everything that was committed when the request arrived, see <see cref="FollowerReads"/>.
+/// Whether this follower has applied everything that was committed when the request arrived, see
+/// <see cref="FollowerReads"/>.
 /// </param>
 internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed);

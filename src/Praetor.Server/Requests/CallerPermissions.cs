@@ -8,8 +8,9 @@ namespace Praetor.Server.Requests;
 
 /// <summary>Runs a method with the rights of the request's token: step 3 of <see cref="RequestPath"/>.</summary>
 /// <remarks>
-/// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if that happened just before
-/// it. The whole method then runs again without waiting, so no method has to repeat its own checks.
+/// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if
+/// that happened just before it. The whole method then runs again without waiting, so no method has to repeat its own
+/// checks.
 /// </remarks>
 internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, bool namesAuthors)
 {
@@ -28,7 +29,9 @@ internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, 
             : method.Run(request, caller, cancellationToken);
     }
 
-    /// <summary>The request as another datacenter receives it: a local token stays here, and the request is anonymous there.</summary>
+    /// <summary>
+    /// The request as another datacenter receives it: a local token stays here, and the request is anonymous there.
+    /// </summary>
     public TRequest WithoutLocalToken<TRequest>(TRequest request)
     {
         if (

@@ -12,13 +12,19 @@ using Praetor.Server.Queries;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Lets a follower answer consistent reads from its own state (thesis, 6.4), so that the leader neither runs them nor sends their replies.
-/// Where that is not possible, the caller forwards the read to the leader, as Consul's followers always do. From any thread.
+/// Lets a follower answer consistent reads from its own state (thesis, 6.4), so that the leader neither runs them nor
+/// sends their replies. Where that is not possible, the caller forwards the read to the leader, as Consul's followers
+/// always do. From any thread.
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>The loop takes all reads that wait. A read that arrives later waits for the next round: the index of this one may be too old for it.</item>
-/// <item>The leader confirms with a majority that it still leads, and returns its commit index (<c>Praetor.ReadIndex</c>).</item>
+/// <item>
+/// The loop takes all reads that wait. A read that arrives later waits for the next round: the index of this one may be
+/// too old for it.
+/// </item>
+/// <item>
+/// The leader confirms with a majority that it still leads, and returns its commit index (<c>Praetor.ReadIndex</c>).
+/// </item>
 /// <item>This server waits until it has applied that index.</item>
 /// </list>
 /// </remarks>
@@ -38,7 +44,8 @@ internal sealed partial class FollowerReads(
     // More than a round trip between continents. A follower that needs longer is behind, and the leader answers sooner.
     private static readonly TimeSpan RoundMax = TimeSpan.FromMilliseconds(500);
 
-    // How long reads are forwarded after a round has failed: a follower that stays behind delays reads for a tenth of the time.
+    // How long reads are forwarded after a round has failed: a follower that stays behind delays reads for a tenth of
+    // the time.
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
 
     // Not RpcError.NoLeader, for which the server would hold the call and the follower's reads with it.
@@ -63,7 +70,10 @@ internal sealed partial class FollowerReads(
             resolvesToken: false
         );
 
-    /// <summary>Waits until this server has applied everything that was committed before the call. False if the leader must answer the read.</summary>
+    /// <summary>
+    /// Waits until this server has applied everything that was committed before the call. False if the leader must
+    /// answer the read.
+    /// </summary>
     public ValueTask<bool> TryConfirmAsync(CancellationToken cancellationToken)
     {
         if (!HasPermissionsInState || LeaderToQuery(raft.View) is null)
@@ -97,12 +107,14 @@ internal sealed partial class FollowerReads(
     }
 
     /// <summary>
-    /// In a secondary datacenter, rights may come from each server's own cache of the primary's answers. When the primary is down, a follower
-    /// that has not cached a token would filter out everything that the leader shows.
+    /// In a secondary datacenter, rights may come from each server's own cache of the primary's answers. When the
+    /// primary is down, a follower that has not cached a token would filter out everything that the leader shows.
     /// </summary>
     private bool HasPermissionsInState => !settings.Acl.Enabled || settings.IsPrimary;
 
-    /// <summary>Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.</summary>
+    /// <summary>
+    /// Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.
+    /// </summary>
     private ServerAddress? LeaderToQuery(RaftView view) =>
         time.GetTimestamp() >= Volatile.Read(ref _pausedUntil)
         && view is { IsLeader: false, Leader: { } leader }

@@ -4,7 +4,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>Where requests enter this server: refuses those above the limits, and measures the others if the configuration asks for it.</summary>
+/// <summary>
+/// Where requests enter this server: refuses those above the limits, and measures the others if the configuration asks
+/// for it.
+/// </summary>
 /// <param name="inner">Answers them.</param>
 /// <param name="limiter">The limits, which all ways into the server share.</param>
 /// <param name="raft">Says whether this server leads.</param>

@@ -12,7 +12,9 @@ using Praetor.Model.Transactions;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>Measures how long methods take for which Consul has a metric. The others are not measured and cost nothing.</summary>
+/// <summary>
+/// Measures how long methods take for which Consul has a metric. The others are not measured and cost nothing.
+/// </summary>
 internal sealed class MethodMetrics(Meter meter, TimeProvider time)
 {
     private static readonly SortedList<string, (string Metric, string Description)> Measured = new(

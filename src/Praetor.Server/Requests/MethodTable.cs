@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>The code that answers one method. It gets the caller's rights and must apply them before any effect.</summary>
+/// <summary>
+/// The code that answers one method. It gets the caller's rights and must apply them before any effect.
+/// </summary>
 internal delegate ValueTask<RpcResult<TReply>> ServerMethod<TRequest, TReply>(
     TRequest request,
     Caller caller,
@@ -14,7 +16,9 @@ internal delegate ValueTask<RpcResult<TReply>> ServerMethod<TRequest, TReply>(
 /// <param name="Method">The method.</param>
 /// <param name="ServedBy">Which server may run it.</param>
 /// <param name="Run">The code.</param>
-/// <param name="ResolvesToken">False for a method that needs no rights, or checks the token itself: its caller has none.</param>
+/// <param name="ResolvesToken">
+/// False for a method that needs no rights, or checks the token itself: its caller has none.
+/// </param>
 /// <param name="Redirect">Names another datacenter in a request that this one must not answer.</param>
 internal sealed record MethodEntry<TRequest, TReply>(
     RpcMethod<TRequest, TReply> Method,

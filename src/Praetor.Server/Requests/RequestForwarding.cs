@@ -8,7 +8,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>Sends requests that this server may not answer to one that may: the leader, or a server of another datacenter.</summary>
+/// <summary>
+/// Sends requests that this server may not answer to one that may: the leader, or a server of another datacenter.
+/// </summary>
 /// <param name="directory">The servers that gossip knows.</param>
 /// <param name="remote">Calls them.</param>
 /// <param name="raft">Knows the leader.</param>
@@ -26,8 +28,9 @@ internal sealed class RequestForwarding(
     CancellationToken leaving
 )
 {
-    // Several round trips between continents. A connection that takes longer is still made, and serves the next request. Without the limit
-    // each request to a datacenter that drops all packets, and each failover of a prepared query, would wait ten seconds for each server.
+    // Several round trips between continents. A connection that takes longer is still made, and serves the next
+    // request. Without the limit each request to a datacenter that drops all packets, and each failover of a prepared
+    // query, would wait ten seconds for each server.
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(1);
 
     private static readonly RpcError NoPath = new(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath);
@@ -73,7 +76,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// Has a server of another datacenter answer; the next one if one cannot be reached. Servers that gossip takes for failed are called last:
+    /// Has a server of another datacenter answer; the next one if one cannot be reached. Servers that gossip takes for
+    /// failed are called last:
     /// the fault may be in the WAN pool alone.
     /// </summary>
     public async ValueTask<RpcResult<TReply>> ToDatacenterAsync<TRequest, TReply>(
@@ -158,8 +162,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// The servers of another datacenter that are alive. Nothing would end the wait for one that is known as failed and hangs, and it might do a
-    /// restore days later.
+    /// The servers of another datacenter that are alive. Nothing would end the wait for one that is known as failed and
+    /// hangs, and it might do a restore days later.
     /// </summary>
     public RpcResult<IReadOnlyList<SnapshotServer>> ServersForSnapshot(string name)
     {
@@ -175,12 +179,15 @@ internal sealed class RequestForwarding(
             : NoPath;
     }
 
-    /// <summary>For a follower that knows no leader: without a quorum no successor is elected, and only gossip says that the former leader is gone.</summary>
+    /// <summary>
+    /// For a follower that knows no leader: without a quorum no successor is elected, and only gossip says that the
+    /// former leader is gone.
+    /// </summary>
     private bool HasFailed(RaftServer server) => directory.Find(server) is not { IsAlive: true };
 
     /// <summary>
-    /// The address of a server of the group. Gossip learns first that a server came back at another one; it keeps the old one of a server that
-    /// it takes for failed.
+    /// The address of a server of the group. Gossip learns first that a server came back at another one; it keeps the
+    /// old one of a server that it takes for failed.
     /// </summary>
     private ServerAddress AddressOf(RaftServer server) =>
         directory.Find(server) switch
@@ -190,11 +197,15 @@ internal sealed class RequestForwarding(
             null => new ServerAddress("", settings.Datacenter, server.Address, UsesTls: false),
         };
 
-    /// <summary>The server of another datacenter to subscribe at, and what says when it is lost; null if none is known.</summary>
+    /// <summary>
+    /// The server of another datacenter to subscribe at, and what says when it is lost; null if none is known.
+    /// </summary>
     public (ServerAddress Server, Func<string?> FaultOfServer)? ServerForSubscription(string name) =>
         InTurn(name) is [var first, ..] ? (first.Server.Address, WatchOf(name, first)) : null;
 
-    /// <summary>Those that are alive first. Each request begins with the next of them, so that they share the requests.</summary>
+    /// <summary>
+    /// Those that are alive first. Each request begins with the next of them, so that they share the requests.
+    /// </summary>
     private List<KnownServer> InTurn(string name)
     {
         var turn = (uint)Interlocked.Increment(ref _turn);
@@ -210,8 +221,8 @@ internal sealed class RequestForwarding(
     }
 
     /// <summary>
-    /// Calls another server. When this one is about to stop, a blocking query is sent again without its index: its client gets the current
-    /// result, as from the queries that this server answers itself.
+    /// Calls another server. When this one is about to stop, a blocking query is sent again without its index: its
+    /// client gets the current result, as from the queries that this server answers itself.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         ServerAddress server,

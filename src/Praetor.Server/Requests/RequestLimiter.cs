@@ -7,7 +7,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Counts the requests that arrive at this server, from wherever they come, and refuses those above the configured rates before anything is done.
+/// Counts the requests that arrive at this server, from wherever they come, and refuses those above the configured
+/// rates before anything is done.
 /// </summary>
 internal sealed partial class RequestLimiter(
     RaftNode raft,

@@ -2,7 +2,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>Measures requests: each call, and how many this server refuses or has other servers answer. From any thread.</summary>
+/// <summary>
+/// Measures requests: each call, and how many this server refuses or has other servers answer. From any thread.
+/// </summary>
 internal sealed class RequestMetrics(Meter meter, TimeProvider time)
 {
     private readonly Histogram<double> _calls = meter.CreateHistogram<double>(
@@ -29,7 +31,10 @@ internal sealed class RequestMetrics(Meter meter, TimeProvider time)
         "Requests above a limit that have no log line of their own"
     );
 
-    /// <summary>Whether calls are measured: they cost a series for each method, and more time than all other metrics of a request.</summary>
+    /// <summary>
+    /// Whether calls are measured: they cost a series for each method, and more time than all other metrics of a
+    /// request.
+    /// </summary>
     public bool MeasuresCalls => _calls.Enabled;
 
     /// <summary>The time, for <see cref="RecordResponse"/>.</summary>

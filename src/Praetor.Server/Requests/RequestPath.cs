@@ -10,14 +10,15 @@ namespace Praetor.Server.Requests;
 /// <remarks>
 /// <list type="number">
 /// <item>The datacenter: a server of the requested one answers.</item>
-/// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader. So are all reads until this server has
-/// caught up after its start. A follower answers a consistent read itself once it has applied the leader's read index.</item>
+/// <item>The server: writes, and reads that do not allow stale answers, are answered by the leader. So are all reads
+/// until this server has caught up after its start. A follower answers a consistent read itself once it has applied the
+/// leader's read index.</item>
 /// <item>The caller: the token is resolved to its rights; an unknown token ends the request.</item>
 /// <item>The method runs with the caller's rights.</item>
 /// </list>
-/// While there is no leader, steps 2 to 4 are repeated for up to <see cref="ServerSettings.RpcHoldTimeout"/>: an election or a
-/// restart delays a client and does not fail its request. A request that found no leader had no effect, so nothing is done twice. A server
-/// that is about to stop does not wait for a leader.
+/// While there is no leader, steps 2 to 4 are repeated for up to <see cref="ServerSettings.RpcHoldTimeout"/>: an
+/// election or a restart delays a client and does not fail its request. A request that found no leader had no effect,
+/// so nothing is done twice. A server that is about to stop does not wait for a leader.
 /// </remarks>
 internal sealed class RequestPath(
     MethodTable methods,
@@ -90,8 +91,8 @@ internal sealed class RequestPath(
                     : forwarding.ToLeaderAsync(method.Method, request, cancellationToken);
             }
 
-            // A new leader that has not applied its whole log may still have a token that was deleted, and a stale read would get
-            // its snapshot.
+            // A new leader that has not applied its whole log may still have a token that was deleted, and a stale read
+            // would get its snapshot.
             if (settings.Acl.Enabled || request is QueryOptions { AllowStale: true })
             {
                 return ValueTask.FromResult<RpcResult<TReply>>(RpcError.NoLeader);
@@ -103,7 +104,8 @@ internal sealed class RequestPath(
     }
 
     /// <summary>
-    /// The state is confirmed before the token is resolved, so that a revoked token reads nothing. A request that fails here is forwarded too:
+    /// The state is confirmed before the token is resolved, so that a revoked token reads nothing. A request that fails
+    /// here is forwarded too:
     /// clients then get the error as from a follower of Consul, with the prefix of a forwarded call.
     /// </summary>
     private async ValueTask<RpcResult<TReply>> ReadAsFollowerAsync<TRequest, TReply>(

@@ -7,13 +7,14 @@ internal enum ServedBy
     Leader,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the answer is not read from the state, so that a server gives a stale one before it has applied its log.
+    /// As <see cref="Leader"/>; and the answer is not read from the state, so that a server gives a stale one before it
+    /// has applied its log.
     /// </summary>
     LeaderWithoutState,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the answer depends on nothing but the state, so that a follower answers a consistent read once it has applied the
-    /// leader's read index (<see cref="FollowerReads"/>).
+    /// As <see cref="Leader"/>; and the answer depends on nothing but the state, so that a follower answers a
+    /// consistent read once it has applied the leader's read index (<see cref="FollowerReads"/>).
     /// </summary>
     UpToDateServer,
 

@@ -12,17 +12,24 @@ namespace Praetor.Server.Requests;
 /// <param name="lan">The pool of this datacenter.</param>
 /// <param name="wan">The pool of the servers of all datacenters; null where it is disabled.</param>
 /// <param name="datacenter">This datacenter.</param>
-/// <param name="usesGateways">Whether other datacenters are reached by the names of their servers, so that their addresses may overlap.</param>
+/// <param name="usesGateways">
+/// Whether other datacenters are reached by the names of their servers, so that their addresses may overlap.
+/// </param>
 internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string datacenter, bool usesGateways = false)
     : IRaftPeers
 {
     // Read from the members once for each list that the pool publishes: Raft asks with every message.
     private volatile OwnServers _own = new(default, []);
 
-    /// <summary>Returns the latest Raft configuration. It is a function because Raft is created after this directory.</summary>
+    /// <summary>
+    /// Returns the latest Raft configuration. It is a function because Raft is created after this directory.
+    /// </summary>
     public Func<ServerConfiguration> RaftPeers { get; init; } = static () => ServerConfiguration.Empty;
 
-    /// <summary>The servers of this datacenter, including failed servers that were not reaped yet: those after the ones that are alive.</summary>
+    /// <summary>
+    /// The servers of this datacenter, including failed servers that were not reaped yet: those after the ones that are
+    /// alive.
+    /// </summary>
     public IReadOnlyList<KnownServer> Own()
     {
         var members = lan.View.Members;
@@ -38,13 +45,15 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     }
 
     /// <summary>
-    /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. It would ignore them and get another state, or,
-    /// before 1.9, stop at their log entries.
+    /// Whether a server of this datacenter is too old for the <see cref="FeatureFlags"/>. It would ignore them and get
+    /// another state, or, before 1.9, stop at their log entries.
     /// </summary>
     public bool HasServerWithoutFeatures() =>
         LogReaders().Any(static known => known.Server.Version is { } version && version < FeatureFlags.KnownSince);
 
-    /// <summary>The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.</summary>
+    /// <summary>
+    /// The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.
+    /// </summary>
     public string? ConsulServer(bool inAnyDatacenter) =>
         LogReaders()
             .Concat(inAnyDatacenter ? Others() : [])
@@ -59,7 +68,9 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             ? new RaftPeer(known.Server.Address.Address, known.IsAlive, known.Server.SupportsPreVote)
             : null;
 
-    /// <summary>The names of all datacenters that have a server which did not leave; this one first, the others by name.</summary>
+    /// <summary>
+    /// The names of all datacenters that have a server which did not leave; this one first, the others by name.
+    /// </summary>
     public IReadOnlyList<string> Datacenters() =>
         [
             datacenter,
@@ -84,7 +95,9 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             !usesGateways && all.Exists(it => it.IsAlive && it.Server.Address.Address == failed.Address);
     }
 
-    /// <summary>Any agent can claim an ID in gossip, so a living member at the address that the group has agreed on comes first.</summary>
+    /// <summary>
+    /// Any agent can claim an ID in gossip, so a living member at the address that the group has agreed on comes first.
+    /// </summary>
     private KnownServer? Find(ServerId id, string? address)
     {
         KnownServer? first = null;
@@ -107,8 +120,8 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     }
 
     /// <summary>
-    /// The servers that can receive a log entry which is proposed now. A server that has left the gossip pool still runs for a while, and the
-    /// leader replicates to it until the leader has removed it from the Raft configuration.
+    /// The servers that can receive a log entry which is proposed now. A server that has left the gossip pool still
+    /// runs for a while, and the leader replicates to it until the leader has removed it from the Raft configuration.
     /// </summary>
     private IEnumerable<KnownServer> LogReaders()
     {

@@ -4,8 +4,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Tells an operator why a session ended that its owner did not destroy, and so why its locks were lost. Called by the apply loop and by the
-/// leader's rounds.
+/// Tells an operator why a session ended that its owner did not destroy, and so why its locks were lost. Called by the
+/// apply loop and by the leader's rounds.
 /// </summary>
 internal sealed partial class InvalidationLog(TimeProvider time, ILogger<InvalidationLog> logger)
 {
@@ -15,7 +15,10 @@ internal sealed partial class InvalidationLog(TimeProvider time, ILogger<Invalid
     private readonly RateLimitedLog _lines = new(time, TimeSpan.FromSeconds(1), LinesPerSecondMax);
     private volatile bool _leads;
 
-    /// <summary>Whether this server leads and has applied its log. Only then does it log: a start applies old invalidations again.</summary>
+    /// <summary>
+    /// Whether this server leads and has applied its log. Only then does it log: a start applies old invalidations
+    /// again.
+    /// </summary>
     public bool Leads
     {
         get => _leads;

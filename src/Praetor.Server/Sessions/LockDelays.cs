@@ -6,8 +6,9 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Which keys may not be locked yet, because the session that held them was invalidated and its holder may not know yet that it
-/// lost the lock. As in Consul, every server that applies the invalidation keeps them in memory, so that they outlast a change of the leader.
+/// Which keys may not be locked yet, because the session that held them was invalidated and its holder may not know yet
+/// that it lost the lock. As in Consul, every server that applies the invalidation keeps them in memory, so that they
+/// outlast a change of the leader.
 /// </summary>
 /// <remarks>Written by the apply loop and read by requests, under a lock of its own.</remarks>
 internal sealed class LockDelays(TimeProvider time)
@@ -29,7 +30,9 @@ internal sealed class LockDelays(TimeProvider time)
     private int _countAfterScan;
     private long _scannedAt = time.GetTimestamp();
 
-    /// <summary>About how much memory the delays take. Past ones count for at most <see cref="DelayMax"/> more.</summary>
+    /// <summary>
+    /// About how much memory the delays take. Past ones count for at most <see cref="DelayMax"/> more.
+    /// </summary>
     public long Bytes
     {
         get
@@ -43,7 +46,10 @@ internal sealed class LockDelays(TimeProvider time)
         }
     }
 
-    /// <summary>Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log again.</summary>
+    /// <summary>
+    /// Forbids locking the key for a while from now, unless the invalidation is long past: a start applies the log
+    /// again.
+    /// </summary>
     /// <param name="key">The key whose holder was invalidated.</param>
     /// <param name="delay">The session's lock delay.</param>
     /// <param name="invalidatedAt">By the clock of the leader at that time; null if the entry does not say.</param>
@@ -64,10 +70,15 @@ internal sealed class LockDelays(TimeProvider time)
         }
     }
 
-    /// <summary>Ends the key's delay if it was over when the leader appended the lock: a start has armed it again.</summary>
+    /// <summary>
+    /// Ends the key's delay if it was over when the leader appended the lock: a start has armed it again.
+    /// </summary>
     /// <param name="key">The key that a session has acquired.</param>
     /// <param name="lockedAt">By the clock of the leader at that time; null if the entry does not say.</param>
-    /// <remarks>An earlier lock passed the leader's check before the invalidation was applied. The old holder may still act, so the delay stays.</remarks>
+    /// <remarks>
+    /// An earlier lock passed the leader's check before the invalidation was applied. The old holder may still act, so
+    /// the delay stays.
+    /// </remarks>
     public void Locked(ByteString key, DateTimeOffset? lockedAt)
     {
         var hash = HashOf(key);
@@ -113,7 +124,10 @@ internal sealed class LockDelays(TimeProvider time)
         _delays.TrimExcess();
     }
 
-    /// <summary>A delay outlasts its key, which can be long. The hash is cryptographic, so that no token can delay the key of another.</summary>
+    /// <summary>
+    /// A delay outlasts its key, which can be long. The hash is cryptographic, so that no token can delay the key of
+    /// another.
+    /// </summary>
     private static UInt128 HashOf(ByteString key) =>
         BinaryPrimitives.ReadUInt128LittleEndian(SHA256.HashData(key.Span));
 }

@@ -8,15 +8,18 @@ using Praetor.State.Watches;
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Holds a new session until the leader has registered the <c>serfHealth</c> check of its node. An agent answers requests as soon as it knows
-/// a leader, which is some writes earlier; a lock that is taken in between would fail with "Missing check 'serfHealth' registration".
+/// Holds a new session until the leader has registered the <c>serfHealth</c> check of its node. An agent answers
+/// requests as soon as it knows a leader, which is some writes earlier; a lock that is taken in between would fail with
+/// "Missing check 'serfHealth' registration".
 /// </summary>
 internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvider time)
 {
     // Several rounds of MemberReconciler. After that the session is proposed, and is refused with Consul's text.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>Waits only if the session needs the check, the catalog lacks it, and gossip knows the node as alive.</summary>
+    /// <summary>
+    /// Waits only if the session needs the check, the catalog lacks it, and gossip knows the node as alive.
+    /// </summary>
     public async ValueTask WaitAsync(Session session, CancellationToken cancellationToken)
     {
         if (

@@ -22,8 +22,8 @@ internal sealed partial class SessionExpiry(
     ILogger<SessionExpiry> logger
 )
 {
-    // A round proposes this many destructions together, so that they share syncs of the log; an eighth of what Raft's inbox holds.
-    // Further sessions stay due, and the next round follows at once.
+    // A round proposes this many destructions together, so that they share syncs of the log; an eighth of what Raft's
+    // inbox holds. Further sessions stay due, and the next round follows at once.
     private const int BatchMax = 512;
 
     private readonly SessionTimers _timers = new();
@@ -36,7 +36,9 @@ internal sealed partial class SessionExpiry(
         // The renewals are taken before the time is read, so that no timer starts before its renewal.
         tasks.AddRounds(term => RoundAsync(renewals.TakeRenewed(), tasks.Now, term), () => NextDue, Stop);
 
-    /// <summary>Starts the timers of renewed sessions again, and destroys a batch of the sessions that have expired.</summary>
+    /// <summary>
+    /// Starts the timers of renewed sessions again, and destroys a batch of the sessions that have expired.
+    /// </summary>
     public async ValueTask RoundAsync(
         IReadOnlyCollection<string> renewed,
         TimeSpan now,
@@ -107,7 +109,8 @@ internal sealed partial class SessionExpiry(
         };
         var result = await proposals.ProposeAsync(MessageType.Session, request, cancellationToken);
 
-        // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay refused.
+        // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay
+        // refused.
         if (result.Error is null || result.Error == RpcError.NoLeader)
         {
             renewals.EndExpiry(id);

@@ -149,8 +149,8 @@ internal sealed class SessionHandlers(
         };
         var read = request with { MinQueryIndex = 0, AllowStale = false };
 
-        // A leader that has stalled does not know yet that it is deposed. Its successor has other sessions, and never hears of this renewal.
-        // So a majority confirms the leadership before either answer, "renewed" or "not found".
+        // A leader that has stalled does not know yet that it is deposed. Its successor has other sessions, and never
+        // hears of this renewal. So a majority confirms the leadership before either answer, "renewed" or "not found".
         var confirmedRead = read with
         {
             RequireConsistent = true,
@@ -173,7 +173,8 @@ internal sealed class SessionHandlers(
 
         if (!renewals.TryRenew(session.ID))
         {
-            // The leader is destroying the session, which may fail. With this error the request is held and repeated until that is known.
+            // The leader is destroying the session, which may fail. With this error the request is held and repeated
+            // until that is known.
             return RpcError.NoLeader;
         }
 

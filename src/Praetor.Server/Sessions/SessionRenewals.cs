@@ -1,8 +1,8 @@
 namespace Praetor.Server.Sessions;
 
 /// <summary>
-/// Decides whether the renewal of a session or its expiry came first. Requests renew from any thread; the other methods are for
-/// <see cref="SessionExpiry"/>. No method waits, so that no renewal is lost when its client disconnects.
+/// Decides whether the renewal of a session or its expiry came first. Requests renew from any thread; the other methods
+/// are for <see cref="SessionExpiry"/>. No method waits, so that no renewal is lost when its client disconnects.
 /// </summary>
 internal sealed class SessionRenewals
 {
@@ -15,7 +15,10 @@ internal sealed class SessionRenewals
     // Bounded by the number of sessions: only one that exists is renewed.
     private HashSet<string> _renewed = new(StringComparer.Ordinal);
 
-    /// <summary>Lets a session's time to live start again with the loop's next round; false if the leader is destroying the session.</summary>
+    /// <summary>
+    /// Lets a session's time to live start again with the loop's next round; false if the leader is destroying the
+    /// session.
+    /// </summary>
     public bool TryRenew(string id)
     {
         lock (_gate)
@@ -46,7 +49,10 @@ internal sealed class SessionRenewals
         }
     }
 
-    /// <summary>Refuses renewals of a session from now on; false if it was renewed since <see cref="TakeRenewed"/>, and must stay.</summary>
+    /// <summary>
+    /// Refuses renewals of a session from now on; false if it was renewed since <see cref="TakeRenewed"/>, and must
+    /// stay.
+    /// </summary>
     public bool TryBeginExpiry(string id)
     {
         lock (_gate)
@@ -70,7 +76,9 @@ internal sealed class SessionRenewals
         }
     }
 
-    /// <summary>A leadership begins: each destruction that an earlier one proposed is applied, or never will be.</summary>
+    /// <summary>
+    /// A leadership begins: each destruction that an earlier one proposed is applied, or never will be.
+    /// </summary>
     public void EndAllExpiries()
     {
         lock (_gate)

@@ -8,8 +8,8 @@ namespace Praetor.Server.Sessions;
 /// <see cref="SessionExpiry"/>.
 /// </summary>
 /// <remarks>
-/// A session expires after twice its time to live, as in Consul, so that a renewal that the network delays still counts. A
-/// session that could not be destroyed is due again later, for as long as it exists.
+/// A session expires after twice its time to live, as in Consul, so that a renewal that the network delays still
+/// counts. A session that could not be destroyed is due again later, for as long as it exists.
 /// </remarks>
 internal sealed class SessionTimers
 {
@@ -32,8 +32,8 @@ internal sealed class SessionTimers
     public void Reset(string id, TimeSpan ttl, TimeSpan now) => Schedule(id, Start(ttl, now));
 
     /// <summary>
-    /// Makes the timers match the sessions that exist: starts the missing ones, removes those of sessions that are gone, and
-    /// leaves all others as they are.
+    /// Makes the timers match the sessions that exist: starts the missing ones, removes those of sessions that are
+    /// gone, and leaves all others as they are.
     /// </summary>
     /// <param name="sessions">Every session that has a time to live.</param>
     /// <param name="now">The time.</param>
@@ -63,8 +63,8 @@ internal sealed class SessionTimers
     }
 
     /// <summary>
-    /// Takes the sessions that are due, the earliest first; those beyond the count stay due. Each keeps a timer for the next attempt,
-    /// until <see cref="Match"/> finds that the session is gone.
+    /// Takes the sessions that are due, the earliest first; those beyond the count stay due. Each keeps a timer for the
+    /// next attempt, until <see cref="Match"/> finds that the session is gone.
     /// </summary>
     public List<string> TakeExpired(TimeSpan now, int countMax)
     {
@@ -96,7 +96,9 @@ internal sealed class SessionTimers
         CompactIfLong();
     }
 
-    /// <summary>Removes the entries of timers that were reset, so that the queue is never much longer than there are sessions.</summary>
+    /// <summary>
+    /// Removes the entries of timers that were reset, so that the queue is never much longer than there are sessions.
+    /// </summary>
     private void CompactIfLong()
     {
         if (_due.Count <= (2 * _timers.Count) + 64)

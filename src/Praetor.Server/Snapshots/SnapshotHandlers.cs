@@ -14,9 +14,13 @@ using Praetor.Server.Journal;
 
 namespace Praetor.Server.Snapshots;
 
-/// <summary>Saves this server's state as an archive, and restores archives into the whole group if this server leads it.</summary>
+/// <summary>
+/// Saves this server's state as an archive, and restores archives into the whole group if this server leads it.
+/// </summary>
 /// <param name="others">Has the leader, or a server of another datacenter, do what this server may not.</param>
-/// <param name="restored">Called after a state was restored: members and their services may have to be registered again.</param>
+/// <param name="restored">
+/// Called after a state was restored: members and their services may have to be registered again.
+/// </param>
 internal sealed class SnapshotHandlers(
     RaftNode raft,
     TokenResolver tokens,
@@ -38,8 +42,8 @@ internal sealed class SnapshotHandlers(
         CancellationToken cancellationToken
     )
     {
-        // A save whose leader did not reply is repeated, here if this server leads by then. The hold counts from the first failure: the
-        // leader may have worked or hung for minutes before.
+        // A save whose leader did not reply is repeated, here if this server leads by then. The hold counts from the
+        // first failure: the leader may have worked or hung for minutes before.
         long? failedAt = null;
         while (!await IsForThisServerAsync(request, cancellationToken))
         {
@@ -60,7 +64,10 @@ internal sealed class SnapshotHandlers(
         return (await AuthorizeAsync(request, cancellationToken)).Error ?? await SaveOwnStateAsync(cancellationToken);
     }
 
-    /// <summary>Saves this server's state as it is, without asking for rights: for a request that has them, and for the leader's backups.</summary>
+    /// <summary>
+    /// Saves this server's state as it is, without asking for rights: for a request that has them, and for the leader's
+    /// backups.
+    /// </summary>
     public async ValueTask<RpcResult<SavedSnapshot>> SaveOwnStateAsync(CancellationToken cancellationToken)
     {
         if (raft.Applied == default)
@@ -139,8 +146,8 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// A server learns only from a leader how much of its log is committed. Without one it is empty after a start, and an archive of
-    /// that would pass for a backup. "Nothing new to snapshot" is how Consul's servers refuse it.
+    /// A server learns only from a leader how much of its log is committed. Without one it is empty after a start, and
+    /// an archive of that would pass for a backup. "Nothing new to snapshot" is how Consul's servers refuse it.
     /// </summary>
     private RpcError NothingToSave() =>
         new(
@@ -170,7 +177,8 @@ internal sealed class SnapshotHandlers(
     }
 
     /// <summary>
-    /// Whether this server is confirmed as the leader, or stale state will do. Waits while there is no leader, as all requests do.
+    /// Whether this server is confirmed as the leader, or stale state will do. Waits while there is no leader, as all
+    /// requests do.
     /// </summary>
     private async ValueTask<bool> IsForThisServerAsync(SnapshotRequest request, CancellationToken cancellationToken)
     {
@@ -199,7 +207,10 @@ internal sealed class SnapshotHandlers(
         return true;
     }
 
-    /// <summary>Reads the whole state into a store of its own: a record that cannot be read would end every server that restores it.</summary>
+    /// <summary>
+    /// Reads the whole state into a store of its own: a record that cannot be read would end every server that restores
+    /// it.
+    /// </summary>
     private bool FitsQuota(StateUpload upload)
     {
         using var state = upload.OpenWritten();

@@ -3,14 +3,20 @@ using Praetor.State;
 
 namespace Praetor.Server.Snapshots;
 
-/// <summary>Reads a <c>state.bin</c> into the store, record by record: memory holds the largest record, never the whole file.</summary>
+/// <summary>
+/// Reads a <c>state.bin</c> into the store, record by record: memory holds the largest record, never the whole file.
+/// </summary>
 public static class StateArchive
 {
     // Above the largest command the log takes, so that every record that was ever applied can be read back.
     private const int RecordLengthMax = 128 * 1024 * 1024;
 
-    /// <returns>False if the records take more memory than <paramref name="bytesMax"/>. The store is then unchanged.</returns>
-    /// <exception cref="InvalidDataException">The bytes end inside a record, or a record is beyond all bounds.</exception>
+    /// <returns>
+    /// False if the records take more memory than <paramref name="bytesMax"/>. The store is then unchanged.
+    /// </returns>
+    /// <exception cref="InvalidDataException">
+    /// The bytes end inside a record, or a record is beyond all bounds.
+    /// </exception>
     /// <exception cref="Foundation.Wire.WireFormatException">The bytes are no snapshot.</exception>
     public static bool Restore(StateStore store, Stream state, long bytesMax = long.MaxValue)
     {

@@ -4,7 +4,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Snapshots;
 
-/// <summary>One version of the state, which Raft writes to a snapshot record by record while later entries are applied.</summary>
+/// <summary>
+/// One version of the state, which Raft writes to a snapshot record by record while later entries are applied.
+/// </summary>
 internal sealed class StateSnapshotSource(
     StateView snapshot,
     ulong lastIndex,

@@ -4,8 +4,13 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>An estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.</summary>
-/// <remarks>It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is looked at once.</remarks>
+/// <summary>
+/// An estimate, in bytes, of the memory that feeds hold for one log entry beside what the state holds.
+/// </summary>
+/// <remarks>
+/// It runs in the loop that applies the log. Instances share their node and its list of checks, so each of these is
+/// looked at once.
+/// </remarks>
 internal static class FeedWeight
 {
     /// <summary>An entry with its task and its lists, and a change.</summary>
@@ -24,7 +29,10 @@ internal static class FeedWeight
         return ((long)ChangeBytes * writes.Count) + (sizeof(long) * (long)old.Count) + replaced;
     }
 
-    /// <summary>An instance that leaves a feed counts with all its records, also if the state still has them: no feed may see them being replaced.</summary>
+    /// <summary>
+    /// An instance that leaves a feed counts with all its records, also if the state still has them: no feed may see
+    /// them being replaced.
+    /// </summary>
     public static long OfGone(IEnumerable<List<InstanceChange>> ofFeeds)
     {
         List<RecordWrite<CheckServiceNode>>? gone = null;

@@ -6,7 +6,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Subscriptions;
 
-/// <summary>What one log entry does to the instances of one terminating gateway, as the subscribers to a service's mesh traffic see it. Pure.</summary>
+/// <summary>
+/// What one log entry does to the instances of one terminating gateway, as the subscribers to a service's mesh traffic
+/// see it. Pure.
+/// </summary>
 internal sealed class GatewayChanges
 {
     private readonly StateChange _state;

@@ -24,8 +24,9 @@ internal readonly record struct FeedSubject
 }
 
 /// <summary>
-/// The changes of one subject for all its subscribers. They form a list that each subscriber walks at its own speed: an entry is freed when
-/// the slowest has passed it, or was dropped for being too far behind. Guarded by the lock of <see cref="InstanceFeeds"/>, except where noted.
+/// The changes of one subject for all its subscribers. They form a list that each subscriber walks at its own speed: an
+/// entry is freed when the slowest has passed it, or was dropped for being too far behind. Guarded by the lock of
+/// <see cref="InstanceFeeds"/>, except where noted.
 /// </summary>
 internal sealed class InstanceFeed(FeedSubject subject)
 {
@@ -39,7 +40,10 @@ internal sealed class InstanceFeed(FeedSubject subject)
     /// <summary>The end of the list. May be read without the lock.</summary>
     public FeedEntry Newest => _newest;
 
-    /// <summary>A cached snapshot of the instances, shared by subscribers that arrive within 10 s; null if there are none that are new enough.</summary>
+    /// <summary>
+    /// A cached snapshot of the instances, shared by subscribers that arrive within 10 s; null if there are none that
+    /// are new enough.
+    /// </summary>
     public FeedSnapshot? Snapshot { get; set; }
 
     public void Append(FeedEntry entry, IReadOnlyList<InstanceChange> changes)
@@ -49,7 +53,10 @@ internal sealed class InstanceFeed(FeedSubject subject)
         last.Follow(entry, changes);
     }
 
-    /// <summary>Frees the entries below a <see cref="FeedEntry.Weight"/>, by dropping the subscribers and the snapshot that lack them.</summary>
+    /// <summary>
+    /// Frees the entries below a <see cref="FeedEntry.Weight"/>, by dropping the subscribers and the snapshot that lack
+    /// them.
+    /// </summary>
     public void DropBefore(long weight)
     {
         foreach (var cursor in Cursors)
@@ -65,8 +72,8 @@ internal sealed class InstanceFeed(FeedSubject subject)
 }
 
 /// <summary>
-/// The place of one subscriber in a feed. It must be the subscriber's only reference to an entry, since each entry keeps all later ones in
-/// memory, and to a snapshot, which keeps records that the state has replaced. From any thread.
+/// The place of one subscriber in a feed. It must be the subscriber's only reference to an entry, since each entry
+/// keeps all later ones in memory, and to a snapshot, which keeps records that the state has replaced. From any thread.
 /// </summary>
 internal sealed class FeedCursor(InstanceFeed feed)
 {
@@ -151,8 +158,8 @@ internal sealed class FeedEntry(long weight, ulong index, StateVersion version)
     public StateVersion Version => version;
 
     /// <summary>
-    /// The changes that lead to <see cref="Next"/>, once that has completed. An entry does not have its own changes: the newest one stays for as
-    /// long as the feed is idle, and would keep instances that are gone.
+    /// The changes that lead to <see cref="Next"/>, once that has completed. An entry does not have its own changes:
+    /// the newest one stays for as long as the feed is idle, and would keep instances that are gone.
     /// </summary>
     public IReadOnlyList<InstanceChange> NextChanges { get; private set; } = [];
 

@@ -5,23 +5,26 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Sorts the changes of instances by the service that is followed. A feed exists while it has subscribers; a change without subscribers costs
-/// the loop that applies the log one look at a table.
+/// Sorts the changes of instances by the service that is followed. A feed exists while it has subscribers; a change
+/// without subscribers costs the loop that applies the log one look at a table.
 /// </summary>
 /// <remarks>
-/// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself, and two log entries in
-/// quick succession would become one event, which Consul's clients never see.
+/// Comparing the instances each time a watch wakes would need no feeds, but each subscriber would compare for itself,
+/// and two log entries in quick succession would become one event, which Consul's clients never see.
 /// </remarks>
 internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IRecordObserver<CheckServiceNode>
 {
-    // The cursors are looked at so often while the limit's weight is appended, and not for each entry: there may be a hundred thousand.
+    // The cursors are looked at so often while the limit's weight is appended, and not for each entry: there may be a
+    // hundred thousand.
     private const int Inspections = 16;
 
-    // As in Consul. A client that subscribes again within this time may get an older snapshot and the events since then.
+    // As in Consul. A client that subscribes again within this time may get an older snapshot and the events since
+    // then.
     private static readonly TimeSpan SnapshotAgeMax = TimeSpan.FromSeconds(10);
 
-    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So it also bounds the memory of
-    // all feeds together. With 1 GiB it is some 30,000 usual changes, or seconds at full speed. A slower subscriber must subscribe again.
+    // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So
+    // it also bounds the memory of all feeds together. With 1 GiB it is some 30,000 usual changes, or seconds at full
+    // speed. A slower subscriber must subscribe again.
     private readonly long _behindMax = Math.Clamp(memoryBytes / 16, 1024 * 1024, 128 * 1024 * 1024);
 
     // Guards the two fields below, and what the feeds hold.
@@ -32,7 +35,9 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
 
     public bool IsObserving => _isObserving;
 
-    /// <summary>A cursor at the end of a subject's feed, for one more subscriber, who must <see cref="Leave"/> it.</summary>
+    /// <summary>
+    /// A cursor at the end of a subject's feed, for one more subscriber, who must <see cref="Leave"/> it.
+    /// </summary>
     public FeedCursor Enter(FeedSubject subject)
     {
         lock (_gate)
@@ -75,7 +80,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
                 return recent;
             }
 
-            // Before the state is read: no change can be missed, and one that the state has already is recognized by its version.
+            // Before the state is read: no change can be missed, and one that the state has already is recognized by
+            // its version.
             position = feed.Newest;
         }
 
@@ -126,7 +132,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
             );
             foreach (var (feed, its) in concerned)
             {
-                // In one log entry, an instance can leave and come again under the same ID: as a proxy with a new name, or first as a gateway.
+                // In one log entry, an instance can leave and come again under the same ID: as a proxy with a new name,
+                // or first as a gateway.
                 feed.Append(
                     new FeedEntry(_weight, index, version),
                     feed.Subject.IsConnect && its.Count > 1 ? [.. its.OrderByDescending(static it => it.IsGone)] : its
@@ -146,7 +153,8 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         {
             foreach (var feed in _feeds.Values)
             {
-                // An entry without changes ends the list. A subscriber that reads nothing never gets there, and would keep the old state's records.
+                // An entry without changes ends the list. A subscriber that reads nothing never gets there, and would
+                // keep the old state's records.
                 feed.Append(new FeedEntry(_weight, 0, default), []);
                 feed.DropBefore(long.MaxValue);
             }
@@ -156,7 +164,9 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         }
     }
 
-    /// <summary>The feeds drop a subscriber, because one that reads nothing does not run. One large log entry alone drops none.</summary>
+    /// <summary>
+    /// The feeds drop a subscriber, because one that reads nothing does not run. One large log entry alone drops none.
+    /// </summary>
     private void AddWeightLocked(long weight)
     {
         var interval = _behindMax / Inspections;
@@ -171,7 +181,10 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         _weight += weight;
     }
 
-    /// <summary>Adds the change to the feeds of the subject that the instance belonged to and of the one it belongs to now; false if there is none.</summary>
+    /// <summary>
+    /// Adds the change to the feeds of the subject that the instance belonged to and of the one it belongs to now;
+    /// false if there is none.
+    /// </summary>
     private bool Sort(
         RecordWrite<CheckServiceNode> write,
         Func<CheckServiceNode, string?> nameOf,
@@ -196,7 +209,10 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
         return old is not null || present is not null;
     }
 
-    /// <summary>Adds the changes of a terminating gateway to the feeds of the services that it serves or has served, and returns their number.</summary>
+    /// <summary>
+    /// Adds the changes of a terminating gateway to the feeds of the services that it serves or has served, and returns
+    /// their number.
+    /// </summary>
     private int Sort(
         GatewayChanges gateway,
         OrderedDictionary<InstanceFeed, List<InstanceChange>> concerned,

@@ -12,8 +12,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Serves the topics of configuration entries and of the names of services. Each subscription is a blocking query whose answers are compared, so
-/// rights, turns and restores are handled as for any read. Changes in quick succession can become one event.
+/// Serves the topics of configuration entries and of the names of services. Each subscription is a blocking query whose
+/// answers are compared, so rights, turns and restores are handled as for any read. Changes in quick succession can
+/// become one event.
 /// </summary>
 internal sealed class ListSubscriptions(
     CallerPermissions callers,
@@ -196,7 +197,9 @@ internal sealed class ListSubscriptions(
             : null;
     }
 
-    /// <summary>What a subscriber has. Only names and versions: one that reads nothing must not keep replaced entries in memory.</summary>
+    /// <summary>
+    /// What a subscriber has. Only names and versions: one that reads nothing must not keep replaced entries in memory.
+    /// </summary>
     private sealed class Seen(BudgetClaim claim)
     {
         // An element of the dictionary, with its bucket and spare capacity.
@@ -207,7 +210,9 @@ internal sealed class ListSubscriptions(
         /// <summary>That of the last answer; 0 before the first.</summary>
         public ulong Index { get; private set; }
 
-        /// <summary>Takes the records of an answer, and returns those that are gone and then those that are new or have changed.</summary>
+        /// <summary>
+        /// Takes the records of an answer, and returns those that are gone and then those that are new or have changed.
+        /// </summary>
         /// <returns>Null if the budget has no room for their names.</returns>
         public List<(T, bool IsGone)>? Advance<T>(
             ulong index,

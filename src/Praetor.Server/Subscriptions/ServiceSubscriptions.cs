@@ -11,8 +11,8 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// Serves subscriptions to the health of a service, and passes those to other topics on. Any server answers from its own state, as for a stale read, so that client agents spread
-/// over the servers.
+/// Serves subscriptions to the health of a service, and passes those to other topics on. Any server answers from its
+/// own state, as for a stale read, so that client agents spread over the servers.
 /// </summary>
 internal sealed partial class ServiceSubscriptions(
     StateStore store,
@@ -150,7 +150,10 @@ internal sealed partial class ServiceSubscriptions(
         yield return new SubscriptionEnd(stopping.IsCancellationRequested ? ShuttingDown : CallStatus.MustReset);
     }
 
-    /// <summary>Puts the cursor where the subscriber's changes begin. It continues if it has the newest entry already, and needs no snapshot.</summary>
+    /// <summary>
+    /// Puts the cursor where the subscriber's changes begin. It continues if it has the newest entry already, and needs
+    /// no snapshot.
+    /// </summary>
     private (ulong Index, StateVersion Version, bool Continues) Begin(FeedCursor cursor, SubscribeRequest request)
     {
         var newest = cursor.Feed.Newest;
@@ -166,8 +169,9 @@ internal sealed partial class ServiceSubscriptions(
     }
 
     /// <summary>
-    /// Moves the cursor to the next entry, and returns only the changes that the subscriber lacks and may read: one that stalls must keep no
-    /// others. Null when the subscriber is too far behind, the state was replaced, this server stops or the token has changed.
+    /// Moves the cursor to the next entry, and returns only the changes that the subscriber lacks and may read: one
+    /// that stalls must keep no others. Null when the subscriber is too far behind, the state was replaced, this server
+    /// stops or the token has changed.
     /// </summary>
     private async ValueTask<InstancesChanged?> NextAsync(
         FeedCursor cursor,

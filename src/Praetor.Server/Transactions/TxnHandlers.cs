@@ -181,8 +181,8 @@ internal sealed class TxnHandlers(
     }
 
     /// <summary>
-    /// Completes the operations, and lists what can be refused before any is applied: records that are not valid, missing
-    /// rights, and locks that are delayed, which only the leader knows.
+    /// Completes the operations, and lists what can be refused before any is applied: records that are not valid,
+    /// missing rights, and locks that are delayed, which only the leader knows.
     /// </summary>
     private (IReadOnlyList<TxnOp> Operations, IReadOnlyList<TxnError> Errors) Prepare(
         IReadOnlyList<TxnOp> operations,

@@ -5,7 +5,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Transactions;
 
-/// <summary>The keys that one transaction reads. Each prefix is listed once, without the keys that the caller may not read.</summary>
+/// <summary>
+/// The keys that one transaction reads. Each prefix is listed once, without the keys that the caller may not read.
+/// </summary>
 internal sealed class TxnKeys(StateView view, Authorizer permissions)
 {
     private readonly SortedList<ByteString, IReadOnlyList<DirEntry>> _trees = [];

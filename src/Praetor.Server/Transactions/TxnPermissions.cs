@@ -10,8 +10,8 @@ using Praetor.State;
 namespace Praetor.Server.Transactions;
 
 /// <summary>
-/// The rights of one transaction. An operation needs what the same change needs outside of a transaction; one that only gets records
-/// needs nothing, and its results are filtered.
+/// The rights of one transaction. An operation needs what the same change needs outside of a transaction; one that only
+/// gets records needs nothing, and its results are filtered.
 /// </summary>
 internal sealed class TxnPermissions(Authorizer permissions, StateView view, AclSettings acl)
 {

@@ -10,9 +10,9 @@ using Praetor.State;
 namespace Praetor.Server.Transactions;
 
 /// <summary>
-/// Limits how often one transaction reads the same keys, nodes, services and checks, also those that it writes itself. Its answer is at most
-/// twice as long as one copy of each, and a constant. Only what is repeated is measured. The verdict depends only on the request and on what
-/// the caller may read.
+/// Limits how often one transaction reads the same keys, nodes, services and checks, also those that it writes itself.
+/// Its answer is at most twice as long as one copy of each, and a constant. Only what is repeated is measured. The
+/// verdict depends only on the request and on what the caller may read.
 /// </summary>
 /// <param name="operations">The transaction.</param>
 /// <param name="view">The state before it.</param>
@@ -114,7 +114,8 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     {
         var uses = operations.Select(UseOf).OfType<RecordUse>().ToList();
 
-        // A node that the transaction writes under its ID can be read by its name, so any written record may be the one that is read.
+        // A node that the transaction writes under its ID can be read by its name, so any written record may be the one
+        // that is read.
         var writtenMax = new Lazy<int>(() =>
             LongestOf(
                 uses.Where(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas)

@@ -14,7 +14,10 @@ internal static class DowngradeHandler
 {
     private const string Templated = "templated policies";
 
-    /// <summary>It needs the right of a snapshot: a list that left out what the caller may not read would say that nothing is in the way.</summary>
+    /// <summary>
+    /// It needs the right of a snapshot: a list that left out what the caller may not read would say that nothing is in
+    /// the way.
+    /// </summary>
     public static void AddTo(MethodTable table, BlockingQuery queries) =>
         table.Add(
             VerificationMethods.DowngradeReport,

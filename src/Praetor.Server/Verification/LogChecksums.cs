@@ -8,7 +8,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Verification;
 
-/// <summary>Reads checksums of this server's log for the <see cref="LogVerifier"/> of the leader: <c>Praetor.LogChecksum</c>.</summary>
+/// <summary>
+/// Reads checksums of this server's log for the <see cref="LogVerifier"/> of the leader: <c>Praetor.LogChecksum</c>.
+/// </summary>
 internal static class LogChecksums
 {
     /// <summary>The entries of one request: usually some hundred kilobytes. A longer range is refused.</summary>

@@ -11,8 +11,9 @@ using Praetor.State;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Finds damaged and diverging logs (<c>raft_logstore.verification</c>): the leader has each server read the new entries back from its disk,
-/// and compares their checksums with its own. It only reports. It writes no entries, so Consul's servers can be in the group; they are skipped.
+/// Finds damaged and diverging logs (<c>raft_logstore.verification</c>): the leader has each server read the new
+/// entries back from its disk, and compares their checksums with its own. It only reports. It writes no entries, so
+/// Consul's servers can be in the group; they are skipped.
 /// </summary>
 internal sealed partial class LogVerifier(
     RaftNode raft,

@@ -11,8 +11,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Compares the state of the servers: <c>Praetor.CompareStates</c> and <c>Praetor.StateHash</c>, which Consul does not have. The leader writes a
-/// checkpoint to the log, and asks each server for the hash of its state at the index of that entry.
+/// Compares the state of the servers: <c>Praetor.CompareStates</c> and <c>Praetor.StateHash</c>, which Consul does not
+/// have. The leader writes a checkpoint to the log, and asks each server for the hash of its state at the index of that
+/// entry.
 /// </summary>
 internal sealed class StateHashHandlers(
     RaftNode raft,

@@ -4,8 +4,9 @@ using Praetor.State;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Hashes the state of this server at the checkpoints that the log has, so that operators can compare servers: each applies a checkpoint at
-/// the same index. Without checkpoints it costs nothing. <see cref="Take"/> is called by the apply loop, <see cref="WaitAsync"/> from any thread.
+/// Hashes the state of this server at the checkpoints that the log has, so that operators can compare servers: each
+/// applies a checkpoint at the same index. Without checkpoints it costs nothing. <see cref="Take"/> is called by the
+/// apply loop, <see cref="WaitAsync"/> from any thread.
 /// </summary>
 internal sealed class StateHashes
 {

@@ -134,7 +134,9 @@ public sealed partial class StateTransaction
     /// <summary>Deletes a policy, if it exists. Tokens and roles keep their links to it; readers skip those.</summary>
     public void DeleteAclPolicy(string id) => RemoveRecord(Schema.AclPolicies, Keys.Of(id), IndexTable.AclPolicies);
 
-    /// <summary>Writes a role, with the names of the policies that it links to by ID, unless another one has its name.</summary>
+    /// <summary>
+    /// Writes a role, with the names of the policies that it links to by ID, unless another one has its name.
+    /// </summary>
     public WriteOutcome SetAclRole(AclRole role, bool allowMissingLinks)
     {
         if (Schema.AclRolesByName.Find(_store, Keys.Of(role.Name)) is { } named && !NameCase.Same(named.ID, role.ID))
@@ -201,7 +203,9 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.AclAuthMethods, Index);
     }
 
-    /// <summary>Deletes an auth method, if it exists, with its binding rules and the tokens of those who logged in with it.</summary>
+    /// <summary>
+    /// Deletes an auth method, if it exists, with its binding rules and the tokens of those who logged in with it.
+    /// </summary>
     public void DeleteAclAuthMethod(string name)
     {
         if (!HasAuthMethod(name))

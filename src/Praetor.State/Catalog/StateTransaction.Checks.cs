@@ -101,7 +101,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Deletes a check without joining its instances again, for callers that delete those too. Null if there was none.</summary>
+    /// <summary>
+    /// Deletes a check without joining its instances again, for callers that delete those too. Null if there was none.
+    /// </summary>
     private HealthCheck? RemoveCheck(string node, string id, string peer)
     {
         var check = Schema.Checks.Remove(_store, Keys.Of(peer, node, id));

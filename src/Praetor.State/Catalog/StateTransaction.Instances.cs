@@ -5,8 +5,8 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Joining an instance reads all of its checks, so it is done once, at the end of the entry. Until then the table of instances has the right
-/// keys and services, but their nodes and checks may be old. Indexes move at once.
+/// Joining an instance reads all of its checks, so it is done once, at the end of the entry. Until then the table of
+/// instances has the right keys and services, but their nodes and checks may be old. Indexes move at once.
 /// </summary>
 public sealed partial class StateTransaction
 {
@@ -19,7 +19,9 @@ public sealed partial class StateTransaction
 
     private SortedSet<Unjoined>? _unjoined;
 
-    /// <summary>A check of a service concerns that service, one of the node all services there. Once is enough for an entry.</summary>
+    /// <summary>
+    /// A check of a service concerns that service, one of the node all services there. Once is enough for an entry.
+    /// </summary>
     private void MoveServicesOfCheck(HealthCheck check)
     {
         if (check.ServiceID.Length == 0)
@@ -42,7 +44,10 @@ public sealed partial class StateTransaction
         JoinLater(record.Service.PeerName, record.Node, record.Service.ID);
     }
 
-    /// <summary>A node or its own checks changed. Once is enough for an entry: a service that is written later moves its own indexes.</summary>
+    /// <summary>
+    /// A node or its own checks changed. Once is enough for an entry: a service that is written later moves its own
+    /// indexes.
+    /// </summary>
     private void MoveServicesOfNode(string peer, string node)
     {
         if (JoinLater(peer, node, service: null))

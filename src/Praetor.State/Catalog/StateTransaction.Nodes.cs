@@ -47,7 +47,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a node if the node of that name, whatever its ID, last changed at the given index; 0 if there is none.</summary>
+    /// <summary>
+    /// Writes a node if the node of that name, whatever its ID, last changed at the given index; 0 if there is none.
+    /// </summary>
     public WriteOutcome EnsureNodeIfUnchanged(Node node, ulong modifyIndex) =>
         IsAt(NodeByName(node.PeerName, node.Name)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
 
@@ -89,7 +91,9 @@ public sealed partial class StateTransaction
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
     }
 
-    /// <summary>Deletes the node of that name and peer if its last change was at the index that the given one brings.</summary>
+    /// <summary>
+    /// Deletes the node of that name and peer if its last change was at the index that the given one brings.
+    /// </summary>
     public WriteOutcome DeleteNodeIfUnchanged(Node node)
     {
         if (NodeByName(node.PeerName, node.Name)?.ModifyIndex != node.ModifyIndex)
@@ -105,7 +109,9 @@ public sealed partial class StateTransaction
 
     private Node? NodeById(string peer, string id) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
 
-    /// <summary>A name in another case is no change: the stored spelling stays until something else changes too.</summary>
+    /// <summary>
+    /// A name in another case is no change: the stored spelling stays until something else changes too.
+    /// </summary>
     private static bool IsUnchanged(Node present, Node node) =>
         present.Name == node.Name
             ? present.SameContent(node)

@@ -10,7 +10,9 @@ public sealed partial class StateTransaction
 
     private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
 
-    /// <summary>Writes a service of a node, which must exist. Invalid metadata is refused, and invalid weights become 1.</summary>
+    /// <summary>
+    /// Writes a service of a node, which must exist. Invalid metadata is refused, and invalid weights become 1.
+    /// </summary>
     public WriteOutcome EnsureService(string node, NodeService service)
     {
         // Consul's leader writes such a service to the log, and each server refuses it.
@@ -196,7 +198,9 @@ public sealed partial class StateTransaction
 
     private bool IsInMesh(string peer, string name) => Schema.ServicesByProxied.Any(_store, Keys.Of(peer, name));
 
-    /// <summary>Whether a service calls others through the mesh. Upstreams that only hold defaults for all others do not count.</summary>
+    /// <summary>
+    /// Whether a service calls others through the mesh. Upstreams that only hold defaults for all others do not count.
+    /// </summary>
     private static bool HasUpstreams(NodeService service) =>
         service.Kind == ServiceKinds.ConnectProxy
         && (service.Proxy.Upstreams ?? []).Any(upstream =>

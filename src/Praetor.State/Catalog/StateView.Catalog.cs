@@ -91,7 +91,9 @@ public sealed partial class StateView
     /// <param name="watch">Notes what the answer depends on.</param>
     /// <param name="address">The address, as registered.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    /// <param name="includesTagged">Whether tagged addresses count too. They have no index, so the query then reads all services.</param>
+    /// <param name="includesTagged">
+    /// Whether tagged addresses count too. They have no index, so the query then reads all services.
+    /// </param>
     public Indexed<IReadOnlyList<ServiceNode>> ServiceNodesAt(
         WatchSet? watch,
         string address,
@@ -120,7 +122,10 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Services)), [.. instances.Values]);
     }
 
-    /// <summary>The instances that take mesh traffic for a service: its proxies, itself if it is native, and its terminating gateways.</summary>
+    /// <summary>
+    /// The instances that take mesh traffic for a service: its proxies, itself if it is native, and its terminating
+    /// gateways.
+    /// </summary>
     public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer = "")
     {
         var (index, instances) = ConnectInstances(watch, service, peer, withChecks: false);

@@ -10,7 +10,9 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<NodeDump>> NodeDumps(WatchSet? watch, string peer = "") =>
         new(CatalogIndex(watch, peer), ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer))).ConvertAll(DumpOf));
 
-    /// <summary>One node with its services and checks, or none. The index is the catalog's, but only this node wakes a query.</summary>
+    /// <summary>
+    /// One node with its services and checks, or none. The index is the catalog's, but only this node wakes a query.
+    /// </summary>
     public Indexed<IReadOnlyList<NodeDump>> NodeDump(WatchSet? watch, string name, string peer = "")
     {
         var key = Keys.Of(peer, name);
@@ -24,7 +26,10 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<CheckServiceNode>> AllInstances(WatchSet? watch, string peer = "") =>
         new(CatalogIndex(watch, peer), ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer))));
 
-    /// <summary>The lists of <see cref="CheckServiceNodes"/> for all of our own services, by name. An unchanged service costs two lookups.</summary>
+    /// <summary>
+    /// The lists of <see cref="CheckServiceNodes"/> for all of our own services, by name. An unchanged service costs
+    /// two lookups.
+    /// </summary>
     public Indexed<IReadOnlyList<IReadOnlyList<CheckServiceNode>>> InstancesByService(WatchSet? watch)
     {
         var lists = new List<IReadOnlyList<CheckServiceNode>>();

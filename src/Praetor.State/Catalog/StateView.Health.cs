@@ -78,8 +78,9 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The instances of a service, each with its node and the checks of both, by node and ID. An instance, and the list of them, is the
-    /// same object in every answer until a part of it changes, so that what is made of it can be kept with it.
+    /// The instances of a service, each with its node and the checks of both, by node and ID. An instance, and the list
+    /// of them, is the same object in every answer until a part of it changes, so that what is made of it can be kept
+    /// with it.
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer = "")
     {

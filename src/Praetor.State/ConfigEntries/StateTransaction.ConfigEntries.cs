@@ -9,8 +9,8 @@ public sealed partial class StateTransaction
     private EntrySet Entries => new((kind, name) => Schema.ConfigEntries.Find(_store, Keys.Of(kind, name)), EntriesOf);
 
     /// <summary>
-    /// Writes a configuration entry, unless it conflicts with others. The status of gateways and routes belongs to the controllers that compute it: it stays unless the
-    /// write is one of theirs.
+    /// Writes a configuration entry, unless it conflicts with others. The status of gateways and routes belongs to the
+    /// controllers that compute it: it stays unless the write is one of theirs.
     /// </summary>
     public WriteOutcome SetConfigEntry(ConfigEntry entry, bool withStatus = false)
     {
@@ -45,7 +45,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Writes a configuration entry if its last change was at the index that it brings; 0 if it does not exist.</summary>
+    /// <summary>
+    /// Writes a configuration entry if its last change was at the index that it brings; 0 if it does not exist.
+    /// </summary>
     public WriteOutcome SetConfigEntryIfUnchanged(ConfigEntry entry, bool withStatus = false) =>
         IsAtIndexOf(entry) ? SetConfigEntry(entry, withStatus) : WriteOutcome.NotDone;
 
@@ -78,7 +80,10 @@ public sealed partial class StateTransaction
     private bool IsAtIndexOf(ConfigEntry entry) =>
         (Schema.ConfigEntries.Find(_store, Schema.ConfigEntries.KeyOf(entry))?.ModifyIndex ?? 0) == entry.ModifyIndex;
 
-    /// <summary>What the state derives from configuration entries follows them. One of the two is null if the entry is new or gone.</summary>
+    /// <summary>
+    /// What the state derives from configuration entries follows them. One of the two is null if the entry is new or
+    /// gone.
+    /// </summary>
     private void ConfigEntryChanged(ConfigEntry? before, ConfigEntry? after)
     {
         // Not null: one of them is there.
@@ -108,7 +113,10 @@ public sealed partial class StateTransaction
     private static bool LinksDiffer(ConfigEntry? before, ConfigEntry? after) =>
         before is null || after is null || !before.HasSameLinks(after);
 
-    /// <summary>Defaults with a destination stand for a service outside of the mesh, whose names are listed as a kind of their own.</summary>
+    /// <summary>
+    /// Defaults with a destination stand for a service outside of the mesh, whose names are listed as a kind of their
+    /// own.
+    /// </summary>
     private void DestinationChanged(ConfigEntry? before, ConfigEntry? after)
     {
         if (HasDestination(before) != HasDestination(after))

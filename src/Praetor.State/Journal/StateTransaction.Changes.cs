@@ -7,8 +7,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Adds each record that this transaction has changed in the tables that the journal follows, once, in the order of their first writes.
-    /// An observer would not do: it makes the store publish every entry by itself.
+    /// Adds each record that this transaction has changed in the tables that the journal follows, once, in the order of
+    /// their first writes. An observer would not do: it makes the store publish every entry by itself.
     /// </summary>
     public void ListChanges(List<RecordChange> changes)
     {

@@ -75,7 +75,9 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Deletes a key if its last change was at the given index. A key that does not exist is deleted already.</summary>
+    /// <summary>
+    /// Deletes a key if its last change was at the given index. A key that does not exist is deleted already.
+    /// </summary>
     public WriteOutcome KvDeleteIfUnchanged(ByteString key, ulong modifyIndex)
     {
         if (KvFind(key) is { } present && present.ModifyIndex != modifyIndex)
@@ -97,7 +99,8 @@ public sealed partial class StateTransaction
 
         if (prefix.IsEmpty)
         {
-            // There is no tombstone for everything, so that a list would take the index of an older one. Without any, it takes the table's.
+            // There is no tombstone for everything, so that a list would take the index of an older one. Without any,
+            // it takes the table's.
             Schema.Tombstones.RemovePrefix(_store, []);
             IndexTable.Set(_store, IndexTable.Kvs, Index);
         }
@@ -107,7 +110,9 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Removes the tombstones written at or before the index: no blocking query waits at an index that old.</summary>
+    /// <summary>
+    /// Removes the tombstones written at or before the index: no blocking query waits at an index that old.
+    /// </summary>
     public void ReapTombstones(ulong upTo)
     {
         var expired = new List<ByteString>();

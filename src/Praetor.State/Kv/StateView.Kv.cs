@@ -8,7 +8,9 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>The index of the newest deletion of a key that is still remembered, or was; 0 if there never was one.</summary>
+    /// <summary>
+    /// The index of the newest deletion of a key that is still remembered, or was; 0 if there never was one.
+    /// </summary>
     public ulong NewestTombstone => IndexTable.Max(_view, IndexTable.Tombstones);
 
     /// <summary>One key; null if it does not exist.</summary>
@@ -98,8 +100,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// When a tree that the prefix lies in was deleted; 0 if none was. Its one tombstone stands above the prefix, and those below it are
-    /// older: a list that took their index would let its watcher miss the deletion of the tree.
+    /// When a tree that the prefix lies in was deleted; 0 if none was. Its one tombstone stands above the prefix, and
+    /// those below it are older: a list that took their index would let its watcher miss the deletion of the tree.
     /// </summary>
     private ulong DeletionAbove(ByteString prefix)
     {

@@ -6,7 +6,9 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    /// <summary>Writes the configuration of the certificate authority; the ID of the cluster stays unless another is given.</summary>
+    /// <summary>
+    /// Writes the configuration of the certificate authority; the ID of the cluster stays unless another is given.
+    /// </summary>
     public void SetCAConfiguration(StoredRecord<CAConfiguration> configuration)
     {
         var present = Schema.CAConfiguration.Find(_store, [])?.Value;
@@ -30,7 +32,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Replaces all root certificates if their last change was at the given index. Exactly one must be active.</summary>
+    /// <summary>
+    /// Replaces all root certificates if their last change was at the given index. Exactly one must be active.
+    /// </summary>
     public WriteOutcome SetCARoots(IReadOnlyList<StoredRecord<CARoot>> roots, ulong modifyIndex)
     {
         if (roots.Count(root => root.Value.Active) != 1)
@@ -87,8 +91,8 @@ public sealed partial class StateTransaction
         RemoveRecord(Schema.CAProviderStates, Keys.Of(id), IndexTable.CAProviderStates);
 
     /// <summary>
-    /// Gives out the next serial number of a certificate. The count begins at the index of the provider's last change, because certificates
-    /// from before the numbers were counted had such indexes.
+    /// Gives out the next serial number of a certificate. The count begins at the index of the provider's last change,
+    /// because certificates from before the numbers were counted had such indexes.
     /// </summary>
     public ulong TakeCertificateSerial()
     {

@@ -7,8 +7,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes what is known of the gateways of a datacenter. In the primary datacenter the state has no primary index yet, and gets that
-    /// of this entry; the others replicate it.
+    /// Writes what is known of the gateways of a datacenter. In the primary datacenter the state has no primary index
+    /// yet, and gets that of this entry; the others replicate it.
     /// </summary>
     public void SetFederationState(StoredRecord<FederationState> state) =>
         PutRecord(

@@ -12,7 +12,9 @@ public sealed partial class StateTransaction
     private const string Wildcard = "*";
     private const string ConsulService = "consul";
 
-    /// <summary>The names that the entry of a terminating gateway lists. A wildcard is a name like any other here.</summary>
+    /// <summary>
+    /// The names that the entry of a terminating gateway lists. A wildcard is a name like any other here.
+    /// </summary>
     private static List<string> NamesListedBy(ConfigEntry? gateway) =>
         [.. (gateway?.As<TerminatingGateway>().Services ?? []).Select(static service => service.Name)];
 
@@ -31,8 +33,9 @@ public sealed partial class StateTransaction
         ];
 
     /// <summary>
-    /// The entry of a terminating gateway was written with other services. Those that it lists get virtual addresses, which its instances
-    /// carry. One that it no longer lists keeps its address while a proxy, a native instance or an instance of this gateway serves it.
+    /// The entry of a terminating gateway was written with other services. Those that it lists get virtual addresses,
+    /// which its instances carry. One that it no longer lists keeps its address while a proxy, a native instance or an
+    /// instance of this gateway serves it.
     /// </summary>
     private void TerminatingGatewayWritten(ConfigEntry? before, ConfigEntry gateway)
     {
@@ -67,12 +70,17 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>Whether the wildcard of a terminating gateway links the instance's service. The link still counts when its last instance is deleted.</summary>
+    /// <summary>
+    /// Whether the wildcard of a terminating gateway links the instance's service. The link still counts when its last
+    /// instance is deleted.
+    /// </summary>
     private bool IsUnderWildcardGateway(NodeService service) =>
         service is { Kind: ServiceKinds.Typical, PeerName: "", Connect.Native: false, Service: not ConsulService }
         && GatewaysListing(Wildcard).Any();
 
-    /// <summary>A name of typical services came or went: gateways with a wildcard lead to another set of services.</summary>
+    /// <summary>
+    /// A name of typical services came or went: gateways with a wildcard lead to another set of services.
+    /// </summary>
     private void WildcardGatewaysChanged()
     {
         if (EntriesOf(ConfigEntryKinds.IngressGateway).Exists(HasWildcardListener) || GatewaysListing(Wildcard).Any())

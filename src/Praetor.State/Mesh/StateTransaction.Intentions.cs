@@ -8,8 +8,8 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Intentions are the sources in a service's configuration entry. Consul before 1.9 had a table of them, which an old log may still
-/// write; the interface of that time changes single sources.
+/// Intentions are the sources in a service's configuration entry. Consul before 1.9 had a table of them, which an old
+/// log may still write; the interface of that time changes single sources.
 /// </summary>
 public sealed partial class StateTransaction
 {
@@ -29,7 +29,9 @@ public sealed partial class StateTransaction
         SetSystemMetadata(new SystemMetadataEntry { Key = FeatureFlags.IntentionFormat, Value = "config-entry" });
     }
 
-    /// <summary>Adds, replaces or deletes one source of an entry. The operation is one of <see cref="IntentionRequest"/>.</summary>
+    /// <summary>
+    /// Adds, replaces or deletes one source of an entry. The operation is one of <see cref="IntentionRequest"/>.
+    /// </summary>
     public WriteOutcome MutateIntention(string op, IntentionMutation mutation) =>
         IntentionEdit.Of(Entries, op, mutation) switch
         {

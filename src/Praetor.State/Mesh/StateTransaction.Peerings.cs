@@ -8,8 +8,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes a peering. Without a state or a remote side it keeps the stored ones. One that is written as deleted or terminated loses
-    /// its secrets.
+    /// Writes a peering. Without a state or a remote side it keeps the stored ones. One that is written as deleted or
+    /// terminated loses its secrets.
     /// </summary>
     /// <returns>Not done if it repeats a deletion or termination.</returns>
     public WriteOutcome SetPeering(Peering peering)
@@ -59,7 +59,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>The other side has ended the peering with the ID. The peering and its secrets stay until it is deleted here.</summary>
+    /// <summary>
+    /// The other side has ended the peering with the ID. The peering and its secrets stay until it is deleted here.
+    /// </summary>
     public void TerminatePeering(string id)
     {
         if (Schema.Peerings.Find(_store, Keys.Of(id))?.Copy() is { } peering)
@@ -99,7 +101,9 @@ public sealed partial class StateTransaction
     public void OfferEstablishmentSecret(string peering, string secret) =>
         ChangePeeringSecrets(peering, secrets => secrets.Establishment = new() { Secret = secret });
 
-    /// <summary>The other side has used the establishment secret, if it is still valid, and is offered one for its stream.</summary>
+    /// <summary>
+    /// The other side has used the establishment secret, if it is still valid, and is offered one for its stream.
+    /// </summary>
     public WriteOutcome ExchangePeeringSecret(string peering, string establishment, string pending)
     {
         var offered = Schema.PeeringSecrets.Find(_store, Keys.Of(peering))?.Copy().Establishment?.Secret;
@@ -123,7 +127,9 @@ public sealed partial class StateTransaction
     public void ActivatePeeringSecret(string peering, string secret) =>
         ChangePeeringSecrets(peering, secrets => secrets.Stream = new() { Active = secret });
 
-    /// <summary>Done if the peering may be written over the one that has its name, or as the first of that name.</summary>
+    /// <summary>
+    /// Done if the peering may be written over the one that has its name, or as the first of that name.
+    /// </summary>
     private static WriteOutcome CheckPeeringWrite(Peering? present, Peering peering)
     {
         if (present is null)

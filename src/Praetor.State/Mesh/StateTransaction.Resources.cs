@@ -25,7 +25,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    /// <summary>Deletes a resource if it has that version. A newer resource with the same name and another UID stays.</summary>
+    /// <summary>
+    /// Deletes a resource if it has that version. A newer resource with the same name and another UID stays.
+    /// </summary>
     /// <returns>Null if the ID does not have its form.</returns>
     public WriteOutcome? DeleteResource(ResourceId? id, string version)
     {

@@ -10,13 +10,15 @@ using Praetor.State.Tables;
 namespace Praetor.State;
 
 /// <summary>
-/// Services of the mesh have virtual addresses, by which transparent proxies know where a connection goes. Addresses are counted from
-/// 240.0.0.0; the one that was released last is given out again first. A single difference from Consul's rules shifts all later addresses, so
-/// these are exactly its rules: docs/internals/state-store.md lists them.
+/// Services of the mesh have virtual addresses, by which transparent proxies know where a connection goes. Addresses
+/// are counted from 240.0.0.0; the one that was released last is given out again first. A single difference from
+/// Consul's rules shifts all later addresses, so these are exactly its rules: docs/internals/state-store.md lists them.
 /// </summary>
 public sealed partial class StateTransaction
 {
-    /// <summary>The key in a service's tagged addresses; behind a gateway with the name of the service that the address is for.</summary>
+    /// <summary>
+    /// The key in a service's tagged addresses; behind a gateway with the name of the service that the address is for.
+    /// </summary>
     private const string VirtualAddressTag = "consul-virtual";
 
     // 255.255.255.253: the last two of the range are not given out.
@@ -33,9 +35,12 @@ public sealed partial class StateTransaction
     ];
 
     /// <summary>
-    /// Gives a service addresses that an operator chose, beside its own. They are taken from the services that have them.
+    /// Gives a service addresses that an operator chose, beside its own. They are taken from the services that have
+    /// them.
     /// </summary>
-    /// <returns>The services that lost an address; null if the service has no virtual address, and nothing was done.</returns>
+    /// <returns>
+    /// The services that lost an address; null if the service has no virtual address, and nothing was done.
+    /// </returns>
     public IReadOnlyList<PeeredServiceName>? AssignManualVirtualIPs(
         PeeredServiceName service,
         IReadOnlyList<string>? addresses
@@ -110,7 +115,9 @@ public sealed partial class StateTransaction
             };
     }
 
-    /// <summary>An instance of a terminating gateway without the addresses of the services that its entry listed.</summary>
+    /// <summary>
+    /// An instance of a terminating gateway without the addresses of the services that its entry listed.
+    /// </summary>
     private static NodeService WithoutGatewayAddresses(NodeService gateway) =>
         gateway.TaggedAddresses is { Count: > 0 } addresses
             ? gateway with
@@ -123,7 +130,9 @@ public sealed partial class StateTransaction
             }
             : gateway;
 
-    /// <summary>A configuration entry was written or deleted: for some kinds its name gets a virtual address, or may lose it.</summary>
+    /// <summary>
+    /// A configuration entry was written or deleted: for some kinds its name gets a virtual address, or may lose it.
+    /// </summary>
     private void VirtualIPOfEntryChanged(ConfigEntry entry, bool isDeleted)
     {
         if (!KindsWithVirtualIP.Contains(entry.Kind) || entry.Name == Wildcard)
@@ -141,7 +150,9 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>The virtual address of a service, which it gets now if it has none; null if the range is used up.</summary>
+    /// <summary>
+    /// The virtual address of a service, which it gets now if it has none; null if the range is used up.
+    /// </summary>
     private string? EnsureVirtualIP(string peer, string service)
     {
         if (Schema.VirtualIPs.Find(_store, Keys.Of(peer, service)) is { } present)
@@ -168,7 +179,10 @@ public sealed partial class StateTransaction
         return VirtualAddress.TextOf(address);
     }
 
-    /// <summary>Takes the address back, unless the name has an instance, an entry, or a terminating gateway. A proxy does not keep it.</summary>
+    /// <summary>
+    /// Takes the address back, unless the name has an instance, an entry, or a terminating gateway. A proxy does not
+    /// keep it.
+    /// </summary>
     private void ReleaseVirtualIP(string peer, string service)
     {
         var key = Keys.Of(peer, service);

@@ -8,7 +8,9 @@ using Praetor.State.Watches;
 
 namespace Praetor.State;
 
-/// <summary>Which terminating gateway takes the mesh traffic of which service. It is derived for each query, and not stored.</summary>
+/// <summary>
+/// Which terminating gateway takes the mesh traffic of which service. It is derived for each query, and not stored.
+/// </summary>
 public sealed partial class StateView
 {
     private const string Wildcard = "*";
@@ -23,7 +25,10 @@ public sealed partial class StateView
     public bool IsLinked(ConfigEntry gateway, string service) =>
         service != Wildcard && (NamesOf(gateway).Contains(service) || (HasWildcard(gateway) && IsOutsideMesh(service)));
 
-    /// <summary>Whether the wildcard of a terminating gateway takes a service: it has an instance that is not native, or is a destination.</summary>
+    /// <summary>
+    /// Whether the wildcard of a terminating gateway takes a service: it has an instance that is not native, or is a
+    /// destination.
+    /// </summary>
     public bool IsOutsideMesh(string service) =>
         !NameCase.Same(service, "consul")
         && (

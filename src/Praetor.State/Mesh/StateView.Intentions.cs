@@ -9,10 +9,14 @@ using Praetor.State.Watches;
 
 namespace Praetor.State;
 
-/// <summary>Reads intentions from the configuration entries, or from the old table while that is in use. Lists are in the order in which they decide.</summary>
+/// <summary>
+/// Reads intentions from the configuration entries, or from the old table while that is in use. Lists are in the order
+/// in which they decide.
+/// </summary>
 public sealed partial class StateView
 {
-    // A change of any intention wakes the queries of all transparent proxies, so only the first of them reads all entries.
+    // A change of any intention wakes the queries of all transparent proxies, so only the first of them reads all
+    // entries.
     private static readonly BranchValues<
         ConfigEntry,
         ILookup<string, (ServiceIntentions Entry, IntentionSource Source)>
@@ -30,7 +34,9 @@ public sealed partial class StateView
     /// <summary>Whether a leader has noted that intentions are configuration entries.</summary>
     public bool IntentionsAreEntries => SystemMetadata(null, FeatureFlags.IntentionFormat).Value is not null;
 
-    /// <summary>Whether there are intentions from before they were configuration entries, which no leader has converted yet.</summary>
+    /// <summary>
+    /// Whether there are intentions from before they were configuration entries, which no leader has converted yet.
+    /// </summary>
     public bool HasLegacyIntentions => Schema.Intentions.Count(_view) > 0 && !IntentionsAreEntries;
 
     /// <summary>The index of every answer about intentions.</summary>
@@ -53,7 +59,10 @@ public sealed partial class StateView
         FindIntentions(watch, destinations: null, it => id.Length > 0 && NameCase.Same(it.LegacyID, id))
             .FirstOrDefault();
 
-    /// <summary>The intention with exactly this source at a destination, which is found without regard to case; null if there is none.</summary>
+    /// <summary>
+    /// The intention with exactly this source at a destination, which is found without regard to case; null if there is
+    /// none.
+    /// </summary>
     public Intention? IntentionBetween(WatchSet? watch, IntentionQueryExact ends) =>
         FindIntentions(
                 watch,
@@ -65,7 +74,10 @@ public sealed partial class StateView
             )
             .FirstOrDefault();
 
-    /// <summary>The intentions of destinations, which are found without regard to case, and those of the wildcard. Sameness groups are replaced by their members.</summary>
+    /// <summary>
+    /// The intentions of destinations, which are found without regard to case, and those of the wildcard. Sameness
+    /// groups are replaced by their members.
+    /// </summary>
     public IReadOnlyList<Intention> IntentionsTo(WatchSet? watch, params IEnumerable<string> destinations) =>
         ForMembers(
             watch,
@@ -76,7 +88,10 @@ public sealed partial class StateView
             )
         );
 
-    /// <summary>The intentions that apply to a calling service of this cluster. As in Consul, destinations outside the catalog are left out.</summary>
+    /// <summary>
+    /// The intentions that apply to a calling service of this cluster. As in Consul, destinations outside the catalog
+    /// are left out.
+    /// </summary>
     public IReadOnlyList<Intention> IntentionsFrom(WatchSet? watch, string source) =>
         [.. AllIntentionsFrom(watch, source).Where(it => !IsOutsideCatalog(watch, it.DestinationName))];
 
@@ -112,7 +127,9 @@ public sealed partial class StateView
             is not null
         && ServiceNodes(null, service).Value.Count == 0;
 
-    /// <summary>The intentions with a wanted source at some destinations, or with null at all. Only these are made and hashed.</summary>
+    /// <summary>
+    /// The intentions with a wanted source at some destinations, or with null at all. Only these are made and hashed.
+    /// </summary>
     private List<Intention> FindIntentions(
         WatchSet? watch,
         string[]? destinations,

@@ -70,7 +70,10 @@ public sealed partial class StateView
         return IndexTable.Max(_view, IndexTable.GatewayServices);
     }
 
-    /// <summary>When a name last came or went among ordinary services, services in the mesh, or destinations. Other registrations do not count.</summary>
+    /// <summary>
+    /// When a name last came or went among ordinary services, services in the mesh, or destinations. Other
+    /// registrations do not count.
+    /// </summary>
     public ulong ServiceNamesIndex(WatchSet? watch)
     {
         var index = 0UL;
@@ -85,7 +88,10 @@ public sealed partial class StateView
         return index;
     }
 
-    /// <summary>The names of our own services that have a proxy or a native instance. They change with <see cref="ServiceNamesIndex"/>.</summary>
+    /// <summary>
+    /// The names of our own services that have a proxy or a native instance. They change with
+    /// <see cref="ServiceNamesIndex"/>.
+    /// </summary>
     public IEnumerable<string> MeshServiceNames() =>
         ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of("")))
             .Select(static record => record.ProxiedName)

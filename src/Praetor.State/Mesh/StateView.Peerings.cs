@@ -19,7 +19,10 @@ public sealed partial class StateView
         );
     }
 
-    /// <summary>The peering with the name, in any case. The index is that of its last change, or without it that of all peerings.</summary>
+    /// <summary>
+    /// The peering with the name, in any case. The index is that of its last change, or without it that of all
+    /// peerings.
+    /// </summary>
     public Indexed<Peering?> PeeringByName(WatchSet? watch, string name)
     {
         // Only the one that is found is copied: a chain that fails over to a sameness group asks for each member.
@@ -30,7 +33,9 @@ public sealed partial class StateView
         return new(peering?.ModifyIndex ?? IndexTable.Max(_view, IndexTable.Peerings), peering);
     }
 
-    /// <summary>The peering with the ID that this cluster has given it. The index is as for <see cref="PeeringByName"/>.</summary>
+    /// <summary>
+    /// The peering with the ID that this cluster has given it. The index is as for <see cref="PeeringByName"/>.
+    /// </summary>
     public Indexed<Peering?> PeeringById(WatchSet? watch, string id)
     {
         var key = Keys.Of(id);
@@ -47,7 +52,10 @@ public sealed partial class StateView
         return Schema.PeeringSecrets.Find(_view, key)?.Copy();
     }
 
-    /// <summary>The root certificates that a peer has sent. The index is that of their last change, or without them that of all bundles.</summary>
+    /// <summary>
+    /// The root certificates that a peer has sent. The index is that of their last change, or without them that of all
+    /// bundles.
+    /// </summary>
     public Indexed<PeeringTrustBundle?> TrustBundle(WatchSet? watch, string peer)
     {
         var key = Keys.Of(peer);

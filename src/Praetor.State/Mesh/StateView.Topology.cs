@@ -28,7 +28,9 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.OfKindNames(kind)), [.. names.Select(static it => it.Name)]);
     }
 
-    /// <summary>The instances of our own services of a kind, by service, node and ID. Changes of other kinds wake no query.</summary>
+    /// <summary>
+    /// The instances of our own services of a kind, by service, node and ID. Changes of other kinds wake no query.
+    /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> InstancesOfKind(WatchSet? watch, string kind)
     {
         var changes = IndexTable.Scoped("", IndexTable.OfKind(kind));
@@ -50,7 +52,10 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, changes), Destinations.Of(_view, Keys.Of(ConfigEntryKinds.ServiceDefaults)));
     }
 
-    /// <summary>The names that a transparent proxy can reach: those of ordinary services, and then all others that have a virtual address.</summary>
+    /// <summary>
+    /// The names that a transparent proxy can reach: those of ordinary services, and then all others that have a
+    /// virtual address.
+    /// </summary>
     /// <param name="watch">Is woken for all names.</param>
     /// <param name="among">The only names to look for, without regard to case; null for all.</param>
     public Indexed<IReadOnlyList<string>> ReachableNames(WatchSet? watch, IEnumerable<string>? among = null)
@@ -102,7 +107,10 @@ public sealed partial class StateView
         );
     }
 
-    /// <summary>Whether one of our own services has a proxy or a native instance. It changes with <see cref="ServiceNamesIndex"/>.</summary>
+    /// <summary>
+    /// Whether one of our own services has a proxy or a native instance. It changes with
+    /// <see cref="ServiceNamesIndex"/>.
+    /// </summary>
     public bool IsInMesh(string service) => Schema.ServicesByProxied.Any(_view, Keys.Of("", service));
 
     /// <summary>The federation states, by datacenter.</summary>

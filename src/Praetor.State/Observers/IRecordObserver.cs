@@ -1,8 +1,9 @@
 namespace Praetor.State;
 
 /// <summary>
-/// Receives every change of the records of one table, log entry by log entry. A watch only says that something changed: two entries in quick
-/// succession are one change to it. Called by the loop that applies the log, after the new version was published; must not wait.
+/// Receives every change of the records of one table, log entry by log entry. A watch only says that something changed:
+/// two entries in quick succession are one change to it. Called by the loop that applies the log, after the new version
+/// was published; must not wait.
 /// </summary>
 public interface IRecordObserver<T>
     where T : class
@@ -14,7 +15,9 @@ public interface IRecordObserver<T>
     /// <param name="index">The entry's index.</param>
     /// <param name="version">The first version of the state that has the changes.</param>
     /// <param name="changes">The changed records, in the order of the table's keys; never empty.</param>
-    /// <param name="whole">The state around the entry, for what is derived from other tables too; null if the observer has named none.</param>
+    /// <param name="whole">
+    /// The state around the entry, for what is derived from other tables too; null if the observer has named none.
+    /// </param>
     void Changed(ulong index, StateVersion version, IReadOnlyList<RecordWrite<T>> changes, StateChange? whole);
 
     /// <summary>The whole state was replaced by a snapshot.</summary>
@@ -34,5 +37,7 @@ public readonly record struct StateVersion(long Epoch, long Number)
     public bool Includes(StateVersion other) => Epoch > other.Epoch || (Epoch == other.Epoch && Number >= other.Number);
 }
 
-/// <summary>The state before and after one entry of the log. An observer must not keep it: it holds a whole version.</summary>
+/// <summary>
+/// The state before and after one entry of the log. An observer must not keep it: it holds a whole version.
+/// </summary>
 public sealed record StateChange(StateView Before, StateView After);

@@ -13,7 +13,10 @@ internal sealed class StoreObservers
     private readonly List<Observation> _observations = [];
 
     /// <summary>Adds an observer, before the first entry is applied. A table may have several.</summary>
-    /// <remarks>With a related tree, the observer is called for the changes of that tree too, even if none of its records has changed.</remarks>
+    /// <remarks>
+    /// With a related tree, the observer is called for the changes of that tree too, even if none of its records has
+    /// changed.
+    /// </remarks>
     public void Add<T>(Table<T> table, IRecordObserver<T> observer, int? relatedTree = null)
         where T : class =>
         _observations.Add(
@@ -70,7 +73,9 @@ internal sealed class StoreObservers
     private static bool Touches(StoreTransaction writes, int tree) =>
         writes.Touched.Exists(write => write.Tree == tree);
 
-    /// <summary>The records that differ between the transaction's origin and its result, by key; null if none does.</summary>
+    /// <summary>
+    /// The records that differ between the transaction's origin and its result, by key; null if none does.
+    /// </summary>
     private static List<RecordWrite<T>>? WritesTo<T>(Table<T> table, StoreTransaction writes, StoreView after)
         where T : class
     {

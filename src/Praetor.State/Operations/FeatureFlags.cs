@@ -1,8 +1,8 @@
 namespace Praetor.State.Operations;
 
 /// <summary>
-/// What a leader writes into the system metadata when all servers of the group can do it: from then on entries of the log have further
-/// effects. The names are Consul's, and so is the order in which it writes them.
+/// What a leader writes into the system metadata when all servers of the group can do it: from then on entries of the
+/// log have further effects. The names are Consul's, and so is the order in which it writes them.
 /// </summary>
 public static class FeatureFlags
 {
@@ -15,7 +15,9 @@ public static class FeatureFlags
     /// <summary>So do services behind terminating gateways.</summary>
     public const string GatewayVirtualIPs = "virtual-ips-term-gateway";
 
-    /// <summary>Its value is the secret that gives servers all rights among themselves, with access control on.</summary>
+    /// <summary>
+    /// Its value is the secret that gives servers all rights among themselves, with access control on.
+    /// </summary>
     public const string ManagementSecret = "server-management-token";
 
     /// <summary>From this version on, Consul's servers know the format of intentions and <see cref="All"/>.</summary>

@@ -5,8 +5,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Keeps a part of a command that was too large for one log entry. Parts from other terms are discarded: their leader is gone, and
-    /// its client proposes the whole command again.
+    /// Keeps a part of a command that was too large for one log entry. Parts from other terms are discarded: their
+    /// leader is gone, and its client proposes the whole command again.
     /// </summary>
     /// <returns>The whole command if this was its last part; null before.</returns>
     public byte[]? AddChunk(ulong opNum, uint sequenceNum, uint count, ulong term, ReadOnlySpan<byte> data)

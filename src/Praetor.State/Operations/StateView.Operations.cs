@@ -16,7 +16,10 @@ public sealed partial class StateView
         return new(config?.ModifyIndex ?? 0, config);
     }
 
-    /// <summary>The secret that gives servers all rights among themselves; empty until a leader with access control has written it.</summary>
+    /// <summary>
+    /// The secret that gives servers all rights among themselves; empty until a leader with access control has written
+    /// it.
+    /// </summary>
     public string ServerSecret => SystemMetadata(null, FeatureFlags.ManagementSecret).Value?.Value ?? "";
 
     /// <summary>An entry of the system metadata; null if it does not exist.</summary>

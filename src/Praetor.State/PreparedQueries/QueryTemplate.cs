@@ -8,26 +8,27 @@ using Praetor.Model.PreparedQueries;
 namespace Praetor.State.PreparedQueries;
 
 /// <summary>
-/// A prepared query that answers every name which begins with its own. Texts of its service may have expressions in them, which take the
-/// requested name apart.
+/// A prepared query that answers every name which begins with its own. Texts of its service may have expressions in
+/// them, which take the requested name apart.
 /// </summary>
 public sealed class QueryTemplate
 {
     /// <summary>The fault of a template that needs more steps than it may take. Consul has no such limit.</summary>
     public const string TooLarge = "The template or the name is too long for so many expressions";
 
-    // The characters that a rendering may read and yield: thousands of expressions with the longest name of DNS, 20 ms at most. A long name
-    // in many expressions would take gigabytes, also while the log is applied.
+    // The characters that a rendering may read and yield: thousands of expressions with the longest name of DNS, 20 ms
+    // at most. A long name in many expressions would take gigabytes, also while the log is applied.
     private const int RenderStepsMax = 1024 * 1024;
 
     // What each text counts, also one without expressions.
     private const int TextSteps = 16;
 
-    // Any caller may execute a template, and its regular expression runs over the whole name: sixteen times the longest name of DNS.
+    // Any caller may execute a template, and its regular expression runs over the whole name: sixteen times the longest
+    // name of DNS.
     private const int MatchedLengthMax = 4096;
 
-    // The length of the name times the size of the regular expression: 20 ms at most. The longest name of DNS allows 1,000 instructions,
-    // and the examples of Consul's documentation have 30.
+    // The length of the name times the size of the regular expression: 20 ms at most. The longest name of DNS allows
+    // 1,000 instructions, and the examples of Consul's documentation have 30.
     private const int MatchStepsMax = 256 * 1024;
 
     private readonly PreparedQuery _query;
@@ -42,7 +43,9 @@ public sealed class QueryTemplate
     /// <summary>About how much memory its regular expression takes.</summary>
     public int PatternBytes => 10 * (_pattern?.Work ?? 0);
 
-    /// <summary>The template, or why a query is none, in Consul's words. Every server that applies the log must decide the same.</summary>
+    /// <summary>
+    /// The template, or why a query is none, in Consul's words. Every server that applies the log must decide the same.
+    /// </summary>
     public static bool TryRead(
         PreparedQuery query,
         [NotNullWhen(true)] out QueryTemplate? template,

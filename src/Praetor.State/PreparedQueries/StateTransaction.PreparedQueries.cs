@@ -8,8 +8,8 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Writes a prepared query. Its name must not be that of another one, its template must compile, and a session that it names must
-    /// exist: the query is deleted with it.
+    /// Writes a prepared query. Its name must not be that of another one, its template must compile, and a session that
+    /// it names must exist: the query is deleted with it.
     /// </summary>
     public WriteOutcome SetPreparedQuery(PreparedQuery query)
     {
@@ -55,7 +55,9 @@ public sealed partial class StateTransaction
         }
     }
 
-    /// <summary>A query is executed by its name or ID, so that a name must be neither that of another query nor its ID.</summary>
+    /// <summary>
+    /// A query is executed by its name or ID, so that a name must be neither that of another query nor its ID.
+    /// </summary>
     private string? FaultOfName(PreparedQuery query)
     {
         if (query.Name.Length == 0)
@@ -74,7 +76,10 @@ public sealed partial class StateTransaction
         bool IsOther(PreparedQuery? found) => found is not null && !NameCase.Same(found.ID, query.ID);
     }
 
-    /// <summary>Consul's servers store a template that is too large only for us. Our leader proposes none; here it fails when it is executed.</summary>
+    /// <summary>
+    /// Consul's servers store a template that is too large only for us. Our leader proposes none; here it fails when it
+    /// is executed.
+    /// </summary>
     private static string? FaultOfTemplate(PreparedQuery query)
     {
         var regexp = GoPattern.IsTooLarge(query.Template.Regexp) ? "" : query.Template.Regexp;

@@ -22,7 +22,8 @@ public sealed partial class StateView
     }
 
     /// <summary>
-    /// The query that is executed for an ID or a name: the one that has it, or else the template with the longest name that it begins with.
+    /// The query that is executed for an ID or a name: the one that has it, or else the template with the longest name
+    /// that it begins with.
     /// </summary>
     public PreparedQuery? FindPreparedQuery(string idOrName) =>
         Schema.PreparedQueries.Find(_view, Keys.Of(idOrName))

@@ -6,7 +6,9 @@ namespace Praetor.State;
 
 public sealed partial class StateView
 {
-    /// <summary>The same reference exactly as long as no session is created or destroyed; null while there is none.</summary>
+    /// <summary>
+    /// The same reference exactly as long as no session is created or destroyed; null while there is none.
+    /// </summary>
     public object? SessionsVersion => _view.Tree(Schema.Sessions.Tree).Root;
 
     /// <summary>One session; null if it does not exist.</summary>

@@ -8,7 +8,10 @@ using Praetor.State.Tables;
 
 namespace Praetor.State.Snapshots;
 
-/// <summary>Nodes, services and checks, as registrations: for each node itself, its services, its checks. Each names the node again.</summary>
+/// <summary>
+/// Nodes, services and checks, as registrations: for each node itself, its services, its checks. Each names the node
+/// again.
+/// </summary>
 internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
 {
     // Registrations are nearly always shorter.
@@ -17,10 +20,12 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
     // Above this length, what a record repeats of its node or service is worth sharing.
     private const int ShortLengthMax = 2 * 1024;
 
-    // A node's metadata has no limit, so its copies could fill the disk. After so many bytes, the other records of a long node only name it.
+    // A node's metadata has no limit, so its copies could fill the disk. After so many bytes, the other records of a
+    // long node only name it.
     private const int NodeCopiesBytesMax = 4 * 1024 * 1024;
 
-    // The tags of the long checks that were restored. Checks share them in the state that was saved, and must do so again.
+    // The tags of the long checks that were restored. Checks share them in the state that was saved, and must do so
+    // again.
     private readonly HashSet<IReadOnlyList<string>> _tags = new(
         EqualityComparer<IReadOnlyList<string>>.Create(
             static (left, right) => ContentEquality.Lists(left, right, static (a, b) => a == b),
@@ -50,7 +55,10 @@ internal sealed class CatalogSection() : SnapshotSection(MessageType.Register)
     public override void Put(StoreTransaction content, ReadOnlySpan<byte> value) =>
         Put(content, new RegistrationParts(value), value);
 
-    /// <summary>Decodes without measuring first where the record is likely to be whole: measuring takes half as long as decoding.</summary>
+    /// <summary>
+    /// Decodes without measuring first where the record is likely to be whole: measuring takes half as long as
+    /// decoding.
+    /// </summary>
     public override int? PutFirst(StoreTransaction content, ReadOnlySpan<byte> bytes)
     {
         if (bytes.Length < UsualLengthMax)

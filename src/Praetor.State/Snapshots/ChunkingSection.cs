@@ -7,8 +7,8 @@ using Praetor.State.Tables;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// The parts of commands that have not all arrived: one record, also when there are none. A map from the command's number to a list with
-/// a place for each of its parts, nil while the part is missing.
+/// The parts of commands that have not all arrived: one record, also when there are none. A map from the command's
+/// number to a list with a place for each of its parts, nil while the part is missing.
 /// </summary>
 internal sealed class ChunkingSection() : SnapshotSection(MessageType.ChunkingState)
 {

@@ -4,8 +4,9 @@ using Praetor.Model.Catalog;
 namespace Praetor.State.Snapshots;
 
 /// <summary>
-/// A <see cref="RegisterRequest"/> of a snapshot without the description of its node, which each of a node's records repeats. Decoding that
-/// would leave garbage between the records that stay, and the collector would have to move them all.
+/// A <see cref="RegisterRequest"/> of a snapshot without the description of its node, which each of a node's records
+/// repeats. Decoding that would leave garbage between the records that stay, and the collector would have to move them
+/// all.
 /// </summary>
 internal readonly struct RegistrationParts
 {

@@ -6,7 +6,10 @@ using Praetor.State.Tables;
 
 namespace Praetor.State.Snapshots;
 
-/// <summary>The resources of Consul's experimental resource API. No record is lost, also if <see cref="Resource"/> misreads its fields.</summary>
+/// <summary>
+/// The resources of Consul's experimental resource API. No record is lost, also if <see cref="Resource"/> misreads its
+/// fields.
+/// </summary>
 internal sealed class ResourceSection() : SnapshotSection(MessageType.ResourceOperation)
 {
     public override IEnumerable<ReadOnlyMemory<byte>> Encode(StoreView view, ArrayBufferWriter<byte> output)

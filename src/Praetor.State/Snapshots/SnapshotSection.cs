@@ -20,7 +20,10 @@ internal abstract class SnapshotSection(MessageType type)
     /// <param name="value">The record without its first byte: one msgpack value.</param>
     public abstract void Put(StoreTransaction content, ReadOnlySpan<byte> value);
 
-    /// <summary>Puts the record at the start of the bytes, and returns its length; null, and no change, if it continues beyond them.</summary>
+    /// <summary>
+    /// Puts the record at the start of the bytes, and returns its length; null, and no change, if it continues beyond
+    /// them.
+    /// </summary>
     public virtual int? PutFirst(StoreTransaction content, ReadOnlySpan<byte> bytes)
     {
         if (MsgPackLength.Measure(bytes) is not { } length)

@@ -69,7 +69,9 @@ public sealed class StateRestore
         return position;
     }
 
-    /// <summary>Replaces the store's content by what was read, wakes all watchers, and notifies the observers.</summary>
+    /// <summary>
+    /// Replaces the store's content by what was read, wakes all watchers, and notifies the observers.
+    /// </summary>
     /// <exception cref="WireFormatException">Not even a header was read.</exception>
     public void Commit()
     {

@@ -14,9 +14,9 @@ public sealed partial class StateView
     public IEnumerable<ReadOnlyMemory<byte>> EncodeRecords(ulong lastIndex) => SnapshotRecords.Encode(_view, lastIndex);
 
     /// <summary>
-    /// A SHA-256 over all records, in hexadecimal digits. Two servers have the same hash at the same index if they hold the same state,
-    /// whether they applied the log or restored a snapshot, ours or Consul's. It encodes every record: about a second for a
-    /// million keys, on the caller's thread.
+    /// A SHA-256 over all records, in hexadecimal digits. Two servers have the same hash at the same index if they hold
+    /// the same state, whether they applied the log or restored a snapshot, ours or Consul's. It encodes every record:
+    /// about a second for a million keys, on the caller's thread.
     /// </summary>
     public string Hash()
     {

@@ -5,11 +5,16 @@ namespace Praetor.State.Store;
 /// <summary>A node of the tree: a leaf with a key and its value, or an inner node that branches.</summary>
 internal abstract class RadixNode
 {
-    /// <summary>The node as a branch; null for a leaf. One comparison, where a cast to the abstract class searches the base classes.</summary>
+    /// <summary>
+    /// The node as a branch; null for a leaf. One comparison, where a cast to the abstract class searches the base
+    /// classes.
+    /// </summary>
     public RadixInner? Inner => this is RadixLeaf ? null : Unsafe.As<RadixInner>(this);
 }
 
-/// <summary>One key and its value. Never changes: a new value is a new leaf, so two leaves are equal if they are one.</summary>
+/// <summary>
+/// One key and its value. Never changes: a new value is a new leaf, so two leaves are equal if they are one.
+/// </summary>
 /// <remarks>
 /// It carries its whole key, and that is what makes the tree cheap to change: splitting or joining the paths above a
 /// leaf never touches it.
@@ -32,7 +37,9 @@ internal sealed class RadixLeaf(byte[] key, object value) : RadixNode
 /// </remarks>
 internal abstract class RadixInner : RadixNode
 {
-    /// <summary>The transaction that made this copy and may write to it in place; to all others it is immutable.</summary>
+    /// <summary>
+    /// The transaction that made this copy and may write to it in place; to all others it is immutable.
+    /// </summary>
     public readonly long Stamp;
 
     protected readonly byte[] PathSource;

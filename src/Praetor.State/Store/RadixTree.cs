@@ -20,7 +20,8 @@ internal readonly struct RadixTree(RadixNode? root, int count)
     /// <summary>The leaf of a key, or null.</summary>
     public RadixLeaf? Find(ReadOnlySpan<byte> key)
     {
-        // Only the branching bytes are compared on the way down; the leaf's own key settles whether it was the right way.
+        // Only the branching bytes are compared on the way down; the leaf's own key settles whether it was the right
+        // way.
         var node = Root;
         while (node?.Inner is { } inner)
         {
@@ -64,7 +65,10 @@ internal readonly struct RadixTree(RadixNode? root, int count)
         return found.LastOrDefault();
     }
 
-    /// <summary>Adds the leaves whose keys the given key begins with, the shortest first. The time is linear in the length of the key.</summary>
+    /// <summary>
+    /// Adds the leaves whose keys the given key begins with, the shortest first. The time is linear in the length of
+    /// the key.
+    /// </summary>
     public void AddPrefixesOf(ReadOnlySpan<byte> key, List<RadixLeaf> found)
     {
         var (node, compared) = (Root, 0);

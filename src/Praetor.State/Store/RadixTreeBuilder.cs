@@ -9,8 +9,8 @@ namespace Praetor.State.Store;
 /// <remarks>Used by one thread. No method recurses: a chain of keys that nest may be deeper than a stack.</remarks>
 internal sealed class RadixTreeBuilder
 {
-    // A branch can outlive the leaf whose key it borrows as its path. If more of that key is unused, the branch takes a copy of its part.
-    // No quota counts the unused bytes, so they must be few beside the smallest record.
+    // A branch can outlive the leaf whose key it borrows as its path. If more of that key is unused, the branch takes a
+    // copy of its part. No quota counts the unused bytes, so they must be few beside the smallest record.
     private const int UnusedPathBytesMax = 64;
 
     private readonly long _stamp;
@@ -19,7 +19,9 @@ internal sealed class RadixTreeBuilder
     private bool _isDone;
 
     /// <param name="origin">What to start from.</param>
-    /// <param name="stamp">A number no other builder of this tree's line has had: it marks the nodes this one owns.</param>
+    /// <param name="stamp">
+    /// A number no other builder of this tree's line has had: it marks the nodes this one owns.
+    /// </param>
     public RadixTreeBuilder(RadixTree origin, long stamp)
     {
         _root = origin.Root;
@@ -133,7 +135,9 @@ internal sealed class RadixTreeBuilder
         return leaf;
     }
 
-    /// <summary>Removes all keys with the prefix at once, and returns the root of the removed subtree; null if there was none.</summary>
+    /// <summary>
+    /// Removes all keys with the prefix at once, and returns the root of the removed subtree; null if there was none.
+    /// </summary>
     /// <param name="prefix">What the keys begin with; empty takes everything.</param>
     /// <param name="count">How many keys that were.</param>
     public RadixNode? RemovePrefix(ReadOnlySpan<byte> prefix, out int count)

@@ -4,8 +4,8 @@ using Praetor.State.Watches;
 namespace Praetor.State.Store;
 
 /// <summary>
-/// Holds the current root. One writer publishes the next one; readers on any thread take the current one. Only the loop that applies the
-/// log begins and commits transactions; <see cref="Current"/> may be read from any thread.
+/// Holds the current root. One writer publishes the next one; readers on any thread take the current one. Only the loop
+/// that applies the log begins and commits transactions; <see cref="Current"/> may be read from any thread.
 /// </summary>
 internal sealed class VersionedStore
 {
@@ -40,7 +40,9 @@ internal sealed class VersionedStore
         return _open = new StoreTransaction(Current, NextStamp(), isWatched: true);
     }
 
-    /// <summary>Publishes the version that the transaction made, then wakes the queries that watch a key it changed.</summary>
+    /// <summary>
+    /// Publishes the version that the transaction made, then wakes the queries that watch a key it changed.
+    /// </summary>
     public void Commit(StoreTransaction transaction)
     {
         Invariant.Check(_open == transaction, "What is committed was begun, and once.");

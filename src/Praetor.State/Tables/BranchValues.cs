@@ -5,8 +5,8 @@ using Praetor.State.Store;
 namespace Praetor.State.Tables;
 
 /// <summary>
-/// Values that are computed from the records with one prefix. A value is made by the first reader and kept beside the branch of the tree that
-/// holds the records, which is another one as soon as one of them has changed. From any thread.
+/// Values that are computed from the records with one prefix. A value is made by the first reader and kept beside the
+/// branch of the tree that holds the records, which is another one as soon as one of them has changed. From any thread.
 /// </summary>
 /// <param name="table">Holds the records.</param>
 /// <param name="compute">Gets the records in order. Its result depends on nothing else, and is never changed.</param>

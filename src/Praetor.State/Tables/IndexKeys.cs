@@ -3,10 +3,14 @@ using System.Runtime.InteropServices;
 
 namespace Praetor.State.Tables;
 
-/// <summary>Adds the keys that an index has for a record: none, one or several. A key ends in a way that no other continues.</summary>
+/// <summary>
+/// Adds the keys that an index has for a record: none, one or several. A key ends in a way that no other continues.
+/// </summary>
 internal delegate void KeysOfRecord<in T>(T record, ref IndexKeys keys);
 
-/// <summary>Takes the keys that an index has for one record. For the usual single key it allocates only that key.</summary>
+/// <summary>
+/// Takes the keys that an index has for one record. For the usual single key it allocates only that key.
+/// </summary>
 /// <param name="suffix">Appended to each key.</param>
 internal struct IndexKeys(byte[] suffix)
 {

@@ -44,7 +44,9 @@ internal static class IndexTable
     /// <summary>Stands for a kind where names are listed: services with traffic in the mesh.</summary>
     public const string KindConnectEnabled = "connect-enabled";
 
-    /// <summary>Stands for a kind where names are listed: services outside of the mesh that defaults describe.</summary>
+    /// <summary>
+    /// Stands for a kind where names are listed: services outside of the mesh that defaults describe.
+    /// </summary>
     public const string KindDestination = "destination";
 
     private const string LocalPeer = "~";
@@ -96,7 +98,8 @@ internal static class IndexTable
             var enlarged = transaction.EnlargedBytes;
             Schema.Indexes.Put(transaction, new IndexEntry { Key = name, Value = index });
 
-            // Only what follows a later dot is a client's name. The other indexes are few, and a deletion that adds one must not be refused.
+            // Only what follows a later dot is a client's name. The other indexes are few, and a deletion that adds one
+            // must not be refused.
             if (name.LastIndexOf('.') <= "peer".Length)
             {
                 transaction.EnlargedBytes = enlarged;
@@ -128,7 +131,9 @@ internal static class IndexTable
 
     private static string SpaceOf(string peer) => peer.Length == 0 ? LocalPeer : peer;
 
-    /// <summary>A registration can have any kind, and the index of a kind is never removed: so unknown kinds share one.</summary>
+    /// <summary>
+    /// A registration can have any kind, and the index of a kind is never removed: so unknown kinds share one.
+    /// </summary>
     private static string KindName(string kind) =>
         kind switch
         {

@@ -10,8 +10,8 @@ namespace Praetor.State.Tables;
 /// </summary>
 internal static class Instances
 {
-    // Up to this many checks of a node are copied into each instance, because one array is the fastest to read. Longer lists are shared, or
-    // time and memory would grow with instances times checks.
+    // Up to this many checks of a node are copied into each instance, because one array is the fastest to read. Longer
+    // lists are shared, or time and memory would grow with instances times checks.
     private const int CopiedChecksMax = 16;
 
     /// <summary>Writes the instance of a service: with its node, the node's checks and then its own.</summary>

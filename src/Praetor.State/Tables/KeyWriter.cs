@@ -4,14 +4,18 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.State.Tables;
 
-/// <summary>Builds keys of several parts that sort like the tuple of their parts, and of which no two can be confused.</summary>
+/// <summary>
+/// Builds keys of several parts that sort like the tuple of their parts, and of which no two can be confused.
+/// </summary>
 /// <remarks>
 /// A text ends with a zero byte. Bytes 0 and 1 within a text, which no sane name has but any client may send, become
 /// 01 01 and 01 02: order is kept and a part cannot reach into the next.
 /// </remarks>
 internal ref struct KeyWriter(Span<byte> buffer)
 {
-    /// <summary>A size for the caller's stack buffer that holds nearly all keys; longer ones move to the heap.</summary>
+    /// <summary>
+    /// A size for the caller's stack buffer that holds nearly all keys; longer ones move to the heap.
+    /// </summary>
     public const int StackSize = 256;
 
     private const byte End = 0;

@@ -3,7 +3,10 @@ using Praetor.State.Store;
 
 namespace Praetor.State.Tables;
 
-/// <summary>Counts the instances of each name and kind, so that a write need not search all instances of a name for one of its kind.</summary>
+/// <summary>
+/// Counts the instances of each name and kind, so that a write need not search all instances of a name for one of its
+/// kind.
+/// </summary>
 internal static class KindNames
 {
     /// <summary>Whether any instance has the peer, name and kind of the given one.</summary>
@@ -49,5 +52,7 @@ internal static class KindNames
     }
 }
 
-/// <summary>How many instances have one peer, name and kind; never 0. The name is spelt as in the newest instance.</summary>
+/// <summary>
+/// How many instances have one peer, name and kind; never 0. The name is spelt as in the newest instance.
+/// </summary>
 internal sealed record KindName(byte[] Key, string Kind, string Name, int Count);

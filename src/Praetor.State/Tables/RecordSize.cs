@@ -13,7 +13,10 @@ namespace Praetor.State.Tables;
 /// <summary>Estimates the memory of the records that clients write, for <see cref="StateStore.Bytes"/>.</summary>
 internal static class RecordSize
 {
-    /// <summary>In bytes, without its keys in the trees. 0 for null, for most derived records, and for those that only servers and operators write.</summary>
+    /// <summary>
+    /// In bytes, without its keys in the trees. 0 for null, for most derived records, and for those that only servers
+    /// and operators write.
+    /// </summary>
     public static long Of(object? record) =>
         record switch
         {

@@ -12,7 +12,9 @@ internal sealed record ServiceRecord(string Node, NodeService Service)
     public string? ProxiedName => Service.ProxiedName;
 }
 
-/// <summary>What a deleted key or prefix leaves behind for a while, so that the index of a listing never falls.</summary>
+/// <summary>
+/// What a deleted key or prefix leaves behind for a while, so that the index of a listing never falls.
+/// </summary>
 internal sealed record Tombstone(ByteString Key, ulong Index);
 
 /// <summary>A part of a command that was too large for one log entry.</summary>

@@ -9,17 +9,25 @@ using Praetor.Model.Protos;
 namespace Praetor.State.Tables;
 
 /// <summary>A record of Consul's experimental resource API, kept in its protobuf form.</summary>
-/// <remarks>A record counts as known only if its ID has a UID of the right length, a name, a group and a kind.</remarks>
+/// <remarks>
+/// A record counts as known only if its ID has a UID of the right length, a name, a group and a kind.
+/// </remarks>
 /// <param name="Key">Its type, tenancy and name; the hash of its bytes if it does not have the expected form.</param>
-/// <param name="Uid">Differs between resources that had the same name one after another; null without the expected form.</param>
-/// <param name="Version">The index of the entry that wrote it last. In a request: the version to replace, empty for none.</param>
+/// <param name="Uid">
+/// Differs between resources that had the same name one after another; null without the expected form.
+/// </param>
+/// <param name="Version">
+/// The index of the entry that wrote it last. In a request: the version to replace, empty for none.
+/// </param>
 /// <param name="Encoded">The protobuf message.</param>
 internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] Encoded)
 {
     // A UID is a ULID in its text form.
     private const int UidLength = 26;
 
-    /// <summary>A resource from its message. Bytes of any other form are kept as they are, so that no snapshot loses a record.</summary>
+    /// <summary>
+    /// A resource from its message. Bytes of any other form are kept as they are, so that no snapshot loses a record.
+    /// </summary>
     public static Resource Of(ReadOnlySpan<byte> message)
     {
         try
@@ -42,7 +50,9 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
     public static Resource Unknown(ReadOnlySpan<byte> message) =>
         new(SHA256.HashData(message), Uid: null, "", message.ToArray());
 
-    /// <summary>A resource without content, from the message of its ID; null if the ID does not have the expected form.</summary>
+    /// <summary>
+    /// A resource without content, from the message of its ID; null if the ID does not have the expected form.
+    /// </summary>
     public static Resource? Named(ResourceId? id, string version)
     {
         if (id is not { Uid.Length: UidLength, Name.Length: > 0, Type: { Group.Length: > 0, Kind.Length: > 0 } type })
@@ -50,7 +60,8 @@ internal sealed record Resource(byte[] Key, string? Uid, string Version, byte[] 
             return null;
         }
 
-        // The version of the group is no part of the key: a write with a newer one replaces the resource. Upper and lower case differ.
+        // The version of the group is no part of the key: a write with a newer one replaces the resource. Upper and
+        // lower case differ.
         var tenancy = id.Tenancy ?? new ResourceTenancy();
         var key = string.Join(
             '\0',

@@ -46,7 +46,8 @@ internal static partial class Schema
     );
 
     /// <summary>
-    /// The virtual address that was released last, which replaces an earlier one; and behind it the highest that was ever given out.
+    /// The virtual address that was released last, which replaces an earlier one; and behind it the highest that was
+    /// ever given out.
     /// </summary>
     public static readonly Table<FreeVirtualIP> FreeVirtualIPs = new(
         StoreTree.FreeVirtualIPs,
@@ -76,6 +77,8 @@ internal static partial class Schema
         static secrets => Keys.Of(secrets.Copy().PeerId)
     );
 
-    /// <summary>Resources by type, tenancy and name. Nothing reads them here; they are kept for Consul's servers.</summary>
+    /// <summary>
+    /// Resources by type, tenancy and name. Nothing reads them here; they are kept for Consul's servers.
+    /// </summary>
     public static readonly Table<Resource> Resources = new(StoreTree.Resources, static resource => resource.Key);
 }

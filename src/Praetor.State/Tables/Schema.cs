@@ -9,7 +9,9 @@ using Praetor.Model.Sessions;
 
 namespace Praetor.State.Tables;
 
-/// <summary>All tables and their indexes. The number of a tree is its place in a root; nothing stores the numbers.</summary>
+/// <summary>
+/// All tables and their indexes. The number of a tree is its place in a root; nothing stores the numbers.
+/// </summary>
 internal static partial class Schema
 {
     /// <summary>How many trees a root has.</summary>
@@ -59,7 +61,9 @@ internal static partial class Schema
         }
     );
 
-    /// <summary>Services that have an address of their own, by peer and address, in the form of <see cref="AddressKey"/>.</summary>
+    /// <summary>
+    /// Services that have an address of their own, by peer and address, in the form of <see cref="AddressKey"/>.
+    /// </summary>
     public static readonly TableIndex<ServiceRecord> ServicesByAddress = new(
         StoreTree.ServicesByAddress,
         isUnique: false,
@@ -91,7 +95,9 @@ internal static partial class Schema
     /// <summary>Derived from the services: how many have each peer, name and kind.</summary>
     public static readonly Table<KindName> KindNames = new(StoreTree.KindNames, static name => name.Key);
 
-    /// <summary>Derived from the checks: the long lists of nodes' own checks that instances share, by peer and node.</summary>
+    /// <summary>
+    /// Derived from the checks: the long lists of nodes' own checks that instances share, by peer and node.
+    /// </summary>
     public static readonly Table<HealthCheck[]> SharedNodeChecks = new(
         StoreTree.SharedNodeChecks,
         static checks => Keys.Of(checks[0].PeerName, checks[0].Node)
@@ -198,7 +204,9 @@ internal static partial class Schema
     /// <summary>The one configuration of autopilot.</summary>
     public static readonly Table<AutopilotConfig> Autopilot = new(StoreTree.Autopilot, static _ => []);
 
-    /// <summary>The index of the last change of each table and of what is watched finer than a table, by name.</summary>
+    /// <summary>
+    /// The index of the last change of each table and of what is watched finer than a table, by name.
+    /// </summary>
     public static readonly Table<IndexEntry> Indexes = new(StoreTree.Indexes, static entry => Keys.Of(entry.Key));
 
     /// <summary>The parts of commands that have not all arrived, by operation and place.</summary>
@@ -207,7 +215,10 @@ internal static partial class Schema
         static chunk => [.. Keys.Of(chunk.OpNum), .. Keys.Of(chunk.SequenceNum)]
     );
 
-    /// <summary>The key of an address: an IP address is the same however it is written, and a host's name in any case of letters.</summary>
+    /// <summary>
+    /// The key of an address: an IP address is the same however it is written, and a host's name in any case of
+    /// letters.
+    /// </summary>
     public static byte[] AddressKey(string peer, string address) =>
         Keys.Of(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);
 

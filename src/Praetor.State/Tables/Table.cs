@@ -43,7 +43,9 @@ internal sealed class Table<T>
     /// <summary>The records whose primary keys are the given one or greater, in order.</summary>
     public TableCursor<T> From(StoreView view, ReadOnlySpan<byte> key) => new(view.Tree(Tree).From(key));
 
-    /// <summary>Inserts a record, and returns the one with the same primary key that it replaces; null if there was none.</summary>
+    /// <summary>
+    /// Inserts a record, and returns the one with the same primary key that it replaces; null if there was none.
+    /// </summary>
     public T? Put(StoreTransaction transaction, T record)
     {
         var key = _key(record);
@@ -144,7 +146,9 @@ internal sealed class TableIndex<T>
     /// <summary>Whether there is any record whose index key begins with the prefix.</summary>
     public bool Any(StoreView view, ReadOnlySpan<byte> prefix) => view.Tree(Tree).Covering(prefix) is not null;
 
-    /// <summary>Updates the index after one record changed. Null before: it is new; null after: it was removed.</summary>
+    /// <summary>
+    /// Updates the index after one record changed. Null before: it is new; null after: it was removed.
+    /// </summary>
     public void Replace(StoreTransaction transaction, byte[] primaryKey, T? before, T? after)
     {
         var keysBefore = Keys(primaryKey, before);

@@ -3,7 +3,9 @@ using System.Net;
 
 namespace Praetor.State.Tables;
 
-/// <summary>Virtual addresses as Consul keeps them: how far they are from the begin of their range, 240.0.0.0.</summary>
+/// <summary>
+/// Virtual addresses as Consul keeps them: how far they are from the begin of their range, 240.0.0.0.
+/// </summary>
 internal static class VirtualAddress
 {
     private const uint Range = 240u << 24;

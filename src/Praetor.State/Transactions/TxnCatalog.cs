@@ -139,8 +139,9 @@ internal static class TxnCatalog
         public required Func<StateTransaction, WriteOutcome> DeleteIfUnchanged { get; init; }
 
         /// <summary>
-        /// Whether a <c>cas</c> with the right index that cannot be written is left out, and the other operations are committed. Consul's
-        /// servers do so for nodes and checks, and all servers of a group must commit the same. Such a refusal has written nothing.
+        /// Whether a <c>cas</c> with the right index that cannot be written is left out, and the other operations are
+        /// committed. Consul's servers do so for nodes and checks, and all servers of a group must commit the same.
+        /// Such a refusal has written nothing.
         /// </summary>
         public bool SkipsRefusedCas { get; init; }
     }

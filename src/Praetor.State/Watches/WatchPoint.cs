@@ -1,6 +1,8 @@
 namespace Praetor.State.Watches;
 
-/// <summary>All watches on one key or prefix. Exists only while there are any. Guarded by the registry's lock.</summary>
+/// <summary>
+/// All watches on one key or prefix. Exists only while there are any. Guarded by the registry's lock.
+/// </summary>
 internal sealed class WatchPoint(WatchedRange range)
 {
     public readonly WatchedRange Range = range;

@@ -4,8 +4,8 @@ using Praetor.State.Store;
 namespace Praetor.State.Watches;
 
 /// <summary>
-/// The registered watches, beside the tree. A commit names the keys it changed, and wakes the queries that watch one of them
-/// or a prefix of one, and no others.
+/// The registered watches, beside the tree. A commit names the keys it changed, and wakes the queries that watch one of
+/// them or a prefix of one, and no others.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -40,7 +40,9 @@ internal sealed class WatchRegistry
     /// <summary>How many watches are registered.</summary>
     public int Count { get; private set; }
 
-    /// <summary>Registers all ranges; false, and nothing registered, if one of them has changed since it was seen.</summary>
+    /// <summary>
+    /// Registers all ranges; false, and nothing registered, if one of them has changed since it was seen.
+    /// </summary>
     public bool TryRegister(WatchSet set, List<WatchedRange> ranges, StoreRoot seen)
     {
         lock (_gate)

@@ -6,8 +6,9 @@ using Praetor.State.Tables;
 namespace Praetor.State.Watches;
 
 /// <summary>
-/// The keys and prefixes that a query has read, so that its caller can wait until the answer may have changed. Made by the caller of a
-/// query, filled by the query, waited for through <see cref="Changed"/>, and given back with <see cref="Dispose"/>.
+/// The keys and prefixes that a query has read, so that its caller can wait until the answer may have changed. Made by
+/// the caller of a query, filled by the query, waited for through <see cref="Changed"/>, and given back with
+/// <see cref="Dispose"/>.
 /// </summary>
 /// <remarks>
 /// Collecting costs a list of keys; nothing is registered until someone waits, because most queries answer at once.
@@ -20,7 +21,9 @@ public sealed class WatchSet : IDisposable
     private WatchRegistry? _registry;
     private TaskCompletionSource? _changed;
 
-    /// <summary>The registered watches, linked through <see cref="Watch.NextOfSet"/>. Guarded by the registry's lock.</summary>
+    /// <summary>
+    /// The registered watches, linked through <see cref="Watch.NextOfSet"/>. Guarded by the registry's lock.
+    /// </summary>
     internal Watch? First { get; set; }
 
     /// <summary>
@@ -47,7 +50,9 @@ public sealed class WatchSet : IDisposable
         }
     }
 
-    /// <summary>True after a change, false if the wait was ended. In both cases <see cref="Changed"/> is complete afterwards.</summary>
+    /// <summary>
+    /// True after a change, false if the wait was ended. In both cases <see cref="Changed"/> is complete afterwards.
+    /// </summary>
     public async ValueTask<bool> WaitAsync(CancellationToken ended)
     {
         // Task.WaitAsync would continue on the thread pool, which the simulator does not control.
@@ -67,7 +72,8 @@ public sealed class WatchSet : IDisposable
     public string ChangedRange => Cause?.ToString() ?? "the whole store";
 
     /// <summary>
-    /// Once <see cref="Changed"/> is done: whether a snapshot has replaced the whole store. Indexes may be lower than before then.
+    /// Once <see cref="Changed"/> is done: whether a snapshot has replaced the whole store. Indexes may be lower than
+    /// before then.
     /// </summary>
     public bool IsStoreReplaced => Cause is null;
 
@@ -91,8 +97,8 @@ public sealed class WatchSet : IDisposable
     internal void Complete() => _changed?.TrySetResult();
 
     /// <summary>
-    /// The watched key or prefix whose change completes the task; null if the whole store was replaced. Set by the registry
-    /// before the completion.
+    /// The watched key or prefix whose change completes the task; null if the whole store was replaced. Set by the
+    /// registry before the completion.
     /// </summary>
     internal WatchedRange? Cause { get; set; }
 
@@ -109,7 +115,10 @@ public sealed class WatchSet : IDisposable
 /// <summary>A key or prefix of one tree.</summary>
 internal readonly record struct WatchedRange(int Tree, bool IsPrefix, byte[] Key)
 {
-    /// <summary>The tree's name and the key, whose parts a zero byte separates, as text. The key of a token is its secret, and is left out.</summary>
+    /// <summary>
+    /// The tree's name and the key, whose parts a zero byte separates, as text. The key of a token is its secret, and
+    /// is left out.
+    /// </summary>
     public override string ToString() =>
         Tree == Schema.AclTokens.Tree
             ? Schema.NameOf(Tree)

@@ -8,7 +8,8 @@ internal sealed class WatchedTree
 {
     private readonly Dictionary<byte[], WatchPoint> _keys = new(BytesComparer.Instance);
 
-    // A tree that is changed in place: one walk finds all prefixes of a key, however many lengths the watchers have chosen.
+    // A tree that is changed in place: one walk finds all prefixes of a key, however many lengths the watchers have
+    // chosen.
     private readonly RadixTreeBuilder _prefixes = new(default, stamp: 1);
     private readonly List<RadixLeaf> _found = [];
 

@@ -37,7 +37,9 @@ internal static class Builtins
     private static bool IsAtMost(object? left, object? right) =>
         Comparisons.IsLess(left, right) || Comparisons.AreEqual(left, right);
 
-    /// <summary>The arguments of an escaping function as one text. Nil counts as no string when spaces are put between them.</summary>
+    /// <summary>
+    /// The arguments of an escaping function as one text. Nil counts as no string when spaces are put between them.
+    /// </summary>
     private static string Joined(object?[] values) =>
         GoFormat.Sprint([.. values.Select(static value => value ?? GoFormat.NoValue)]);
 

@@ -4,7 +4,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Functions;
 
-/// <summary>Go's rules for <c>eq</c> and <c>lt</c>: integers of all types compare with each other, and nothing else is converted.</summary>
+/// <summary>
+/// Go's rules for <c>eq</c> and <c>lt</c>: integers of all types compare with each other, and nothing else is
+/// converted.
+/// </summary>
 internal static class Comparisons
 {
     /// <summary>Stops at the first equal value, so a later one of another type is no error.</summary>
@@ -43,7 +46,9 @@ internal static class Comparisons
                 $"incompatible types for comparison: {GoValues.TypeOf(left)} and {GoValues.TypeOf(right)}"
             );
 
-    /// <summary>Pointers are equal if they are the same; structs if their fields are. Lists and maps equal only nil.</summary>
+    /// <summary>
+    /// Pointers are equal if they are the same; structs if their fields are. Lists and maps equal only nil.
+    /// </summary>
     private static bool AreEqual(GoObject left, GoObject right)
     {
         if (left.Type.Kind != right.Type.Kind)

@@ -4,7 +4,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Functions;
 
-/// <summary>The functions <c>html</c>, <c>js</c> and <c>urlquery</c>. .NET's encoders escape other characters, and in other forms.</summary>
+/// <summary>
+/// The functions <c>html</c>, <c>js</c> and <c>urlquery</c>. .NET's encoders escape other characters, and in other
+/// forms.
+/// </summary>
 internal static class Escapes
 {
     public static string Html(string text) =>

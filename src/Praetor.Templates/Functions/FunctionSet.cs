@@ -4,15 +4,16 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Functions;
 
 /// <summary>
-/// Functions by name: those that a template may call, or the methods of a type. It is filled before it is used; a later function replaces an
-/// earlier one of the same name.
+/// Functions by name: those that a template may call, or the methods of a type. It is filled before it is used; a later
+/// function replaces an earlier one of the same name.
 /// </summary>
 /// <remarks>
-/// The Go types of a lambda's parameters follow from their C# types: the scalars of <see cref="GoValues"/>; <c>object?</c> for any value;
-/// <c>IReadOnlyList&lt;string&gt;</c> for <c>[]string</c>; <see cref="GoList"/> for <c>[]interface {}</c>; <see cref="GoMap"/> for
-/// <c>map[string]interface {}</c>; and, as the last one, <c>string[]</c>, <c>GoMap[]</c> or <c>object?[]</c> for any number of arguments.
-/// A first parameter that is a <see cref="CancellationToken"/> gets the token of the execution, and is no parameter in templates.
-/// A function with other types is added as a <see cref="TemplateFunction"/>.
+/// The Go types of a lambda's parameters follow from their C# types: the scalars of <see cref="GoValues"/>;
+/// <c>object?</c> for any value; <c>IReadOnlyList&lt;string&gt;</c> for <c>[]string</c>; <see cref="GoList"/> for
+/// <c>[]interface {}</c>; <see cref="GoMap"/> for <c>map[string]interface {}</c>; and, as the last one,
+/// <c>string[]</c>, <c>GoMap[]</c> or <c>object?[]</c> for any number of arguments. A first parameter that is a
+/// <see cref="CancellationToken"/> gets the token of the execution, and is no parameter in templates. A function with
+/// other types is added as a <see cref="TemplateFunction"/>.
 /// </remarks>
 public sealed class FunctionSet
 {

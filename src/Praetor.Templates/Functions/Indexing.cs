@@ -17,13 +17,18 @@ internal static class Indexing
             _ => throw new TemplateException($"len of type {GoValues.TypeOf(value!)}"), // Null was handled above.
         };
 
-    /// <summary>Each index is applied to the result of the one before it. A missing key gives the zero value of the map's elements.</summary>
+    /// <summary>
+    /// Each index is applied to the result of the one before it. A missing key gives the zero value of the map's
+    /// elements.
+    /// </summary>
     public static object? Index(object? value, object?[] indexes) =>
         value is null
             ? throw new TemplateException("index of untyped nil")
             : indexes.Aggregate<object?, object?>(value, ItemOf);
 
-    /// <summary>With no, one, two or three indexes, as <c>x[:]</c>, <c>x[a:]</c>, <c>x[a:b]</c> and <c>x[a:b:c]</c>.</summary>
+    /// <summary>
+    /// With no, one, two or three indexes, as <c>x[:]</c>, <c>x[a:]</c>, <c>x[a:b]</c> and <c>x[a:b:c]</c>.
+    /// </summary>
     public static object Slice(object? value, object?[] indexes)
     {
         var scalar = GoValues.ScalarOf(value ?? throw new TemplateException("slice of untyped nil"));

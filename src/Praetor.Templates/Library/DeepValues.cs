@@ -19,7 +19,9 @@ internal static class DeepValues
         };
     }
 
-    /// <summary>Go's <c>reflect.DeepEqual</c>: values of different types differ, and so do a nil and an empty list.</summary>
+    /// <summary>
+    /// Go's <c>reflect.DeepEqual</c>: values of different types differ, and so do a nil and an empty list.
+    /// </summary>
     public static bool AreEqual(object? left, object? right) => AreEqual(left, right, null);
 
     private static bool AreEqual(object? left, object? right, ValueWalk? walk)

@@ -4,7 +4,9 @@ using Praetor.Templates.Printing;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>A number as it is written in decimal, so that 0.1 and 0.2 add up to 0.3. .NET's <c>decimal</c> ends at 29 digits.</summary>
+/// <summary>
+/// A number as it is written in decimal, so that 0.1 and 0.2 add up to 0.3. .NET's <c>decimal</c> ends at 29 digits.
+/// </summary>
 /// <param name="Digits">The number without its point.</param>
 /// <param name="Scale">How many digits stand behind the point; not negative.</param>
 internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)

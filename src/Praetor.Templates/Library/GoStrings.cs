@@ -15,7 +15,9 @@ internal static class GoStrings
         }
     }
 
-    /// <summary>At most <paramref name="count"/> parts, all if it is negative. An empty separator splits into characters.</summary>
+    /// <summary>
+    /// At most <paramref name="count"/> parts, all if it is negative. An empty separator splits into characters.
+    /// </summary>
     public static string[] Split(string text, string separator, long count = -1)
     {
         var most = count < 0 ? int.MaxValue : (int)Math.Min(count, int.MaxValue);
@@ -119,7 +121,9 @@ internal static class GoStrings
 
     public static Rune Lower(Rune rune) => rune.Value == 'İ' ? new Rune('i') : Rune.ToLowerInvariant(rune);
 
-    /// <summary>Upper case, but for the digraphs that have a title case of their own, and Georgian, which has none.</summary>
+    /// <summary>
+    /// Upper case, but for the digraphs that have a title case of their own, and Georgian, which has none.
+    /// </summary>
     public static Rune Title(Rune rune) =>
         rune.Value switch
         {

@@ -8,7 +8,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>Converts between JSON and the values of templates, as Go's encoding/json does for <c>interface {}</c>.</summary>
+/// <summary>
+/// Converts between JSON and the values of templates, as Go's encoding/json does for <c>interface {}</c>.
+/// </summary>
 public static class JsonValues
 {
     /// <summary>Go's <c>json.Number</c>: a string that JSON writes as a number.</summary>
@@ -34,7 +36,9 @@ public static class JsonValues
             )
     );
 
-    /// <summary>Objects become <see cref="GoType.AnyMap"/>, arrays <see cref="GoType.AnyList"/>, and numbers <c>float64</c>.</summary>
+    /// <summary>
+    /// Objects become <see cref="GoType.AnyMap"/>, arrays <see cref="GoType.AnyList"/>, and numbers <c>float64</c>.
+    /// </summary>
     /// <param name="json">One value, in UTF-8.</param>
     /// <param name="keepsNumbers">Whether numbers are of <see cref="NumberType"/> instead.</param>
     /// <exception cref="TemplateException">The text is no JSON; the message is Go's.</exception>
@@ -55,7 +59,9 @@ public static class JsonValues
     }
 
     /// <summary>The JSON of a value, with sorted keys and without a final line feed.</summary>
-    /// <param name="value">A struct is written with the names of its fields; see also <see cref="GoType.JsonForm"/>.</param>
+    /// <param name="value">
+    /// A struct is written with the names of its fields; see also <see cref="GoType.JsonForm"/>.
+    /// </param>
     /// <param name="isPretty">Whether each member has a line, indented by two spaces for each level.</param>
     /// <param name="escapesHtml">Whether <c>&lt;</c>, <c>&gt;</c> and <c>&amp;</c> are escaped.</param>
     /// <exception cref="TemplateException">JSON cannot say the value, or it is too large.</exception>

@@ -6,7 +6,9 @@ namespace Praetor.Templates.Library;
 /// <summary>Builds and merges maps of maps.</summary>
 public static class NestedMaps
 {
-    /// <summary>Maps in maps from paths that are cut at <c>/</c>. A path that ends in a slash makes only its maps.</summary>
+    /// <summary>
+    /// Maps in maps from paths that are cut at <c>/</c>. A path that ends in a slash makes only its maps.
+    /// </summary>
     /// <param name="entries">Paths with their values; a later value replaces an earlier one.</param>
     /// <param name="function">The name with which an error begins.</param>
     /// <exception cref="TemplateException">A value stands where a map is needed.</exception>
@@ -43,7 +45,10 @@ public static class NestedMaps
         return root;
     }
 
-    /// <summary>Merges into <paramref name="target"/>, and returns it. Unless it overrides, it fills only what is missing or empty.</summary>
+    /// <summary>
+    /// Merges into <paramref name="target"/>, and returns it. Unless it overrides, it fills only what is missing or
+    /// empty.
+    /// </summary>
     internal static GoMap Merge(GoMap target, GoMap source, bool overrides)
     {
         Merge(target, source, overrides, new ValueWalk());

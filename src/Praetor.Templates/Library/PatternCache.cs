@@ -2,11 +2,14 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>Keeps compiled regular expressions, because a template calls the same few for each instance in each pass. For any thread.</summary>
+/// <summary>
+/// Keeps compiled regular expressions, because a template calls the same few for each instance in each pass. For any
+/// thread.
+/// </summary>
 internal sealed class PatternCache
 {
-    // In units of GoPattern.Work, about 4 MiB: thousands of usual expressions, or a few of the largest. Expressions can come from data,
-    // so a full cache is emptied; those that are still used return at their next call.
+    // In units of GoPattern.Work, about 4 MiB: thousands of usual expressions, or a few of the largest. Expressions can
+    // come from data, so a full cache is emptied; those that are still used return at their next call.
     private const int WeightMax = 400_000;
     private const int WeightOfEntry = 50;
 

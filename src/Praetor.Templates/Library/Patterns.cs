@@ -4,7 +4,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>Finding, replacing and splitting by regular expressions, as Go's regexp package: https://pkg.go.dev/regexp.</summary>
+/// <summary>
+/// Finding, replacing and splitting by regular expressions, as Go's regexp package: https://pkg.go.dev/regexp.
+/// </summary>
 internal static class Patterns
 {
     private static readonly PatternCache Cache = new();
@@ -18,7 +20,10 @@ internal static class Patterns
     public static IEnumerable<string> FindAll(GoPattern pattern, string text, CancellationToken cancellationToken) =>
         pattern.Matches(text, cancellationToken).Select(match => text[WholeOf(match)]);
 
-    /// <summary>In the replacement, <c>$name</c> and <c>${name}</c> stand for a group by number or name, and <c>$$</c> for the sign.</summary>
+    /// <summary>
+    /// In the replacement, <c>$name</c> and <c>${name}</c> stand for a group by number or name, and <c>$$</c> for the
+    /// sign.
+    /// </summary>
     public static string Replace(
         GoPattern pattern,
         string text,

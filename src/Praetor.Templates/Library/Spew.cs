@@ -7,8 +7,12 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>Debugging text in the form of the go-spew library: https://pkg.go.dev/github.com/davecgh/go-spew/spew.</summary>
-/// <remarks>Each method throws a <see cref="TemplateException"/> for a value that is too large or contains itself.</remarks>
+/// <summary>
+/// Debugging text in the form of the go-spew library: https://pkg.go.dev/github.com/davecgh/go-spew/spew.
+/// </summary>
+/// <remarks>
+/// Each method throws a <see cref="TemplateException"/> for a value that is too large or contains itself.
+/// </remarks>
 public sealed class Spew
 {
     private static readonly SearchValues<char> BeforeVerb = SearchValues.Create("+-# .0123456789");

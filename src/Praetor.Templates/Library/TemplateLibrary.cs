@@ -15,7 +15,10 @@ public sealed record LibraryInputs(Func<DateTimeOffset> Now, TimeZoneInfo LocalZ
 /// <summary>The functions of consul-template that ask no server and touch no file, with those of Sprig.</summary>
 public static class TemplateLibrary
 {
-    /// <summary>Adds all functions of the library, and returns the set. They can be called from several threads if the inputs can.</summary>
+    /// <summary>
+    /// Adds all functions of the library, and returns the set. They can be called from several threads if the inputs
+    /// can.
+    /// </summary>
     public static FunctionSet AddTo(FunctionSet functions, LibraryInputs inputs)
     {
         TextFunctions.AddTo(functions);
@@ -30,7 +33,9 @@ public static class TemplateLibrary
         return functions;
     }
 
-    /// <summary>The functions of https://masterminds.github.io/sprig/ that consul-template offers, under Sprig's names.</summary>
+    /// <summary>
+    /// The functions of https://masterminds.github.io/sprig/ that consul-template offers, under Sprig's names.
+    /// </summary>
     private static FunctionSet SprigFunctions(LibraryInputs inputs)
     {
         var sprig = new FunctionSet();

@@ -5,7 +5,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>The values of Go's time package, with the methods that templates can call: https://pkg.go.dev/time.</summary>
+/// <summary>
+/// The values of Go's time package, with the methods that templates can call: https://pkg.go.dev/time.
+/// </summary>
 public static class TimeValues
 {
     /// <summary>Go's <c>time.Duration</c>, in nanoseconds.</summary>
@@ -179,7 +181,9 @@ public static class TimeValues
     private static Moment Rounded(Moment time, long unit, long half) =>
         unit <= 0 ? time : time.Add(half - Moment.Floor(time.Instant - Moment.Zero.Instant + half, unit).Remainder);
 
-    /// <summary>The multiple of the unit towards zero, after <paramref name="half"/> was added to the size of the duration.</summary>
+    /// <summary>
+    /// The multiple of the unit towards zero, after <paramref name="half"/> was added to the size of the duration.
+    /// </summary>
     internal static long Rounded(long duration, long unit, long half) =>
         unit <= 0 ? duration : long.CreateSaturating((Int128.Abs(duration) + half) / unit * unit * Math.Sign(duration));
 

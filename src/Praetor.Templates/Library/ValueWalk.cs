@@ -1,12 +1,14 @@
 namespace Praetor.Templates.Library;
 
 /// <summary>
-/// Bounds one walk through a nested value. A map can contain itself, and a list that contains another twice, sixty levels deep, has more
-/// elements than any walk can visit.
+/// Bounds one walk through a nested value. A map can contain itself, and a list that contains another twice, sixty
+/// levels deep, has more elements than any walk can visit.
 /// </summary>
 internal sealed class ValueWalk
 {
-    /// <summary>10,000 instances with their checks are half a million values. A copy of this many takes some hundred megabytes.</summary>
+    /// <summary>
+    /// 10,000 instances with their checks are half a million values. A copy of this many takes some hundred megabytes.
+    /// </summary>
     public const int ValuesMax = 2_000_000;
 
     // Deeper than JSON and YAML that people write, and shallow enough for the smallest stack.

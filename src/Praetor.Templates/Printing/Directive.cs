@@ -16,7 +16,9 @@ internal readonly record struct Directive(Rune Verb, string Flags, int Width, in
 
     public bool PadsWithZeros => Has('0') && !Has('-');
 
-    /// <summary>What stands before a number that is not negative. With <c>%v</c> a plus asks for the names of fields instead.</summary>
+    /// <summary>
+    /// What stands before a number that is not negative. With <c>%v</c> a plus asks for the names of fields instead.
+    /// </summary>
     public string PositiveSign =>
         Has('+') && Verb.Value != 'v' ? "+"
         : Has(' ') ? " "

@@ -2,7 +2,10 @@ using System.Globalization;
 
 namespace Praetor.Templates.Printing;
 
-/// <summary>The verbs <c>e</c>, <c>f</c>, <c>g</c> and <c>v</c> of <c>printf</c> for floats. Binary and hexadecimal forms are not printed.</summary>
+/// <summary>
+/// The verbs <c>e</c>, <c>f</c>, <c>g</c> and <c>v</c> of <c>printf</c> for floats. Binary and hexadecimal forms are
+/// not printed.
+/// </summary>
 internal static class FloatText
 {
     private const int PrecisionDefault = 6;
@@ -53,13 +56,19 @@ internal static class FloatText
         }
     }
 
-    /// <summary>The number 0.<paramref name="Text"/> times ten to the power of <paramref name="Point"/>; no zeros at the ends of the text.</summary>
+    /// <summary>
+    /// The number 0.<paramref name="Text"/> times ten to the power of <paramref name="Point"/>; no zeros at the ends of
+    /// the text.
+    /// </summary>
     private readonly record struct Digits(string Text, int Point)
     {
         /// <summary>The fewest digits from which the float is read again.</summary>
         public static Digits Shortest(double value) => Read(value.ToString("R", CultureInfo.InvariantCulture));
 
-        /// <summary>No float has more than 767 digits. .NET would round a tie away from zero, and Go rounds it to the even digit.</summary>
+        /// <summary>
+        /// No float has more than 767 digits. .NET would round a tie away from zero, and Go rounds it to the even
+        /// digit.
+        /// </summary>
         public static Digits Exact(double value) => Read(value.ToString("E767", CultureInfo.InvariantCulture));
 
         /// <summary>The nearest number with at most so many digits.</summary>

@@ -4,7 +4,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Printing;
 
-/// <summary>Reads the directives of one <c>printf</c>, and chooses the argument of each: https://pkg.go.dev/fmt#hdr-Explicit_argument_indexes.</summary>
+/// <summary>
+/// Reads the directives of one <c>printf</c>, and chooses the argument of each:
+/// https://pkg.go.dev/fmt#hdr-Explicit_argument_indexes.
+/// </summary>
 internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
 {
     // Go's bound on a width or precision.
@@ -92,7 +95,9 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
         return precision < 0 ? null : precision;
     }
 
-    /// <summary>Digits, or for a star the next argument. Only a star may have an index before it, and uses it up.</summary>
+    /// <summary>
+    /// Digits, or for a star the next argument. Only a star may have an index before it, and uses it up.
+    /// </summary>
     private int? ReadNumber(string failure, ref bool isIndexed)
     {
         if (Next != '*')
@@ -130,7 +135,9 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
         return number;
     }
 
-    /// <summary>Reads <c>[n]</c>, which makes the nth argument the next one; false if there is no number in brackets.</summary>
+    /// <summary>
+    /// Reads <c>[n]</c>, which makes the nth argument the next one; false if there is no number in brackets.
+    /// </summary>
     private bool TryReadIndex()
     {
         if (Next != '[')

@@ -4,13 +4,17 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Printing;
 
 /// <summary>Prints the values of templates as Go's fmt package does: https://pkg.go.dev/fmt.</summary>
-/// <remarks>Each method throws a <see cref="TemplateException"/> for a value that is too long or contains itself.</remarks>
+/// <remarks>
+/// Each method throws a <see cref="TemplateException"/> for a value that is too long or contains itself.
+/// </remarks>
 public static class GoFormat
 {
     /// <summary>What an action prints for nil and for a missing value.</summary>
     public const string NoValue = "<no value>";
 
-    /// <summary>What the action <c>{{.}}</c> prints: as <c>%v</c>, but a pointer as the struct that it points to.</summary>
+    /// <summary>
+    /// What the action <c>{{.}}</c> prints: as <c>%v</c>, but a pointer as the struct that it points to.
+    /// </summary>
     public static string TextOf(object? value) =>
         value switch
         {
@@ -49,7 +53,9 @@ public static class GoFormat
         return output.Append('\n').ToString();
     }
 
-    /// <summary>The format with each directive replaced. A wrong one is no error, and prints as <c>%!d(string=a)</c>.</summary>
+    /// <summary>
+    /// The format with each directive replaced. A wrong one is no error, and prints as <c>%!d(string=a)</c>.
+    /// </summary>
     public static string Sprintf(string format, IReadOnlyList<object?> values) =>
         new FormatReader(format, values).Print();
 }

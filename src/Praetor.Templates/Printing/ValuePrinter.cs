@@ -3,13 +3,16 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Printing;
 
-/// <summary>Prints one value by one directive. The directive applies to each element of a list, map or struct.</summary>
+/// <summary>
+/// Prints one value by one directive. The directive applies to each element of a list, map or struct.
+/// </summary>
 internal sealed class ValuePrinter(StringBuilder output, Directive directive)
 {
     // Deeper than JSON and YAML that people write. A map that contains itself ends here.
     private const int DepthMax = 200;
 
-    // Go prints the address of a pointer inside another value. A constant one keeps the output of a template the same from run to run.
+    // Go prints the address of a pointer inside another value. A constant one keeps the output of a template the same
+    // from run to run.
     public const string Address = "0xc000000000";
 
     private int _depth;
@@ -49,7 +52,9 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
             : $"%!{directive.Verb}(<nil>)"
         );
 
-    /// <summary>What the value's method <c>String</c> returns; null if it has none, or the verb is not one for strings.</summary>
+    /// <summary>
+    /// What the value's method <c>String</c> returns; null if it has none, or the verb is not one for strings.
+    /// </summary>
     private string? OwnTextOf(object value) =>
         value is GoObject { Type.Methods: { } methods } and not GoStruct { IsNil: true }
         && directive is { IsGoSyntax: false, Verb.Value: 'v' or 's' or 'q' or 'x' or 'X' }

@@ -86,7 +86,10 @@ public sealed partial class TemplateRun
         return value;
     }
 
-    /// <summary>The field of a struct or the entry of a map, and whether it is declared as <c>interface {}</c>, which errors show.</summary>
+    /// <summary>
+    /// The field of a struct or the entry of a map, and whether it is declared as <c>interface {}</c>, which errors
+    /// show.
+    /// </summary>
     private (object? Value, bool IsOfAnyType) MemberOf(
         object receiver,
         GoType declared,

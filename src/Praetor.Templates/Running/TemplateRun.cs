@@ -6,11 +6,14 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Running;
 
-/// <summary>One execution of a template: its output and its variables. Functions get it, to execute other templates and to end in time.</summary>
+/// <summary>
+/// One execution of a template: its output and its variables. Functions get it, to execute other templates and to end
+/// in time.
+/// </summary>
 public sealed partial class TemplateRun
 {
-    // Of bodies, parentheses and called templates together: several hundred levels of a template that calls itself. Go allows 100,000 calls,
-    // because its stacks grow; this fits the 1.5 MB that a thread has on musl.
+    // Of bodies, parentheses and called templates together: several hundred levels of a template that calls itself. Go
+    // allows 100,000 calls, because its stacks grow; this fits the 1.5 MB that a thread has on musl.
     private const int DepthMax = 1000;
 
     private readonly Template _template;
@@ -36,7 +39,10 @@ public sealed partial class TemplateRun
     /// <summary>Ends the execution. A function that can take long looks at it.</summary>
     public CancellationToken Cancellation { get; }
 
-    /// <summary>The output of a defined template, which is not written to this execution's output; null if there is no such template.</summary>
+    /// <summary>
+    /// The output of a defined template, which is not written to this execution's output; null if there is no such
+    /// template.
+    /// </summary>
     /// <exception cref="TemplateException">An action has failed, or a bound was reached.</exception>
     public string? Render(string name, object? dot)
     {

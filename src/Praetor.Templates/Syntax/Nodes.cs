@@ -12,7 +12,9 @@ internal abstract record Node
     /// <summary>Prints the pipeline's value, unless the pipeline sets a variable.</summary>
     public sealed record Action(Pipeline Pipeline) : Node;
 
-    /// <summary><c>if</c> or <c>with</c>, and each <c>else if</c> or <c>else with</c> after it; the first true one runs.</summary>
+    /// <summary>
+    /// <c>if</c> or <c>with</c>, and each <c>else if</c> or <c>else with</c> after it; the first true one runs.
+    /// </summary>
     public sealed record Choice(bool SetsDot, (Pipeline Condition, Node[] Body)[] Branches, Node[] Otherwise) : Node;
 
     public sealed record Range(Pipeline Pipeline, Node[] Body, Node[] Otherwise) : Node;

@@ -5,7 +5,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Templates.Syntax;
 
 /// <summary>
-/// A number or character in a template. As Go's untyped constants it becomes the type that its function expects, if that can hold it:
+/// A number or character in a template. As Go's untyped constants it becomes the type that its function expects, if
+/// that can hold it:
 /// https://go.dev/ref/spec#Integer_literals. Imaginary numbers are not read: no function takes one.
 /// </summary>
 /// <param name="Whole">Its value if that is a whole number of at most 64 bits.</param>
@@ -50,7 +51,9 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
         return new NumberLiteral(isWhole ? (Int128)value : null, value, IsWrittenAsFloat: true);
     }
 
-    /// <summary>The code point of a literal such as <c>'a'</c> or <c>'\n'</c>; null if it has not exactly one.</summary>
+    /// <summary>
+    /// The code point of a literal such as <c>'a'</c> or <c>'\n'</c>; null if it has not exactly one.
+    /// </summary>
     public static NumberLiteral? OfCharacter(string text)
     {
         if (text is "'\"'" or @"'\''")

@@ -3,10 +3,13 @@ using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Syntax;
 
-/// <summary>Reads the actions of a template and the bodies that they enclose, by recursive descent. Errors have Go's texts.</summary>
+/// <summary>
+/// Reads the actions of a template and the bodies that they enclose, by recursive descent. Errors have Go's texts.
+/// </summary>
 internal sealed partial class Parser(SourceText source, FunctionSet functions, TemplateOptions options)
 {
-    // Of bodies and parentheses together. People write fewer than twenty; the bound keeps the recursion off the end of the stack.
+    // Of bodies and parentheses together. People write fewer than twenty; the bound keeps the recursion off the end of
+    // the stack.
     private const int DepthMax = 200;
 
     private readonly List<Token> _tokens = new Lexer(source.Text, options).Read();
@@ -105,7 +108,10 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
         return new Node.Range(pipeline, body, ReadOtherwise(TryTake("else"), declared));
     }
 
-    /// <summary>Reads the body after an <c>else</c> and the <c>end</c>, where the variables after the first <paramref name="declared"/> end.</summary>
+    /// <summary>
+    /// Reads the body after an <c>else</c> and the <c>end</c>, where the variables after the first
+    /// <paramref name="declared"/> end.
+    /// </summary>
     private Node[] ReadOtherwise(bool hasElse, int declared)
     {
         Node[] otherwise = [];
@@ -219,7 +225,9 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
         return isNext;
     }
 
-    /// <summary>Never passes the last token: an action ends before the text does, or the last token is an error.</summary>
+    /// <summary>
+    /// Never passes the last token: an action ends before the text does, or the last token is an error.
+    /// </summary>
     private Token Take() =>
         Next.Kind == TokenKind.Error ? throw source.ParseError(Next.Start, Next.Text) : _tokens[_next++];
 

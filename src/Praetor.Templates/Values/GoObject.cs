@@ -74,7 +74,10 @@ public sealed class GoStruct(GoType type, IReadOnlyList<object?>? values) : GoOb
     }
 }
 
-/// <summary>A number or string of a named type, such as a duration, or a struct of which templates see only the methods, such as a time.</summary>
+/// <summary>
+/// A number or string of a named type, such as a duration, or a struct of which templates see only the methods, such as
+/// a time.
+/// </summary>
 /// <param name="type">From <see cref="GoType.Named"/>, or a struct or pointer type with methods.</param>
 /// <param name="value">The number or string, or whatever the methods work on.</param>
 public sealed class GoNamed(GoType type, object value) : GoObject(type)

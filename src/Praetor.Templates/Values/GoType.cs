@@ -4,7 +4,9 @@ namespace Praetor.Templates.Values;
 
 #pragma warning disable CA1720 // The members are types, and have the names that Go gives them.
 
-/// <summary>What the language can do with the values of a type: the kinds of Go's reflect package that templates meet.</summary>
+/// <summary>
+/// What the language can do with the values of a type: the kinds of Go's reflect package that templates meet.
+/// </summary>
 public enum GoKind
 {
     /// <summary><c>interface {}</c>: only of parameters, elements and fields.</summary>
@@ -45,7 +47,8 @@ public enum GoKind
 public sealed record GoField(string Name, GoType Type);
 
 /// <summary>
-/// The Go type of a value. Templates see types: arguments are not converted, and errors and <c>%T</c> name them. Types with equal names are equal.
+/// The Go type of a value. Templates see types: arguments are not converted, and errors and <c>%T</c> name them. Types
+/// with equal names are equal.
 /// </summary>
 /// <param name="Name">As Go prints it: <c>[]string</c>, <c>*dependency.Node</c>.</param>
 /// <param name="Kind">What the language can do with its values.</param>
@@ -96,12 +99,14 @@ public sealed record GoType(string Name, GoKind Kind)
     /// <summary>Of a struct or a pointer to one, in the order in which they print.</summary>
     public IReadOnlyList<GoField> Fields { get; init; } = [];
 
-    /// <summary>Each gets the value as its first argument. One called <c>String</c> decides how the value prints.</summary>
+    /// <summary>
+    /// Each gets the value as its first argument. One called <c>String</c> decides how the value prints.
+    /// </summary>
     public FunctionSet? Methods { get; init; }
 
     /// <summary>
-    /// Gives the value that JSON writes in place of a value of this type, as Go's <c>MarshalJSON</c> decides; null if its kind decides.
-    /// It is not called for a nil pointer.
+    /// Gives the value that JSON writes in place of a value of this type, as Go's <c>MarshalJSON</c> decides; null if
+    /// its kind decides. It is not called for a nil pointer.
     /// </summary>
     public Func<GoObject, object?>? JsonForm { get; init; }
 

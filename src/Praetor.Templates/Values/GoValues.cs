@@ -4,14 +4,15 @@ using Praetor.Foundation.Text;
 namespace Praetor.Templates.Values;
 
 /// <summary>
-/// What holds for all values of templates. A value is null (nil, or no value), a <c>bool</c>, <c>nint</c>, <c>long</c>, <c>byte</c>,
-/// <c>ulong</c>, <c>double</c> or <c>string</c>, or a <see cref="GoObject"/>. Go's <c>int</c> is <c>nint</c>; a C# <c>int</c> is no value.
+/// What holds for all values of templates. A value is null (nil, or no value), a <c>bool</c>, <c>nint</c>, <c>long</c>,
+/// <c>byte</c>, <c>ulong</c>, <c>double</c> or <c>string</c>, or a <see cref="GoObject"/>. Go's <c>int</c> is
+/// <c>nint</c>; a C# <c>int</c> is no value.
 /// </summary>
 public static class GoValues
 {
     /// <summary>
-    /// The characters of an output or of one string. Files of proxies for 10,000 services take a tenth of it. A function that can make far more
-    /// than it was given calls <see cref="CheckLength"/> before it allocates.
+    /// The characters of an output or of one string. Files of proxies for 10,000 services take a tenth of it. A
+    /// function that can make far more than it was given calls <see cref="CheckLength"/> before it allocates.
     /// </summary>
     public const int LengthMax = 64 * 1024 * 1024;
 

@@ -11,15 +11,18 @@ using HeaderMode = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.Htt
 
 namespace Praetor.Xds.Authorization;
 
-/// <summary>Recognizes the source of an intention: by its certificate, or by the header in which one of our mesh gateways names it.</summary>
+/// <summary>
+/// Recognizes the source of an intention: by its certificate, or by the header in which one of our mesh gateways names
+/// it.
+/// </summary>
 /// <param name="trustDomain">Our own.</param>
 /// <param name="peers">Those whose services may call.</param>
 internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
 {
     public const string HeaderName = "x-forwarded-client-cert";
 
-    // The fields before the first URI, which alone the gateway has verified. A peer signs its own leaves, and can write ";URI=" and the identity
-    // of another into their subject, their DNS names, a further URI or the end of the first.
+    // The fields before the first URI, which alone the gateway has verified. A peer signs its own leaves, and can write
+    // ";URI=" and the identity of another into their subject, their DNS names, a further URI or the end of the first.
     private const string BeforeUri = """(?:(?:By|Hash)=[^;,"]*;|(?:Cert|Chain|Subject)="(?:[^"\\]|\\.)*";)+""";
 
     // Only cluster_id can give it a second dot.
@@ -29,7 +32,10 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
 
     public bool HasPeers => peers.All.Count > 0;
 
-    /// <summary>Lets the header reach the intentions of a listener that would drop it, if peers may call. The routes drop it instead.</summary>
+    /// <summary>
+    /// Lets the header reach the intentions of a listener that would drop it, if peers may call. The routes drop it
+    /// instead.
+    /// </summary>
     public static void KeepHeader(HttpConnectionManager manager, RouteConfiguration? routes, TrustedPeers callers)
     {
         if (callers.All.Count > 0 && manager.ForwardClientCertDetails == HeaderMode.Sanitize)
@@ -42,8 +48,13 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
         }
     }
 
-    /// <summary>The trust domain and partition of a source, as a pattern; null if it is of a peer that is not trusted here, and so cannot call.</summary>
-    /// <remarks>The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.</remarks>
+    /// <summary>
+    /// The trust domain and partition of a source, as a pattern; null if it is of a peer that is not trusted here, and
+    /// so cannot call.
+    /// </summary>
+    /// <remarks>
+    /// The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.
+    /// </remarks>
     public string? OriginOf(Intention intention) =>
         intention.SourcePeer.Length == 0 ? _ownDomain
         : peers.Find(intention.SourcePeer) is not { } peer ? null
@@ -56,10 +67,13 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// <summary>One of our mesh gateways has opened the connection. Only then is the header to be believed.</summary>
     public Principal MeshGateway() => Authenticated($"^spiffe://{_ownDomain}/gateway/mesh/dc/[^/]+$");
 
-    /// <summary>For each peer whose trust domain is not that of this peer: the certificate has a name in its domain.</summary>
+    /// <summary>
+    /// For each peer whose trust domain is not that of this peer: the certificate has a name in its domain.
+    /// </summary>
     /// <remarks>
-    /// Envoy verifies a leaf with the roots of its first URI, but matches a principal with any of its URIs and DNS names. A peer signs its own leaves,
-    /// and can add another's identity there. So a rule that allows must exclude these.
+    /// Envoy verifies a leaf with the roots of its first URI, but matches a principal with any of its URIs and DNS
+    /// names. A peer signs its own leaves, and can add another's identity there. So a rule that allows must exclude
+    /// these.
     /// </remarks>
     /// <param name="peer">Empty for this cluster.</param>
     public IEnumerable<Principal> SignedByOthersThan(string peer) =>
@@ -74,7 +88,8 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// <summary>The first element of the header names the source.</summary>
     /// <param name="intention">Has the source.</param>
     /// <param name="restricts">
-    /// Whether a match takes rights away. Consul's pattern fails for a leaf with DNS names, which follow the URI, and any service can get such a leaf.
+    /// Whether a match takes rights away. Consul's pattern fails for a leaf with DNS names, which follow the URI, and
+    /// any service can get such a leaf.
     /// </param>
     public Principal ByHeader(Intention intention, bool restricts) =>
         new()

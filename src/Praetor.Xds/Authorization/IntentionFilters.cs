@@ -14,7 +14,9 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
 
-    /// <summary>The policies have a bound of their own, at which they deny. Failing here would leave the old ones in force.</summary>
+    /// <summary>
+    /// The policies have a bound of their own, at which they deny. Failing here would leave the old ones in force.
+    /// </summary>
     public override long BytesMax => ProxyBytesMax;
 
     protected override Filter? Render(RenderContext context)
@@ -34,7 +36,9 @@ internal sealed record ConnectionIntentions(string Service, TrustedPeers Peers) 
     }
 }
 
-/// <summary>The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.</summary>
+/// <summary>
+/// The HTTP filters that enforce them on requests: one that verifies JSON web tokens if any is required, and RBAC.
+/// </summary>
 internal sealed record RequestIntentions(string Service, TrustedPeers Peers) : Derived<IReadOnlyList<HttpFilter>>
 {
     public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";

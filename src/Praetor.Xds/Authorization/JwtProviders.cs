@@ -16,10 +16,15 @@ using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 
 namespace Praetor.Xds.Authorization;
 
-/// <summary>The usable JWT providers as Envoy's messages, which are shared and never changed, and the clusters that fetch their keys.</summary>
+/// <summary>
+/// The usable JWT providers as Envoy's messages, which are shared and never changed, and the clusters that fetch their
+/// keys.
+/// </summary>
 internal sealed record KnownProviders(IReadOnlyDictionary<string, Authn.JwtProvider> ByName, ResourceSet Clusters);
 
-/// <summary>Translates all <c>jwt-provider</c> entries. One that Envoy would refuse is left out, and what requires it is denied.</summary>
+/// <summary>
+/// Translates all <c>jwt-provider</c> entries. One that Envoy would refuse is left out, and what requires it is denied.
+/// </summary>
 internal sealed record JwtProviders : Derived<KnownProviders>
 {
     public const string FilterName = "envoy.filters.http.jwt_authn";

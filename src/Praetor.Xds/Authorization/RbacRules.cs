@@ -14,22 +14,27 @@ namespace Praetor.Xds.Authorization;
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>The first intention that names a caller decides. A JWT requirement that is not met denies. Then the action decides, or the first
-/// permission that fits the request, or the default.</item>
-/// <item>Policies have no order, so each excludes what comes before it. They describe only what differs from the default.</item>
+/// <item>The first intention that names a caller decides. A JWT requirement that is not met denies. Then the action
+/// decides, or the first permission that fits the request, or the default.</item>
+/// <item>
+/// Policies have no order, so each excludes what comes before it. They describe only what differs from the default.
+/// </item>
 /// <item>A source whose intention cannot be expressed is denied, with a note.</item>
 /// </list>
 /// </remarks>
 /// <param name="context">For the default and for notes.</param>
 /// <param name="subject">Names the intentions in notes.</param>
-/// <param name="issuers">The issuer of each usable JWT provider by name; null for a listener that does not see requests.</param>
+/// <param name="issuers">
+/// The issuer of each usable JWT provider by name; null for a listener that does not see requests.
+/// </param>
 internal sealed class RbacRules(RenderContext context, string subject, IReadOnlyDictionary<string, string>? issuers)
 {
     public const string HttpFilterName = "envoy.filters.http.rbac";
 
     private const string Allow = "allow";
 
-    // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions of one source.
+    // Each permission repeats those before it, and each source the entry's JWT requirement. Enough for 250 permissions
+    // of one source.
     private const long BytesMax = 2 * 1024 * 1024;
 
     private readonly RenderBudget _budget = new(BytesMax);
@@ -64,8 +69,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// The intentions that can decide, each with the earlier ones whose sources it excludes. A wildcard covers the services of one cluster, and no
-    /// intention of that cluster decides after it. Peers with one trust domain are one cluster here, because their certificates are alike.
+    /// The intentions that can decide, each with the earlier ones whose sources it excludes. A wildcard covers the
+    /// services of one cluster, and no intention of that cluster decides after it. Peers with one trust domain are one
+    /// cluster here, because their certificates are alike.
     /// </summary>
     private static IEnumerable<(Intention Intention, Intention[] Excluded)> Deciding(
         IReadOnlyList<Intention> intentions,
@@ -96,8 +102,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
     }
 
     /// <summary>
-    /// The requests of peers come from our mesh gateway, which has ended their TLS. A caller can choose its way, though: a peer's service can have
-    /// the gateway pass its connection on, and a local one can call the gateway. So a rule that denies covers both ways.
+    /// The requests of peers come from our mesh gateway, which has ended their TLS. A caller can choose its way,
+    /// though: a peer's service can have the gateway pass its connection on, and a local one can call the gateway. So a
+    /// rule that denies covers both ways.
     /// </summary>
     private Principal CallerOf(Intention intention, Intention[] excluded, CallerPatterns callers)
     {
@@ -138,7 +145,10 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         return new RBAC { Action = RBAC.Types.Action.Allow, Policies = { ["consul-jwt"] = policy } };
     }
 
-    /// <summary>The callers for whom all traffic differs from the default, and the policy for single requests; either may be null.</summary>
+    /// <summary>
+    /// The callers for whom all traffic differs from the default, and the policy for single requests; either may be
+    /// null.
+    /// </summary>
     private (Principal? Whole, Policy? Partial) Translate(Intention intention, Principal caller)
     {
         var hasPermissions = intention.Permissions is { Count: > 0 };
@@ -215,7 +225,9 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
         ]);
     }
 
-    /// <summary>What holds if the request has a verified token of one of the providers; null if none is required.</summary>
+    /// <summary>
+    /// What holds if the request has a verified token of one of the providers; null if none is required.
+    /// </summary>
     private T? RequirementOf<T>(
         JwtRequirement? jwt,
         Func<MetadataMatcher, MetadataMatcher[], T> ofProvider,

@@ -7,8 +7,9 @@ namespace Praetor.Xds.Delta;
 /// The incremental xDS protocol of one stream: what the proxy has asked for, what it has, and what is sent next. Pure.
 /// </summary>
 /// <remarks>
-/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments and secrets; and when the first two are
-/// acknowledged 3. listeners; 4. routes; 5. the removal of clusters. At most one response of a type is unacknowledged.
+/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments
+/// and secrets; and when the first two are acknowledged 3. listeners; 4. routes; 5. the removal of clusters. At most
+/// one response of a type is unacknowledged.
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
 /// </remarks>
 internal sealed class DeltaSession
@@ -44,7 +45,9 @@ internal sealed class DeltaSession
 
     /// <summary>Sets what the proxy should have.</summary>
     /// <param name="resources">All of it.</param>
-    /// <param name="isPartial">Whether some resources are missing because of an error, so that the proxy should keep those that it has.</param>
+    /// <param name="isPartial">
+    /// Whether some resources are missing because of an error, so that the proxy should keep those that it has.
+    /// </param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
         // A registration that gets its virtual IP, for example, is rendered again to the same resources.
@@ -92,7 +95,9 @@ internal sealed class DeltaSession
         }
     }
 
-    /// <summary>A part can be missing or a route rejected for ever, while another service adds clusters with ever new names.</summary>
+    /// <summary>
+    /// A part can be missing or a route rejected for ever, while another service adds clusters with ever new names.
+    /// </summary>
     private bool HasTooManyClusters() => Of(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
 
     /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
@@ -132,7 +137,10 @@ internal sealed class DeltaSession
 
     private string NextNonce() => (++_nonce).ToString("x8", CultureInfo.InvariantCulture);
 
-    /// <summary>Not after an acknowledgement: a rejected cluster brings its load assignment, whose acknowledgement would bring the cluster.</summary>
+    /// <summary>
+    /// Not after an acknowledgement: a rejected cluster brings its load assignment, whose acknowledgement would bring
+    /// the cluster.
+    /// </summary>
     private void OfferRejectedAgain(bool isChange) => Array.ForEach(_subscriptions, it => it?.Resume(isChange));
 
     private Subscription? Of(ResourceType type) => _subscriptions[(int)type];

@@ -3,8 +3,8 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Goes on following the facts of this agent's proxies for a while after their streams have ended. So a proxy that restarts while the servers
-/// are away gets its configuration. From any thread.
+/// Goes on following the facts of this agent's proxies for a while after their streams have ended. So a proxy that
+/// restarts while the servers are away gets its configuration. From any thread.
 /// </summary>
 internal sealed class KeptProxies(TimeProvider time)
 {

@@ -8,14 +8,16 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// The driver of one xDS stream. Each round it 1. takes a request, if there is one; 2. lets the <see cref="ServedProxy"/> check the rights and
-/// bring the resources up to date; 3. sends what the <see cref="DeltaSession"/> says is due; 4. publishes the status.
+/// The driver of one xDS stream. Each round it 1. takes a request, if there is one; 2. lets the
+/// <see cref="ServedProxy"/> check the rights and bring the resources up to date; 3. sends what the
+/// <see cref="DeltaSession"/> says is due; 4. publishes the status.
 /// </summary>
 /// <param name="server">What all streams share.</param>
 /// <param name="secret">The token of the call.</param>
 internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 {
-    // The memory for the resource names of a stream that has not named its proxy yet. Envoy may send one request before it does.
+    // The memory for the resource names of a stream that has not named its proxy yet. Envoy may send one request before
+    // it does.
     private const int UnnamedBytesMax = 32 * 1024;
 
     // The same after it has named its proxy. The largest configuration needs about a third of this.

@@ -4,12 +4,13 @@ using Google.Protobuf;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Counts the fields of a <see cref="DeltaRequest"/> before it is decoded. Anyone may send one, and 4 MiB of the shortest names would take half a
-/// second of a thread and many times that memory.
+/// Counts the fields of a <see cref="DeltaRequest"/> before it is decoded. Anyone may send one, and 4 MiB of the
+/// shortest names would take half a second of a thread and many times that memory.
 /// </summary>
 internal static class RequestFields
 {
-    // A resource that a proxy has takes four, so this is enough for the 28,000 that it can have of a type, beside a node of 100 KiB.
+    // A resource that a proxy has takes four, so this is enough for the 28,000 that it can have of a type, beside a
+    // node of 100 KiB.
     private const int CountMax = 160 * 1024;
     private const int FieldLengthMin = 2;
 
@@ -17,7 +18,9 @@ internal static class RequestFields
     public static bool AreFew(ReadOnlySequence<byte> request) =>
         request.Length <= CountMax * FieldLengthMin || CountIn(request.ToArray(), isInner: false) <= CountMax;
 
-    /// <summary>It stops beyond the limit. The node has several levels, and counts as if it had only the shortest fields.</summary>
+    /// <summary>
+    /// It stops beyond the limit. The node has several levels, and counts as if it had only the shortest fields.
+    /// </summary>
     private static long CountIn(byte[] message, bool isInner)
     {
         using var input = new CodedInputStream(message);

@@ -4,8 +4,8 @@ using Packed = Praetor.Xds.Delta.VersionedResource.Types.Packed;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Encodes a response without copying its resources, which can have many megabytes and go to thousands of proxies at once. The fields of a
-/// message may come in any order (https://protobuf.dev/programming-guides/encoding/#order).
+/// Encodes a response without copying its resources, which can have many megabytes and go to thousands of proxies at
+/// once. The fields of a message may come in any order (https://protobuf.dev/programming-guides/encoding/#order).
 /// </summary>
 internal static class ResponsePieces
 {

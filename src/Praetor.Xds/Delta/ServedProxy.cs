@@ -11,11 +11,13 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// The proxy that a stream has named: its registration, whether the stream may have it, and its resources. For the stream's loop alone.
+/// The proxy that a stream has named: its registration, whether the stream may have it, and its resources. For the
+/// stream's loop alone.
 /// </summary>
 /// <remarks>
-/// The stream's token needs <c>service:write</c> on the proxy's identity. As in Consul, the resources of a proxy of this agent are made with the
-/// token of its registration, and those of a proxy of the catalog with the stream's. A change in the rights of either ends the stream.
+/// The stream's token needs <c>service:write</c> on the proxy's identity. As in Consul, the resources of a proxy of
+/// this agent are made with the token of its registration, and those of a proxy of the catalog with the stream's. A
+/// change in the rights of either ends the stream.
 /// </remarks>
 internal sealed class ServedProxy : IDisposable
 {
@@ -24,7 +26,8 @@ internal sealed class ServedProxy : IDisposable
 
     private static readonly (uint, uint) OldestEnvoy = (1, 23);
 
-    // A change usually takes milliseconds. A gateway that reconnects may need thousands of leaves first, and would close the services that are late.
+    // A change usually takes milliseconds. A gateway that reconnects may need thousands of leaves first, and would
+    // close the services that are late.
     private static readonly TimeSpan ChangeWaitMax = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan FirstWaitMax = TimeSpan.FromMinutes(2);
 
@@ -230,8 +233,8 @@ internal sealed class ServedProxy : IDisposable
     }
 
     /// <summary>
-    /// The resources without what is late. The owner of any service that the proxy reaches could keep it waiting for ever,
-    /// by changing subsets faster than they are looked up.
+    /// The resources without what is late. The owner of any service that the proxy reaches could keep it waiting for
+    /// ever, by changing subsets faster than they are looked up.
     /// </summary>
     private NodeState? ReadOverdue(bool isOverdue)
     {

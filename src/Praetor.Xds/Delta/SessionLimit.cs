@@ -4,10 +4,12 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the streams beyond that, whose
-/// proxies then connect to another server. From any thread.
+/// Spreads the proxies of the catalog over the servers: each takes its share and a tenth more, and slowly ends the
+/// streams beyond that, whose proxies then connect to another server. From any thread.
 /// </summary>
-/// <param name="count">How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.</param>
+/// <param name="count">
+/// How many proxies and gateways the catalog has, and how many servers are alive. It reads all names of services.
+/// </param>
 /// <param name="metrics">Counts the streams that are ended.</param>
 /// <param name="time">The clock.</param>
 internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMetrics metrics, TimeProvider time)
@@ -36,7 +38,9 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
     public int Limit => Volatile.Read(ref _limit);
 
     /// <summary>Counts a stream, unless the server has its share.</summary>
-    /// <param name="proxy">Names the proxy. One without a stream takes the place of another proxy's second stream.</param>
+    /// <param name="proxy">
+    /// Names the proxy. One without a stream takes the place of another proxy's second stream.
+    /// </param>
     /// <param name="wake">Called when the session is drained.</param>
     public Session? TryOpen(string proxy, Action wake)
     {
@@ -105,7 +109,9 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         return drained.Count > 0;
     }
 
-    /// <summary>Removes the older stream of a proxy with several streams, if the new stream is the only one of its proxy.</summary>
+    /// <summary>
+    /// Removes the older stream of a proxy with several streams, if the new stream is the only one of its proxy.
+    /// </summary>
     private Session? DisplaceLocked(Session newcomer)
     {
         if (
@@ -121,7 +127,9 @@ internal sealed class SessionLimit(Func<(int Proxies, int Servers)> count, XdsMe
         return next;
     }
 
-    /// <summary>The oldest stream of the proxy with the most streams. A proxy that has reconnected uses its newest stream.</summary>
+    /// <summary>
+    /// The oldest stream of the proxy with the most streams. A proxy that has reconnected uses its newest stream.
+    /// </summary>
     private Session? NextToEndLocked() => _byProxy.Values.MaxBy(static streams => streams.Count)?[0];
 
     private void RemoveLocked(Session session)

@@ -3,7 +3,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Delta;
 
-/// <summary>The statuses with which a stream ends, with Consul's texts where it has the case. Envoy connects again after each.</summary>
+/// <summary>
+/// The statuses with which a stream ends, with Consul's texts where it has the case. Envoy connects again after each.
+/// </summary>
 internal static class StreamEnds
 {
     public static RpcException NoType => Of(StatusCode.InvalidArgument, "type URL is required for ADS");

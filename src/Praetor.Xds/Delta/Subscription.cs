@@ -6,13 +6,16 @@ namespace Praetor.Xds.Delta;
 /// <summary>One response to send.</summary>
 internal sealed record Update(string Nonce, IReadOnlyList<XdsResource> Changed, IReadOnlyList<string> Removed);
 
-/// <summary>What a proxy wants and has of one type of resources. Of earlier resources it keeps only names and versions. Pure.</summary>
+/// <summary>
+/// What a proxy wants and has of one type of resources. Of earlier resources it keeps only names and versions. Pure.
+/// </summary>
 internal sealed class Subscription
 {
     // A string and its place in a set.
     private const int BytesPerName = 64;
 
-    // Envoy applies the valid resources of a response that it rejects. So each of them is sent again, and removed when it is gone.
+    // Envoy applies the valid resources of a response that it rejects. So each of them is sent again, and removed when
+    // it is gone.
     private const string UnknownVersion = "";
 
     private readonly bool _wantsAll;
@@ -34,7 +37,9 @@ internal sealed class Subscription
     // Nothing of these resources is due, so that a request or a change of another type costs no comparison.
     private (IReadOnlyDictionary<string, XdsResource> Resources, bool WithRemovals)? _settled;
 
-    /// <param name="first">The first request of the type. If it names no resource, the proxy wants all for as long as the stream lasts.</param>
+    /// <param name="first">
+    /// The first request of the type. If it names no resource, the proxy wants all for as long as the stream lasts.
+    /// </param>
     public Subscription(DeltaRequest first)
     {
         _wantsAll = first.Subscribe.Count == 0;
@@ -99,12 +104,16 @@ internal sealed class Subscription
         }
     }
 
-    /// <summary>Drops its reference to earlier resources, which would last for as long as a response is not acknowledged.</summary>
+    /// <summary>
+    /// Drops its reference to earlier resources, which would last for as long as a response is not acknowledged.
+    /// </summary>
     public void ForgetAllBut(IReadOnlyDictionary<string, XdsResource>? resources) =>
         _settled = _settled?.Resources == resources ? _settled : null;
 
     /// <summary>Ends the pause after a rejection.</summary>
-    /// <param name="isChange">Whether there are other resources now. Then a rejection that is still on its way begins no pause.</param>
+    /// <param name="isChange">
+    /// Whether there are other resources now. Then a rejection that is still on its way begins no pause.
+    /// </param>
     public void Resume(bool isChange) => (_isPaused, _isPendingOutdated) = (false, _isPendingOutdated || isChange);
 
     /// <summary>Whether the proxy lacks a change that cannot be sent at the moment.</summary>
@@ -114,7 +123,9 @@ internal sealed class Subscription
     /// <summary>What is sent now, which is then pending; null for nothing.</summary>
     /// <param name="resources">What the proxy should have.</param>
     /// <param name="removes">Whether the proxy is told of those that are gone.</param>
-    /// <param name="isSentWhenEmpty">Whether the first request is answered although there is no resource at all.</param>
+    /// <param name="isSentWhenEmpty">
+    /// Whether the first request is answered although there is no resource at all.
+    /// </param>
     /// <param name="nextNonce">Called if there is a response.</param>
     public Update? TakeDue(
         IReadOnlyDictionary<string, XdsResource> resources,

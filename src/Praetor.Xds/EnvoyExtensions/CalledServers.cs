@@ -92,7 +92,10 @@ internal static class CalledServers
         return name;
     }
 
-    /// <summary>The first cluster of the service itself, else the first that its chain leads to. Each has the mesh's TLS and checks the identity.</summary>
+    /// <summary>
+    /// The first cluster of the service itself, else the first that its chain leads to. Each has the mesh's TLS and
+    /// checks the identity.
+    /// </summary>
     private static string UpstreamClusterOf(IEnumerable<XdsResource> clusters, string service) =>
         clusters
             .Where(it =>

@@ -9,7 +9,10 @@ using NetworkWasm = Envoy.Extensions.Filters.Network.Wasm.V3.Wasm;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>Adds the filters that run an operator's code in the proxy: <c>builtin/lua</c> and <c>builtin/wasm</c>. Writing them needs <c>mesh:write</c>.</summary>
+/// <summary>
+/// Adds the filters that run an operator's code in the proxy: <c>builtin/lua</c> and <c>builtin/wasm</c>. Writing them
+/// needs <c>mesh:write</c>.
+/// </summary>
 internal static class CodeFilters
 {
     /// <summary>All listeners of an api gateway are alike, so the direction does not count there.</summary>

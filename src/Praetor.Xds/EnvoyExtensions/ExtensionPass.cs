@@ -9,16 +9,19 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.EnvoyExtensions;
 
 /// <summary>
-/// Applies the extensions of a proxy's own registration to its rendered resources, in their order, each one wholly or not at all. Those in the
-/// chains of its upstreams are never read, so no entry changes the proxies of another service.
+/// Applies the extensions of a proxy's own registration to its rendered resources, in their order, each one wholly or
+/// not at all. Those in the chains of its upstreams are never read, so no entry changes the proxies of another service.
 /// </summary>
 internal static class ExtensionPass
 {
-    // For all extensions of a proxy: a copy of some four thousand upstreams. The budget is not that of the proxy, which would keep its old
-    // intentions if an extension used that up.
+    // For all extensions of a proxy: a copy of some four thousand upstreams. The budget is not that of the proxy, which
+    // would keep its old intentions if an extension used that up.
     private const long BytesMax = 32 * 1024 * 1024;
 
-    /// <summary>The changed resources. A required extension may be what authorizes requests, so the result is a refusal if one fails.</summary>
+    /// <summary>
+    /// The changed resources. A required extension may be what authorizes requests, so the result is a refusal if one
+    /// fails.
+    /// </summary>
     /// <param name="context">For notes.</param>
     /// <param name="proxy">A sidecar or a gateway.</param>
     /// <param name="envoy">The proxy's version; null if it is no Envoy, for which every constraint holds.</param>
@@ -51,7 +54,8 @@ internal static class ExtensionPass
             }
             catch (RenderException fault) when (decoded.Extension.Required)
             {
-                // Upstreams can use up the budget. The caller then applies the extensions to a sidecar's inbound resources alone.
+                // Upstreams can use up the budget. The caller then applies the extensions to a sidecar's inbound
+                // resources alone.
                 if (proxy.Service.Kind == ServiceKinds.ConnectProxy && resources.Assignments.Any())
                 {
                     budget.ThrowIfUsedUp();
@@ -74,7 +78,10 @@ internal static class ExtensionPass
         return resources;
     }
 
-    /// <summary>The upstreams that the proxy's <c>ext-authz</c> extensions call. These extensions fail without the clusters of the upstreams.</summary>
+    /// <summary>
+    /// The upstreams that the proxy's <c>ext-authz</c> extensions call. These extensions fail without the clusters of
+    /// the upstreams.
+    /// </summary>
     public static HashSet<string> AuthorizationServices(RenderContext context, ProxyRegistration proxy) =>
         (context.Require(new DecodedExtensions(proxy)) ?? [])
             .Select(static it => (it.Arguments as ExtAuthzArguments)?.Config)
@@ -120,10 +127,15 @@ internal static class ExtensionPass
         }
     }
 
-    /// <summary>The arguments are null if there is a fault: a server of Consul, or a registration, can have what ours refuse in an entry.</summary>
+    /// <summary>
+    /// The arguments are null if there is a fault: a server of Consul, or a registration, can have what ours refuse in
+    /// an entry.
+    /// </summary>
     private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
 
-    /// <summary>A part of its own, so that a megabyte of arguments is not decoded again for each change of an intention.</summary>
+    /// <summary>
+    /// A part of its own, so that a megabyte of arguments is not decoded again for each change of an intention.
+    /// </summary>
     private sealed record DecodedExtensions(ProxyRegistration Proxy) : Derived<IReadOnlyList<DecodedExtension>>
     {
         public override string Subject => $"the extensions of {GoQuote.Quote(Proxy.Service.ID)}";

@@ -10,7 +10,10 @@ using NetworkExtAuthz = Envoy.Extensions.Filters.Network.ExtAuthz.V3.ExtAuthz;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>Adds the filters of <c>builtin/ext-authz</c>, which ask a service about each request or connection that the intentions have allowed.</summary>
+/// <summary>
+/// Adds the filters of <c>builtin/ext-authz</c>, which ask a service about each request or connection that the
+/// intentions have allowed.
+/// </summary>
 internal static class ExternalAuthorization
 {
     private const string LocalCluster = "local_ext_authz";
@@ -27,7 +30,8 @@ internal static class ExternalAuthorization
             config.GrpcService is { } service ? CalledServers.Grpc(draft, service, LocalCluster) : null
         );
 
-        // Only a gRPC service can decide about connections. Upstreams may have any protocol, but the own service must not go unchecked.
+        // Only a gRPC service can decide about connections. Upstreams may have any protocol, but the own service must
+        // not go unchecked.
         var skipsTcp = config.GrpcService is null && arguments.ListenerType == TrafficKey.Outbound.Direction;
         new ListenerChange(draft)
         {

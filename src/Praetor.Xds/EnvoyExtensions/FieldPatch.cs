@@ -9,7 +9,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>Sets or clears the field of a message that a path names. It makes no map, no list of messages and no <c>Any</c>, so no filter or plugin.</summary>
+/// <summary>
+/// Sets or clears the field of a message that a path names. It makes no map, no list of messages and no <c>Any</c>, so
+/// no filter or plugin.
+/// </summary>
 internal static class FieldPatch
 {
     // The work of finding a field or converting a value, in the unit of the budget.
@@ -49,7 +52,10 @@ internal static class FieldPatch
         message.Descriptor.FindFieldByName(name)
         ?? throw new RenderException($"no match for field {GoQuote.Quote(name)} in {message.Descriptor.FullName}");
 
-    /// <summary>The message in a field. A missing one is made, and becomes the field's value only if <paramref name="keeps"/> says so.</summary>
+    /// <summary>
+    /// The message in a field. A missing one is made, and becomes the field's value only if <paramref name="keeps"/>
+    /// says so.
+    /// </summary>
     private static IMessage Inner(IMessage message, FieldDescriptor field, bool keeps)
     {
         if (!HasFields(field))
@@ -97,7 +103,9 @@ internal static class FieldPatch
         }
     }
 
-    /// <summary>As the accessor of the field takes it. No field that may be patched has a use for a negative number.</summary>
+    /// <summary>
+    /// As the accessor of the field takes it. No field that may be patched has a use for a negative number.
+    /// </summary>
     private static object ScalarOf(FieldDescriptor field, object? value, RenderBudget budget)
     {
         budget.Charge(BytesPerStep + ((value as string)?.Length ?? 0));

@@ -105,8 +105,8 @@ internal sealed class ListenerChange(ResourceDraft draft)
     }
 
     /// <summary>
-    /// Never after the last filter, which ends a chain. And never before the intentions: the service that a filter calls can answer a request
-    /// itself, and so serve a caller whom they deny.
+    /// Never after the last filter, which ends a chain. And never before the intentions: the service that a filter
+    /// calls can answer a request itself, and so serve a caller whom they deny.
     /// </summary>
     private static int IndexOf(List<string> names, FilterPlace place)
     {

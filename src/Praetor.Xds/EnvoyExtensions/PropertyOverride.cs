@@ -61,7 +61,10 @@ internal sealed class PropertyOverride
         }
     }
 
-    /// <summary>A load assignment is rendered later. Its patches are tried now on an empty one, while the extension can still fail.</summary>
+    /// <summary>
+    /// A load assignment is rendered later. Its patches are tried now on an empty one, while the extension can still
+    /// fail.
+    /// </summary>
     private Assignment Patched(Assignment assignment)
     {
         var earlier = assignment as PatchedAssignment;
@@ -81,7 +84,10 @@ internal sealed class PropertyOverride
         return new PatchedAssignment(plain, patches);
     }
 
-    /// <summary>A cluster belongs to the service at which it ends if that is an upstream too, and else to the upstream that leads to it.</summary>
+    /// <summary>
+    /// A cluster belongs to the service at which it ends if that is an upstream too, and else to the upstream that
+    /// leads to it.
+    /// </summary>
     private List<ResourcePatch> PatchesOf(string typeName, XdsResource resource)
     {
         if (resource.TrafficKey is not { } traffic)

@@ -4,7 +4,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 
-/// <summary>Decides constraints such as <c>&gt;= 1.25, &lt; 1.27</c>, as https://pkg.go.dev/github.com/hashicorp/go-version describes them.</summary>
+/// <summary>
+/// Decides constraints such as <c>&gt;= 1.25, &lt; 1.27</c>, as https://pkg.go.dev/github.com/hashicorp/go-version
+/// describes them.
+/// </summary>
 internal static class VersionConstraints
 {
     /// <summary>Whether a released version of three numbers meets all of them; true for the empty text.</summary>

@@ -10,8 +10,9 @@ namespace Praetor.Xds.Gateways;
 
 /// <summary>How one port of an api gateway accepts TLS. It does if any of its listeners names a certificate.</summary>
 /// <remarks>
-/// One certificate serves all clients. Of several inline ones, each serves the names that it is the first to have. Only the proxy knows the names
-/// in files, so those certificates serve all other clients; without any, the gateway's leaf does.
+/// One certificate serves all clients. Of several inline ones, each serves the names that it is the first to have. Only
+/// the proxy knows the names in files, so those certificates serve all other clients; without any, the gateway's leaf
+/// does.
 /// </remarks>
 internal sealed class ApiCertificates(
     RenderContext context,
@@ -23,7 +24,9 @@ internal sealed class ApiCertificates(
         .Select(static it => it.Tls)
         .FirstOrDefault(static it => it.Certificates?.Count > 0, ApiGatewayTls.Empty);
 
-    /// <summary>Filter chains without filters, each with the name of its certificate; none for a port without TLS.</summary>
+    /// <summary>
+    /// Filter chains without filters, each with the name of its certificate; none for a port without TLS.
+    /// </summary>
     /// <exception cref="RenderException">A certificate is missing. The port must not go on without TLS.</exception>
     public List<(string Certificate, FilterChain Chain)> Chains()
     {
@@ -80,7 +83,9 @@ internal sealed class ApiCertificates(
             TlsCertificates = { MeshIdentity.InlineOf((certificate.Certificate, certificate.PrivateKey)) },
         };
 
-    /// <summary>As secrets: Envoy reads the files of a secret again when they are replaced, and those of a listener only once.</summary>
+    /// <summary>
+    /// As secrets: Envoy reads the files of a secret again when they are replaced, and those of a listener only once.
+    /// </summary>
     private CommonTlsContext ContextOf(List<FileSystemCertificate?> certificates)
     {
         var common = new CommonTlsContext { TlsParams = Parameters() };

@@ -7,7 +7,10 @@ namespace Praetor.Xds.Gateways;
 /// <summary>An <c>http-route</c> with the listeners of one port to which it is bound; there is at least one.</summary>
 internal sealed record BoundRoute(HttpRoute Entry, IReadOnlyList<ApiGatewayListener> Listeners);
 
-/// <summary>The listeners of an api gateway that have one port, with the routes that the controller has bound to them, sorted by name.</summary>
+/// <summary>
+/// The listeners of an api gateway that have one port, with the routes that the controller has bound to them, sorted by
+/// name.
+/// </summary>
 internal sealed record ApiPort(List<ApiGatewayListener> Listeners, List<string> TcpRoutes, List<BoundRoute> HttpRoutes)
 {
     public static List<ApiPort> AllOf(RenderContext context, string gateway)

@@ -9,8 +9,9 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of an api gateway from its entry, and from the routes that the controller has bound to it. Listeners with one port
-/// have the same protocol and host name, and become one listener of Envoy. A port without a route is closed.
+/// Puts together the resources of an api gateway from its entry, and from the routes that the controller has bound to
+/// it. Listeners with one port have the same protocol and host name, and become one listener of Envoy. A port without a
+/// route is closed.
 /// </summary>
 internal sealed class ApiProxy(RenderContext context, Frontend frontend)
 {
@@ -84,7 +85,9 @@ internal sealed class ApiProxy(RenderContext context, Frontend frontend)
 
     /// <param name="name">See <see cref="FrontPort"/>.</param>
     /// <param name="listeners">Those of the port.</param>
-    /// <param name="plainPrefix">Names the filter in statistics if there is no TLS; with TLS the certificate does.</param>
+    /// <param name="plainPrefix">
+    /// Names the filter in statistics if there is no TLS; with TLS the certificate does.
+    /// </param>
     /// <param name="filterOf">Makes the filter of a chain from that name.</param>
     private FrontPort PortOf(
         string name,

@@ -11,10 +11,13 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>Makes the route configuration of one port of an api gateway: a virtual host for each host name, with a route for each match of each rule.</summary>
+/// <summary>
+/// Makes the route configuration of one port of an api gateway: a virtual host for each host name, with a route for
+/// each match of each rule.
+/// </summary>
 /// <remarks>
-/// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead to the same service without
-/// asking for a token.
+/// A rule that cannot be served answers 500. If it were left out, its requests would go to a later rule, which may lead
+/// to the same service without asking for a token.
 /// </remarks>
 internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPolicies policies)
 {
@@ -53,7 +56,8 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
             );
         }
 
-        // Envoy drains a replaced listener for minutes. One without the RBAC filter must not get routes that rely on that filter.
+        // Envoy drains a replaced listener for minutes. One without the RBAC filter must not get routes that rely on
+        // that filter.
         var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
         return Frontend.RoutesOf(name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
     }

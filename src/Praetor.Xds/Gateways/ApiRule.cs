@@ -10,13 +10,22 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>Translates what a rule of an <c>http-route</c> does with its requests, as if it were a route of a router that leads to a splitter.</summary>
+/// <summary>
+/// Translates what a rule of an <c>http-route</c> does with its requests, as if it were a route of a router that leads
+/// to a splitter.
+/// </summary>
 internal static class ApiRule
 {
-    /// <summary>A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as it is made.</summary>
+    /// <summary>
+    /// A weighted cluster, or one change of a header in it. Services and their splits multiply, so each is charged as
+    /// it is made.
+    /// </summary>
     private const int BytesPerItem = 128;
 
-    /// <summary>The route for all requests. With one service, its filters win over the rule's; with several, only their changes of headers count.</summary>
+    /// <summary>
+    /// The route for all requests. With one service, its filters win over the rule's; with several, only their changes
+    /// of headers count.
+    /// </summary>
     /// <exception cref="RenderException">The gateway cannot reach one of the services.</exception>
     public static Route RouteOf(
         RenderContext context,
@@ -64,7 +73,9 @@ internal static class ApiRule
         return ChainRoutes.RouteOf(new RouteMatch { Prefix = "/" }, action, destination);
     }
 
-    /// <summary>As in Consul, the service's router is skipped: its last route leads to the service's own splitter or resolver.</summary>
+    /// <summary>
+    /// As in Consul, the service's router is skipped: its last route leads to the service's own splitter or resolver.
+    /// </summary>
     private static Step StepOf(HttpRouteService service, Backend? backend)
     {
         var chain =
@@ -116,7 +127,9 @@ internal static class ApiRule
             (changes?.Add?.Count ?? 0) + (changes?.Set?.Count ?? 0) + (changes?.Remove?.Count ?? 0);
     }
 
-    /// <summary>For one header the later filter wins. Halves are joined, so that thousands of filters take no quadratic time.</summary>
+    /// <summary>
+    /// For one header the later filter wins. Halves are joined, so that thousands of filters take no quadratic time.
+    /// </summary>
     private static HeaderChanges? Joined(IReadOnlyList<HttpHeaderFilter> filters) =>
         filters switch
         {

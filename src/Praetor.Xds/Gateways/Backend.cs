@@ -19,20 +19,25 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 }
 
 /// <summary>
-/// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects all of it for one route that
-/// is invalid or lacks its cluster; so a service whose entries are faulty keeps the last pair that fitted.
+/// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects
+/// all of it for one route that is invalid or lacks its cluster; so a service whose entries are faulty keeps the last
+/// pair that fitted.
 /// </summary>
 internal sealed record BackendPart(UpstreamClusters Clusters) : Derived<Backend>
 {
     public override string Subject => Clusters.Subject;
 
-    /// <summary>The gateway would otherwise remove the routes or the port of a service that it has served so far.</summary>
+    /// <summary>
+    /// The gateway would otherwise remove the routes or the port of a service that it has served so far.
+    /// </summary>
     public override bool ServesWhileLate => true;
 
     /// <summary>The clusters have a bound of their own, and count here again.</summary>
     public override long BytesMax => 2 * base.BytesMax;
 
-    /// <summary>Adds the clusters of a service to a gateway's resources. Null if the gateway cannot reach the service.</summary>
+    /// <summary>
+    /// Adds the clusters of a service to a gateway's resources. Null if the gateway cannot reach the service.
+    /// </summary>
     public Backend? AddTo(ResourceSet resources, RenderContext context)
     {
         var (latest, backend) = (context.Read(Clusters), context.Read(this));

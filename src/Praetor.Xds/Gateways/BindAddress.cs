@@ -5,7 +5,9 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>An address at which a gateway listens. Ingress and api gateways take their ports from their entries instead.</summary>
+/// <summary>
+/// An address at which a gateway listens. Ingress and api gateways take their ports from their entries instead.
+/// </summary>
 /// <param name="Name"><c>default</c>, the tag, or the key in <c>envoy_gateway_bind_addresses</c>.</param>
 /// <param name="Host">An IP address.</param>
 /// <param name="Port">As it is registered.</param>

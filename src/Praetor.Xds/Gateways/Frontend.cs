@@ -24,7 +24,10 @@ internal sealed record FrontPort(
     public bool InspectsTls { get; init; }
 }
 
-/// <summary>Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the clusters behind them.</summary>
+/// <summary>
+/// Collects the resources of a gateway that lets traffic into the mesh, during one rendering: its ports, and the
+/// clusters behind them.
+/// </summary>
 internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
 {
     private readonly Dictionary<string, RenderBudget> _routeBudgets = new(StringComparer.Ordinal);
@@ -39,7 +42,10 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     public ResourceSet Resources { get; } =
         new(context.Budget) { SentWhenEmpty = [ResourceType.Cluster, ResourceType.Listener], HasAllListeners = true };
 
-    /// <summary>Adds the clusters of a service, with the limits of the first call for it. Null if the gateway cannot reach the service.</summary>
+    /// <summary>
+    /// Adds the clusters of a service, with the limits of the first call for it. Null if the gateway cannot reach the
+    /// service.
+    /// </summary>
     public Backend? Reach(string service, UpstreamLimits? limits = null, PassiveHealthCheck? check = null)
     {
         if (_backends.TryGetValue(service, out var backend))
@@ -65,8 +71,8 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     }
 
     /// <summary>
-    /// The budget for all routes to a service, or to one combination of services. The gateway repeats these routes for each port, match and
-    /// host name. Without a budget of its own, one service could make the whole gateway too large.
+    /// The budget for all routes to a service, or to one combination of services. The gateway repeats these routes for
+    /// each port, match and host name. Without a budget of its own, one service could make the whole gateway too large.
     /// </summary>
     public RenderBudget RouteBudgetOf(params IEnumerable<string> services)
     {
@@ -79,14 +85,20 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
         return budget;
     }
 
-    /// <summary>Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others alone.</summary>
+    /// <summary>
+    /// Listens at a port of each address. A port that cannot be rendered is closed, with a note, and leaves the others
+    /// alone.
+    /// </summary>
     public void Listen(int port, Func<FrontPort?> render) =>
         context.Attempt(
             string.Create(CultureInfo.InvariantCulture, $"the port {port} is closed"),
             () => render() is { Chains.Count: > 0 } front ? Add(port, front) : null
         );
 
-    /// <summary>The routes of a port. Each domain goes to the first host that has it, also with the port appended: Envoy rejects one that is there twice.</summary>
+    /// <summary>
+    /// The routes of a port. Each domain goes to the first host that has it, also with the port appended: Envoy rejects
+    /// one that is there twice.
+    /// </summary>
     /// <param name="name">That of the resource.</param>
     /// <param name="port">The listener's.</param>
     /// <param name="hosts">They are changed.</param>

@@ -8,7 +8,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>What a gateway's registration says about all its resources, as plain values; and the clusters that need no discovery chain.</summary>
+/// <summary>
+/// What a gateway's registration says about all its resources, as plain values; and the clusters that need no discovery
+/// chain.
+/// </summary>
 /// <param name="Name">That of its service and of its config entry.</param>
 /// <param name="Style">Its logs and tracing.</param>
 internal sealed record Gateway(string Name, ListenerStyle Style)
@@ -16,10 +19,15 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
     /// <summary>The setting <c>connect_timeout_ms</c>; zero for the default.</summary>
     public GoDuration ConnectTimeout { get; init; }
 
-    /// <summary>Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.</summary>
+    /// <summary>
+    /// Whether <c>envoy_dns_discovery_type</c> has it use all addresses of a host name, not the first.
+    /// </summary>
     public bool IsStrictDns { get; init; }
 
-    /// <summary>Whether the gateway's own setting <c>protocol</c>, which usually comes from <c>proxy-defaults</c>, is an HTTP protocol.</summary>
+    /// <summary>
+    /// Whether the gateway's own setting <c>protocol</c>, which usually comes from <c>proxy-defaults</c>, is an HTTP
+    /// protocol.
+    /// </summary>
     public bool HasHttpProtocol { get; init; }
 
     /// <summary>Decides which instances of an upstream are near.</summary>
@@ -48,7 +56,10 @@ internal sealed record Gateway(string Name, ListenerStyle Style)
         return Clusters.Discovered(instances.Cluster, ConnectTimeout, Style.FetchTimeout);
     }
 
-    /// <summary>The same, unless an instance has a host name: a load assignment cannot hold one, so the cluster is then that of one host.</summary>
+    /// <summary>
+    /// The same, unless an instance has a host name: a load assignment cannot hold one, so the cluster is then that of
+    /// one host.
+    /// </summary>
     public Cluster Reaching(RenderContext context, LoadAssignment instances, ResourceSet resources) =>
         context.Read(new InstanceSurvey(instances))?.Named is { } endpoint
             ? OfEndpoint(instances.Cluster, endpoint)

@@ -7,7 +7,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>How an ingress gateway accepts TLS. Field by field, a service's settings win over its listener's, and those over the gateway's.</summary>
+/// <summary>
+/// How an ingress gateway accepts TLS. Field by field, a service's settings win over its listener's, and those over the
+/// gateway's.
+/// </summary>
 /// <param name="context">For the leaf.</param>
 /// <param name="gateway">The name of its service.</param>
 /// <param name="entry">Its config entry.</param>
@@ -18,7 +21,10 @@ internal sealed class IngressCertificates(RenderContext context, string gateway,
 
     private ServiceLeafQuery? _leaf;
 
-    /// <summary>With a certificate of an SDS cluster if one is named, else with a leaf of the mesh; null for a listener without TLS.</summary>
+    /// <summary>
+    /// With a certificate of an SDS cluster if one is named, else with a leaf of the mesh; null for a listener without
+    /// TLS.
+    /// </summary>
     /// <exception cref="RenderException">There is no leaf. The listener must not go on without TLS.</exception>
     public TransportSocket? Of(IngressListener listener)
     {

@@ -11,7 +11,9 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.</summary>
+/// <summary>
+/// Puts together the resources of an ingress gateway from its entry. A service that it cannot reach is left out.
+/// </summary>
 internal sealed class IngressProxy(
     RenderContext context,
     Frontend frontend,
@@ -61,7 +63,10 @@ internal sealed class IngressProxy(
         return new FrontPort(service.Name, [chain], []);
     }
 
-    /// <summary>A service with a certificate of its own has a filter chain and routes of its own. The others share the last chain.</summary>
+    /// <summary>
+    /// A service with a certificate of its own has a filter chain and routes of its own. The others share the last
+    /// chain.
+    /// </summary>
     private FrontPort Http(IngressListener listener)
     {
         var port = listener.Port.ToString(CultureInfo.InvariantCulture);
@@ -168,7 +173,8 @@ internal sealed class IngressProxy(
     /// <summary>The service's limits and health check win over the gateway's defaults, field by field.</summary>
     private Backend? Reach(IngressService reached)
     {
-        // All listeners share the clusters of a service. A listing by name therefore takes precedence over the wildcard of any listener.
+        // All listeners share the clusters of a service. A listing by name therefore takes precedence over the wildcard
+        // of any listener.
         var service = listings[reached.Name].FirstOrDefault(reached);
         var defaults = entry.Defaults ?? IngressLimits.Empty;
         var limits = new UpstreamLimits

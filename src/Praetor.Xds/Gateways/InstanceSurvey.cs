@@ -6,10 +6,15 @@ namespace Praetor.Xds.Gateways;
 
 /// <summary>What a gateway's cluster takes from the instances behind it.</summary>
 /// <param name="HasAny">Whether there is an instance, healthy or not.</param>
-/// <param name="Named">The first healthy one that has a host name, else the first that has one; null if none has.</param>
+/// <param name="Named">
+/// The first healthy one that has a host name, else the first that has one; null if none has.
+/// </param>
 internal sealed record Survey(bool HasAny, LbEndpoint? Named);
 
-/// <summary>Looks through the instances of a cluster. Most of their changes leave the result equal, so that no cluster is rendered.</summary>
+/// <summary>
+/// Looks through the instances of a cluster. Most of their changes leave the result equal, so that no cluster is
+/// rendered.
+/// </summary>
 internal sealed record InstanceSurvey(LoadAssignment Assignment) : Derived<Survey>
 {
     public override string Subject => Assignment.Subject;

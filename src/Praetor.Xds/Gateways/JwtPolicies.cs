@@ -10,7 +10,10 @@ using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>Enforces the JWT policies of one port of an api gateway: a filter verifies the tokens of all providers, and the RBAC rules of each route decide.</summary>
+/// <summary>
+/// Enforces the JWT policies of one port of an api gateway: a filter verifies the tokens of all providers, and the RBAC
+/// rules of each route decide.
+/// </summary>
 internal sealed class JwtPolicies
 {
     private readonly RenderContext _snapshot;
@@ -36,8 +39,8 @@ internal sealed class JwtPolicies
     public bool HasAny { get; }
 
     /// <summary>
-    /// What the requests of a rule must meet, all of it. At each listener that is its <c>Override</c>, else the policies of the rule and its services,
-    /// else its <c>Default</c>.
+    /// What the requests of a rule must meet, all of it. At each listener that is its <c>Override</c>, else the
+    /// policies of the rule and its services, else its <c>Default</c>.
     /// </summary>
     public static List<JwtRequirement> Of(BoundRoute route, HttpRouteRule rule)
     {

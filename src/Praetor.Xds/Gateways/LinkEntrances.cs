@@ -25,10 +25,13 @@ namespace Praetor.Xds.Gateways;
 /// <param name="Resources">The cluster, with its load assignment and routes.</param>
 internal sealed record Entrance(string Name, FilterChain Chain, ResourceSet Resources);
 
-/// <summary>The entrances of one linked service: its own, those of its subsets, and those of the addresses of its destination.</summary>
+/// <summary>
+/// The entrances of one linked service: its own, those of its subsets, and those of the addresses of its destination.
+/// </summary>
 /// <remarks>
-/// It does not wait for what the token may not have, which would keep the gateway from all other services. It does not fail either: the last
-/// value would stay, and the service's owner could keep old intentions in force by writing a resolver that Envoy refuses.
+/// It does not wait for what the token may not have, which would keep the gateway from all other services. It does not
+/// fail either: the last value would stay, and the service's owner could keep old intentions in force by writing a
+/// resolver that Envoy refuses.
 /// </remarks>
 internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Derived<IReadOnlyList<Entrance>>
 {
@@ -127,7 +130,10 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         }
     }
 
-    /// <summary>A mesh gateway passes the TCP connections of peers on with the SNI that they have sent, which leads to the service's own entrance.</summary>
+    /// <summary>
+    /// A mesh gateway passes the TCP connections of peers on with the SNI that they have sent, which leads to the
+    /// service's own entrance.
+    /// </summary>
     private IEnumerable<string> NamesOf(
         string cluster,
         AgentSettings agentSettings,
@@ -194,7 +200,10 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             where T : class => intentions ?? throw new RenderException("its intentions are not known");
     }
 
-    /// <summary>Null without a <c>CAFile</c>. The name in the service's certificate is checked only if the link has an <c>SNI</c>.</summary>
+    /// <summary>
+    /// Null without a <c>CAFile</c>. The name in the service's certificate is checked only if the link has an
+    /// <c>SNI</c>.
+    /// </summary>
     private TransportSocket? TlsToService()
     {
         if (Link.CAFile.Length == 0)

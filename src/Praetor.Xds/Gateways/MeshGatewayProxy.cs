@@ -11,8 +11,8 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of a mesh gateway. By the name in the TLS handshake it passes a connection to a proxy of this datacenter, or to a
-/// gateway of another. It ends TLS only for the HTTP services that are exported to peers.
+/// Puts together the resources of a mesh gateway. By the name in the TLS handshake it passes a connection to a proxy of
+/// this datacenter, or to a gateway of another. It ends TLS only for the HTTP services that are exported to peers.
 /// </summary>
 internal static class MeshGatewayProxy
 {
@@ -57,7 +57,10 @@ internal static class MeshGatewayProxy
         return resources;
     }
 
-    /// <summary>The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added first, and keeps the SNI.</summary>
+    /// <summary>
+    /// The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added
+    /// first, and keeps the SNI.
+    /// </summary>
     private static void AddServices(RenderContext context, Gateway gateway, ResourceSet resources)
     {
         var parts = (context.Read(new ServiceNamesQuery()) ?? []).Select(it =>
@@ -103,7 +106,9 @@ internal static class MeshGatewayProxy
         return listener;
     }
 
-    /// <summary>For connections to other datacenters; null unless the settings ask for it. Times are in seconds.</summary>
+    /// <summary>
+    /// For connections to other datacenters; null unless the settings ask for it. Times are in seconds.
+    /// </summary>
     private static UpstreamConnectionOptions? KeepaliveOf(FreeSettings settings)
     {
         return !settings.Flag("envoy_gateway_remote_tcp_enable_keepalive")

@@ -36,12 +36,16 @@ internal static class ServerNames
     public static string TakenNote(string service, string name) =>
         $"the service {GoQuote.Quote(service)} is not served as {GoQuote.Quote(name)}: that name is taken, or contains a wildcard";
 
-    /// <summary>Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.</summary>
+    /// <summary>
+    /// Envoy rejects a listener that matches a name with a star anywhere but in a first label of its own.
+    /// </summary>
     public static bool CanBeMatched(string name) =>
         (name is ['*', '.', .. var rest] ? rest : name) is { Length: > 0 } exact
         && !exact.Contains('*', StringComparison.Ordinal);
 
-    /// <summary>The chain that passes a connection, as it is, to the cluster that has the name in its handshake.</summary>
+    /// <summary>
+    /// The chain that passes a connection, as it is, to the cluster that has the name in its handshake.
+    /// </summary>
     public static FilterChain ToClusterOfName(RenderContext context, ListenerStyle style, string statPrefix) =>
         new()
         {

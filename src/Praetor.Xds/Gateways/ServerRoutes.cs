@@ -10,8 +10,9 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// What a mesh gateway with <c>-expose-servers</c> has for the connections between servers. They name <c>node.server.dc.consul</c>, which
-/// a filter chain matches, or <c>server.dc.consul</c> for any server, which is the name of a cluster.
+/// What a mesh gateway with <c>-expose-servers</c> has for the connections between servers. They name
+/// <c>node.server.dc.consul</c>, which a filter chain matches, or <c>server.dc.consul</c> for any server, which is the
+/// name of a cluster.
 /// </summary>
 internal sealed class ServerRoutes
 {
@@ -43,11 +44,15 @@ internal sealed class ServerRoutes
     public static ServerRoutes? Of(RenderContext context, NodeService gateway) =>
         MetadataRules.ExposesServers(gateway) ? new ServerRoutes(context) : null;
 
-    /// <summary>The datacenters that the WAN pool knows, and those that it will know once the gateways connect them.</summary>
+    /// <summary>
+    /// The datacenters that the WAN pool knows, and those that it will know once the gateways connect them.
+    /// </summary>
     public IEnumerable<string> With(IEnumerable<string> datacenters) =>
         datacenters.Union(_federated, StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
-    /// <summary>Finds the gateways of another datacenter without a call to it; null if it has no federation state with gateways.</summary>
+    /// <summary>
+    /// Finds the gateways of another datacenter without a call to it; null if it has no federation state with gateways.
+    /// </summary>
     public InstancesQuery? GatewaysOf(string datacenter) =>
         _federated.Contains(datacenter) ? new FederatedGatewaysQuery(datacenter, AreForServers: false) : null;
 

@@ -8,7 +8,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
-/// <summary>Puts together the resources of a terminating gateway: at each address a listener with a filter chain for each name that it serves.</summary>
+/// <summary>
+/// Puts together the resources of a terminating gateway: at each address a listener with a filter chain for each name
+/// that it serves.
+/// </summary>
 internal static class TerminatingProxy
 {
     public static ResourceSet Render(RenderContext context, ProxyRegistration proxy)
@@ -31,7 +34,8 @@ internal static class TerminatingProxy
                 TrafficDirection.Inbound
             );
 
-            // Envoy needs one chain. In Consul this one also takes TLS, and so leads past the intentions to every cluster that has no chain.
+            // Envoy needs one chain. In Consul this one also takes TLS, and so leads past the intentions to every
+            // cluster that has no chain.
             var last = ServerNames.ToClusterOfName(context, gateway.Style, $"terminating_gateway.{address.Name}");
             last.FilterChainMatch = new FilterChainMatch { TransportProtocol = "raw_buffer" };
             listener.FilterChains.Add(entrances.Select(static it => it.Chain).Append(last));
@@ -42,7 +46,10 @@ internal static class TerminatingProxy
         return resources;
     }
 
-    /// <summary>The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. That service keeps the name, for both its chain and its cluster.</summary>
+    /// <summary>
+    /// The subset <c>a</c> of <c>b</c> has the name of the service <c>a.b</c>. That service keeps the name, for both
+    /// its chain and its cluster.
+    /// </summary>
     private static List<Entrance> EntrancesOf(RenderContext context, Gateway gateway)
     {
         var byName = new SortedDictionary<string, Entrance>(StringComparer.Ordinal);

@@ -9,8 +9,9 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// Makes the filter chains at which peers reach the exported services through a mesh gateway, and adds what lies behind them. TCP is passed
-/// on as it is. For HTTP the gateway ends the peer's TLS, routes each request, and names the caller to the sidecar in a header.
+/// Makes the filter chains at which peers reach the exported services through a mesh gateway, and adds what lies behind
+/// them. TCP is passed on as it is. For HTTP the gateway ends the peer's TLS, routes each request, and names the caller
+/// to the sidecar in a header.
 /// </summary>
 internal sealed class ExportEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {

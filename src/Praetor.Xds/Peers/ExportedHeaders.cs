@@ -7,13 +7,15 @@ using Praetor.Xds.Authorization;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// Keeps the routes of an exported service from changing who the client is. A mesh gateway puts the client's identity into
-/// <c>x-forwarded-client-cert</c> before it applies the routes, sidecars trust that header, and a service's own token can write its routes.
+/// Keeps the routes of an exported service from changing who the client is. A mesh gateway puts the client's identity
+/// into <c>x-forwarded-client-cert</c> before it applies the routes, sidecars trust that header, and a service's own
+/// token can write its routes.
 /// </summary>
 internal static class ExportedHeaders
 {
-    // Connection can mark the identity header for removal (RFC 9110, section 7.6.1). The other three decide where a request ends,
-    // so a route that changes them could turn the body into a second request with an identity header of its own.
+    // Connection can mark the identity header for removal (RFC 9110, section 7.6.1). The other three decide where a
+    // request ends, so a route that changes them could turn the body into a second request with an identity header of
+    // its own.
     private static readonly string[] Protected =
     [
         CallerPatterns.HeaderName,
@@ -55,7 +57,10 @@ internal static class ExportedHeaders
         toRemove.Add(allowedToRemove);
     }
 
-    /// <summary>The next hop could read a name with a space or a colon as another name. CGI servers treat <c>_</c> and <c>-</c> alike.</summary>
+    /// <summary>
+    /// The next hop could read a name with a space or a colon as another name. CGI servers treat <c>_</c> and <c>-</c>
+    /// alike.
+    /// </summary>
     private static bool IsProtected(string name) =>
         name.Any(static it => it is <= ' ' or ':' or > '~')
         || Protected.Contains(NameCase.Lower(name).Replace('_', '-'));

@@ -8,10 +8,15 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 
-/// <summary>How proxies call a service of a peer. It stays when only instances or their health change, so no cluster is rendered then.</summary>
+/// <summary>
+/// How proxies call a service of a peer. It stays when only instances or their health change, so no cluster is rendered
+/// then.
+/// </summary>
 /// <param name="Service">Which one.</param>
 /// <param name="Bundle">The roots that vouch for it.</param>
-/// <param name="Terms">What the peer has said, as far as it lies in the peer's trust domain. The SNI is empty while there is no instance.</param>
+/// <param name="Terms">
+/// What the peer has said, as far as it lies in the peer's trust domain. The SNI is empty while there is no instance.
+/// </param>
 internal sealed record Import(PeerService Service, PeerBundle Bundle, PeerTerms Terms)
 {
     public string Cluster => Service.ClusterIn(Bundle.TrustDomain);
@@ -73,7 +78,8 @@ internal sealed record ImportedService(PeerService Service) : Derived<Import>
             return null;
         }
 
-        // With another name or identity, the peer could lead our callers to one of our own services, or take its place at our gateways.
+        // With another name or identity, the peer could lead our callers to one of our own services, or take its place
+        // at our gateways.
         var isOwnName =
             TrustedPeers.IsHostName(said.ServerName)
             && said.ServerName.EndsWith($".external.{bundle.TrustDomain}", StringComparison.Ordinal);

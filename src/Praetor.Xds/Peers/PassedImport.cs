@@ -5,7 +5,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 
-/// <summary>The cluster by which a mesh gateway passes the connections for an imported service to the peer's gateways. Its name is their SNI.</summary>
+/// <summary>
+/// The cluster by which a mesh gateway passes the connections for an imported service to the peer's gateways. Its name
+/// is their SNI.
+/// </summary>
 /// <param name="Gateway">The mesh gateway.</param>
 /// <param name="Service">The imported service.</param>
 /// <param name="Keepalive">The gateway's setting for connections that leave the datacenter; null for none.</param>

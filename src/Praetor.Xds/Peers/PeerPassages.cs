@@ -16,7 +16,10 @@ internal sealed record PeerPassages(
     StreamEntrances Streams
 )
 {
-    /// <summary>Adds clusters and routes. Peers choose the names of some, so the gateway's own must be added before: the first of a name stays.</summary>
+    /// <summary>
+    /// Adds clusters and routes. Peers choose the names of some, so the gateway's own must be added before: the first
+    /// of a name stays.
+    /// </summary>
     public static PeerPassages Add(
         RenderContext context,
         Gateway gateway,

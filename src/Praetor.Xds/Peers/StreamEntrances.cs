@@ -12,14 +12,16 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// With <c>PeerThroughMeshGateways</c>, has a mesh gateway pass on the streams of peerings by their SNI: those of peers to our servers, and those of
-/// our servers to peers. Their TLS is from server to server.
+/// With <c>PeerThroughMeshGateways</c>, has a mesh gateway pass on the streams of peerings by their SNI: those of peers
+/// to our servers, and those of our servers to peers. Their TLS is from server to server.
 /// </summary>
 internal sealed class StreamEntrances(RenderContext context, Gateway gateway, ResourceSet resources)
 {
     private readonly List<(string ServerName, string StatPrefix)> _passed = [];
 
-    /// <summary>Adds a cluster for our own servers, and one for the servers of each peer that this cluster dials.</summary>
+    /// <summary>
+    /// Adds a cluster for our own servers, and one for the servers of each peer that this cluster dials.
+    /// </summary>
     public void Add(TrustRoots roots, UpstreamConnectionOptions? keepalive)
     {
         if (MeshIdentity.MeshOf(context)?.Peering?.PeerThroughMeshGateways != true)

@@ -3,10 +3,14 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 
-/// <summary>The peers whose services a listener accepts. It is compared by value, so that the listener's roots and its intentions are made from the same.</summary>
+/// <summary>
+/// The peers whose services a listener accepts. It is compared by value, so that the listener's roots and its
+/// intentions are made from the same.
+/// </summary>
 /// <remarks>
-/// A peer chooses its trust domain, and could choose another's. One with our own domain is left out. Peers with one domain, as the datacenters
-/// of a federation have, are trusted with the roots that all of them have sent; so none of them can vouch for the services of another.
+/// A peer chooses its trust domain, and could choose another's. One with our own domain is left out. Peers with one
+/// domain, as the datacenters of a federation have, are trusted with the roots that all of them have sent; so none of
+/// them can vouch for the services of another.
 /// </remarks>
 /// <param name="All">By the name of the peer.</param>
 internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
@@ -53,8 +57,9 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
 
     /// <summary>The trust domain becomes a part of patterns and of the names of clusters.</summary>
     /// <remarks>
-    /// Patterns have the dot unescaped, as in Consul, so the one for <c>id.consul</c> also matches the domain <c>idxconsul</c>, and <c>id</c> with the path
-    /// <c>/consul</c>. It matches no other domain that has exactly one dot.
+    /// Patterns have the dot unescaped, as in Consul, so the one for <c>id.consul</c> also matches the domain
+    /// <c>idxconsul</c>, and <c>id</c> with the path <c>/consul</c>. It matches no other domain that has exactly one
+    /// dot.
     /// </remarks>
     public static bool IsUsable(PeerBundle bundle) =>
         bundle.Roots.Count > 0 && IsHostName(bundle.TrustDomain) && HasOneDot(bundle.TrustDomain);

@@ -19,7 +19,9 @@ internal sealed record AccessLogSink(AccessLogsConfig Logs) : Derived<Any>
 
     public override bool IsCommon => true;
 
-    /// <summary>The log of connections or requests that a filter has handled; none if logs are off or cannot be made.</summary>
+    /// <summary>
+    /// The log of connections or requests that a filter has handled; none if logs are off or cannot be made.
+    /// </summary>
     public static IEnumerable<AccessLog> OfFilter(RenderContext context, AccessLogsConfig logs) =>
         logs.Enabled && context.Read(new AccessLogSink(logs)) is { } sink
             ? [new AccessLog { Name = "Consul Listener Filter Log", TypedConfig = sink }]

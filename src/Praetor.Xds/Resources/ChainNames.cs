@@ -8,8 +8,9 @@ namespace Praetor.Xds.Resources;
 
 /// <summary>Finds the steps of a chain, and the names that a proxy has for them.</summary>
 /// <remarks>
-/// Consul's names are ambiguous. For example, the subset <c>api</c> of <c>shop</c> has the same cluster name as the service <c>api.shop</c>.
-/// If a proxy needs both clusters, <c>api.shop</c> keeps the name, and the clusters of <c>shop</c> get a suffix.
+/// Consul's names are ambiguous. For example, the subset <c>api</c> of <c>shop</c> has the same cluster name as the
+/// service <c>api.shop</c>. If a proxy needs both clusters, <c>api.shop</c> keeps the name, and the clusters of
+/// <c>shop</c> get a suffix.
 /// </remarks>
 internal static class ChainNames
 {
@@ -19,10 +20,15 @@ internal static class ChainNames
     /// <summary>How the names of the clusters begin by which a mesh gateway serves peers.</summary>
     public const string ExportedPrefix = "exported~";
 
-    /// <summary>A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the peer's trust domain.</summary>
+    /// <summary>
+    /// A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the
+    /// peer's trust domain.
+    /// </summary>
     /// <param name="context">The facts.</param>
     /// <param name="upstream">Names the chain. The result is null if it has none.</param>
-    /// <param name="isExported">Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.</param>
+    /// <param name="isExported">
+    /// Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.
+    /// </param>
     public static DiscoveryChain? Read(RenderContext context, UpstreamTarget upstream, bool isExported = false)
     {
         var chain = upstream.Chain is { } query ? context.Read(query) : null;
@@ -54,7 +60,10 @@ internal static class ChainNames
             );
     }
 
-    /// <summary>Whether a service's cluster could have the name of a cluster with a generated prefix, such as <c>passthrough~</c>.</summary>
+    /// <summary>
+    /// Whether a service's cluster could have the name of a cluster with a generated prefix, such as
+    /// <c>passthrough~</c>.
+    /// </summary>
     private static bool LooksGenerated(string service) =>
         service.Contains('~', StringComparison.Ordinal) || service.StartsWith("destination.", StringComparison.Ordinal);
 

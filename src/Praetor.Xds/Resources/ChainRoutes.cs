@@ -24,7 +24,9 @@ internal static class ChainRoutes
     private const uint WeightsTotal = 10_000;
 
     /// <summary>The routes in the order in which they are tried.</summary>
-    /// <exception cref="RenderException">They are too large: each route repeats the splitter that it leads to.</exception>
+    /// <exception cref="RenderException">
+    /// They are too large: each route repeats the splitter that it leads to.
+    /// </exception>
     public static List<Route> Of(DiscoveryChain chain, RenderBudget budget)
     {
         var start = chain.NodeOf(chain.StartNode);
@@ -69,7 +71,9 @@ internal static class ChainRoutes
             Route_ = new RouteAction { Cluster = cluster },
         };
 
-    /// <summary>Those that are appended, and then those that replace; each by name, so that equal changes give equal bytes.</summary>
+    /// <summary>
+    /// Those that are appended, and then those that replace; each by name, so that equal changes give equal bytes.
+    /// </summary>
     public static IEnumerable<HeaderValueOption> HeadersToAdd(HeaderChanges? changes) =>
         Headers(changes?.Add, appends: true).Concat(Headers(changes?.Set, appends: false));
 
@@ -80,7 +84,9 @@ internal static class ChainRoutes
         return RouteOf(match, action, route.Definition?.Destination ?? ServiceRouteDestination.Empty);
     }
 
-    /// <summary>The route that rewrites, waits, retries and changes headers as a destination says. It changes the action.</summary>
+    /// <summary>
+    /// The route that rewrites, waits, retries and changes headers as a destination says. It changes the action.
+    /// </summary>
     public static Route RouteOf(RouteMatch match, RouteAction action, ServiceRouteDestination destination)
     {
         action.PrefixRewrite = destination.PrefixRewrite;

@@ -32,7 +32,9 @@ internal static class Clusters
             OutlierDetection = new OutlierDetection(),
         };
 
-    /// <summary>A cluster of a service of the mesh. It sends nothing to unhealthy instances, however many there are.</summary>
+    /// <summary>
+    /// A cluster of a service of the mesh. It sends nothing to unhealthy instances, however many there are.
+    /// </summary>
     public static Cluster OfService(string name, GoDuration connectTimeout, GoDuration fetchTimeout)
     {
         var cluster = Discovered(name, connectTimeout, fetchTimeout);
@@ -95,7 +97,9 @@ internal static class Clusters
             LbPolicy = Cluster.Types.LbPolicy.ClusterProvided,
         };
 
-    /// <summary>Has the cluster look up the host name of an endpoint, and use its first address or, if strict, all.</summary>
+    /// <summary>
+    /// Has the cluster look up the host name of an endpoint, and use its first address or, if strict, all.
+    /// </summary>
     public static Cluster Resolving(this Cluster cluster, LbEndpoint endpoint, bool isStrict)
     {
         cluster.Type = isStrict ? Cluster.Types.DiscoveryType.StrictDns : Cluster.Types.DiscoveryType.LogicalDns;
@@ -160,7 +164,10 @@ internal static class Clusters
         return cluster;
     }
 
-    /// <summary>Sets the policy of a resolver. Consul also sends 0 for a count or a size that is not set, which Envoy refuses or takes for an empty ring.</summary>
+    /// <summary>
+    /// Sets the policy of a resolver. Consul also sends 0 for a count or a size that is not set, which Envoy refuses or
+    /// takes for an empty ring.
+    /// </summary>
     public static Cluster Balanced(this Cluster cluster, LoadBalancer? balancer)
     {
         cluster.LbPolicy = balancer?.Policy switch

@@ -16,11 +16,15 @@ internal static class EnvoyJson
 {
     private const string TypeKey = "@type";
 
-    /// <summary>All messages that Praetor knows: the files of <c>roots.txt</c> in Praetor.Envoy, and what they import.</summary>
+    /// <summary>
+    /// All messages that Praetor knows: the files of <c>roots.txt</c> in Praetor.Envoy, and what they import.
+    /// </summary>
     public static TypeRegistry Types => Loaded.Types;
 
     /// <summary>The message that a JSON object with an <c>@type</c> describes, checked by Envoy's rules.</summary>
-    /// <exception cref="RenderException">It is no such object, or of another type, or Envoy would refuse it.</exception>
+    /// <exception cref="RenderException">
+    /// It is no such object, or of another type, or Envoy would refuse it.
+    /// </exception>
     public static T Parse<T>(string text)
         where T : IMessage, new()
     {
@@ -52,7 +56,9 @@ internal static class EnvoyJson
         }
     }
 
-    /// <summary>The libraries throw all of these for bad input; an <see cref="IOException"/> is the base of protobuf's own.</summary>
+    /// <summary>
+    /// The libraries throw all of these for bad input; an <see cref="IOException"/> is the base of protobuf's own.
+    /// </summary>
     private static bool IsMalformed(Exception failure) =>
         failure
             is JsonException
@@ -65,8 +71,8 @@ internal static class EnvoyJson
                 or NotSupportedException;
 
     /// <summary>
-    /// Envoy has hundreds of extensions, and more in each release. It takes the configuration of any as a <c>TypedStruct</c> and decodes the JSON
-    /// itself, so a user can name one that Praetor has no messages for.
+    /// Envoy has hundreds of extensions, and more in each release. It takes the configuration of any as a
+    /// <c>TypedStruct</c> and decodes the JSON itself, so a user can name one that Praetor has no messages for.
     /// </summary>
     private static JsonNode? WithUnknownTypesWrapped(JsonNode? node)
     {

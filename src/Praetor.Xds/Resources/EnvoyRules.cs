@@ -10,8 +10,9 @@ using Validate;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Applies the validation rules that Envoy's descriptors carry (protoc-gen-validate). Envoy rejects a whole response for one invalid field, so an
-/// odd entry of one upstream would keep its callers from all updates; here it fails one part, and the note names the field.
+/// Applies the validation rules that Envoy's descriptors carry (protoc-gen-validate). Envoy rejects a whole response
+/// for one invalid field, so an odd entry of one upstream would keep its callers from all updates; here it fails one
+/// part, and the note names the field.
 /// </summary>
 internal static class EnvoyRules
 {
@@ -26,7 +27,10 @@ internal static class EnvoyRules
             ? throw new RenderException($"Envoy would refuse {message.Descriptor.Name}{fault}")
             : message;
 
-    /// <summary>The path of the first invalid field, from its dot, with the rule and without the value; null if the message is valid.</summary>
+    /// <summary>
+    /// The path of the first invalid field, from its dot, with the rule and without the value; null if the message is
+    /// valid.
+    /// </summary>
     /// <param name="message">One of Envoy's.</param>
     /// <param name="unpacks">Whether packed messages of known types are checked too.</param>
     public static string? FaultOf(IMessage message, bool unpacks)

@@ -9,7 +9,10 @@ internal static class FailoverOrder
     // So that a failover with thousands of targets is too large before their instances are asked for.
     private const long BytesPerTarget = 4 * 1024;
 
-    /// <summary>With <c>order-by-locality</c>: those in the caller's region, those in the policy's regions in that order, the others.</summary>
+    /// <summary>
+    /// With <c>order-by-locality</c>: those in the caller's region, those in the policy's regions in that order, the
+    /// others.
+    /// </summary>
     public static IEnumerable<string> Of(
         RenderContext context,
         DiscoveryChain chain,
@@ -40,7 +43,10 @@ internal static class FailoverOrder
                 : context.Read(new MainRegion(UpstreamClusters.InstancesOf(target, context.AgentSettings)))
         ) ?? "";
 
-    /// <summary>The region of most instances; empty if none has one. It stays when only health changes, so no cluster is rendered then.</summary>
+    /// <summary>
+    /// The region of most instances; empty if none has one. It stays when only health changes, so no cluster is
+    /// rendered then.
+    /// </summary>
     private sealed record MainRegion(InstancesQuery Query) : Derived<string>
     {
         public override string Subject => Query.Subject;

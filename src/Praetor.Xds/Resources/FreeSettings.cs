@@ -6,8 +6,8 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Reads the free-form <c>Config</c> of a proxy or an upstream as Consul does: keys in any case, and numbers also as text. A value that cannot be
-/// used is noted, and counts as not set.
+/// Reads the free-form <c>Config</c> of a proxy or an upstream as Consul does: keys in any case, and numbers also as
+/// text. A value that cannot be used is noted, and counts as not set.
 /// </summary>
 internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? values, RenderContext context)
 {
@@ -50,7 +50,10 @@ internal readonly struct FreeSettings(IReadOnlyDictionary<string, object?>? valu
         : Whole(key, long.MaxValue) is { } nanoseconds ? new GoDuration(nanoseconds)
         : null;
 
-    /// <summary>A map within it, which HCL gives as a list of one. Its keys may be spelled as in an entry: <c>MaxConnections</c>.</summary>
+    /// <summary>
+    /// A map within it, which HCL gives as a list of one. Its keys may be spelled as in an entry:
+    /// <c>MaxConnections</c>.
+    /// </summary>
     public FreeSettings Map(string key)
     {
         var found = Find(key);

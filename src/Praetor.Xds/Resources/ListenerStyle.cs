@@ -15,7 +15,9 @@ using Tracing = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpCo
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>What a proxy's settings say about all its listeners, and the listeners and filters that are made with it.</summary>
+/// <summary>
+/// What a proxy's settings say about all its listeners, and the listeners and filters that are made with it.
+/// </summary>
 /// <param name="Logs">Its access logs.</param>
 /// <param name="TracingJson">The setting <c>envoy_listener_tracing_json</c>; empty for none.</param>
 /// <param name="FetchTimeout">The setting <c>xds_fetch_timeout_ms</c>; zero for none.</param>
@@ -113,7 +115,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
         return FilterOf(HttpManagerName, manager);
     }
 
-    /// <summary>Has a manager that takes requests normalize them before any filter sees them, as the entry <c>mesh</c> says.</summary>
+    /// <summary>
+    /// Has a manager that takes requests normalize them before any filter sees them, as the entry <c>mesh</c> says.
+    /// </summary>
     public static void Normalize(HttpConnectionManager manager, MeshConfig mesh)
     {
         var rules = mesh.Http?.Incoming?.RequestNormalization ?? RequestNormalization.Empty;
@@ -157,7 +161,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
             new Envoy.Extensions.Filters.Listener.TlsInspector.V3.TlsInspector()
         );
 
-    /// <summary>For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.</summary>
+    /// <summary>
+    /// For <c>exact_balance</c>, which spreads connections evenly over Envoy's threads; null otherwise.
+    /// </summary>
     public static Listener.Types.ConnectionBalanceConfig? BalanceOf(string setting) =>
         setting == "exact_balance" ? new() { ExactBalance = new() } : null;
 
@@ -168,7 +174,9 @@ internal sealed record ListenerStyle(AccessLogsConfig Logs, string TracingJson, 
     public static Filter? ManagerIn(FilterChain chain) =>
         chain.Filters.FirstOrDefault(static it => it.TypedConfig?.Is(HttpConnectionManager.Descriptor) == true);
 
-    /// <summary>Each list that a request can pass through. An upgrade with filters of its own does not pass through the others.</summary>
+    /// <summary>
+    /// Each list that a request can pass through. An upgrade with filters of its own does not pass through the others.
+    /// </summary>
     public static IEnumerable<RepeatedField<HttpFilter>> FilterListsOf(HttpConnectionManager manager) =>
         manager
             .UpgradeConfigs.Select(static it => it.Filters)

@@ -39,7 +39,10 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
     public override bool IsRemote => Query.IsRemote && Gateways is not { IsCommon: false, IsRemote: false };
 
-    /// <summary>While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its listeners.</summary>
+    /// <summary>
+    /// While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its
+    /// listeners.
+    /// </summary>
     protected override XdsResource? Render(RenderContext context)
     {
         var instances = context.Read(Query)?.All;

@@ -12,7 +12,10 @@ internal static class Matchers
     /// <summary>A regular expression of our own, which is known to be valid.</summary>
     public static RegexMatcher Pattern(string regex) => new() { GoogleRe2 = new(), Regex = regex };
 
-    /// <summary>One that a user has written. No write checks these, and Envoy rejects the whole response for one that is invalid.</summary>
+    /// <summary>
+    /// One that a user has written. No write checks these, and Envoy rejects the whole response for one that is
+    /// invalid.
+    /// </summary>
     /// <exception cref="RenderException">It is invalid, or reading it uses up the budget.</exception>
     public static RegexMatcher UsersPattern(string regex, RenderBudget budget)
     {

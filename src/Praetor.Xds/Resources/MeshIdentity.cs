@@ -28,7 +28,10 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
             ? new(leaf, roots, mesh)
             : null;
 
-    /// <summary>That of a mesh gateway; null while a piece is missing. If the token may not have the leaf, the gateway goes on without it.</summary>
+    /// <summary>
+    /// That of a mesh gateway; null while a piece is missing. If the token may not have the leaf, the gateway goes on
+    /// without it.
+    /// </summary>
     public static MeshIdentity? OfMeshGateway(RenderContext renderContext) =>
         (renderContext.Read(new MeshGatewayLeafQuery()), renderContext.Require(new RootsQuery()), MeshOf(renderContext))
             is ({ } leaf, { } roots, { } mesh)
@@ -43,7 +46,9 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
     /// <summary>The ID that the instances of a service show.</summary>
     public ServiceSpiffeId IdOf(string service, string datacenter) => new(Roots.TrustDomain, datacenter, service);
 
-    /// <summary>For connections that the proxy opens. Any other certificate of the mesh than the expected one is refused.</summary>
+    /// <summary>
+    /// For connections that the proxy opens. Any other certificate of the mesh than the expected one is refused.
+    /// </summary>
     public TransportSocket Outgoing(string sni, SpiffeId expected) => Outgoing(sni, [expected.ToString()], Roots.Pem);
 
     /// <summary>The same with other roots, and with at least one expected ID.</summary>
@@ -58,7 +63,9 @@ internal sealed record MeshIdentity(IssuedCert Leaf, TrustRoots Roots, MeshConfi
         return SocketOf(new UpstreamTlsContext { CommonTlsContext = common, Sni = sni });
     }
 
-    /// <summary>For connections that the proxy accepts. With peers, the roots of each trust domain vouch for that domain only.</summary>
+    /// <summary>
+    /// For connections that the proxy accepts. With peers, the roots of each trust domain vouch for that domain only.
+    /// </summary>
     public TransportSocket Incoming(string protocol, TrustedPeers peers)
     {
         var common = Common(Mesh.Tls?.Incoming);

@@ -19,7 +19,10 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
 
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
-    /// <summary>The plan and each load assignment have a limit. A limit on their sum would let one large service stop the endpoints of all.</summary>
+    /// <summary>
+    /// The plan and each load assignment have a limit. A limit on their sum would let one large service stop the
+    /// endpoints of all.
+    /// </summary>
     public override long BytesMax => long.MaxValue;
 
     public override bool OmitsLateParts => IsOverdue;
@@ -46,8 +49,9 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
     public override bool OmitsLateParts => IsOverdue;
 
     /// <summary>
-    /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not be able to keep old
-    /// intentions in force. So the two kinds of proxies that enforce intentions handle the error themselves.
+    /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not
+    /// be able to keep old intentions in force. So the two kinds of proxies that enforce intentions handle the error
+    /// themselves.
     /// </summary>
     protected override ResourceSet? Render(RenderContext context)
     {

@@ -9,8 +9,8 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Resources by type and name: those of a part of a proxy, or of all of it. Of two with one name the first stays. It is filled by the rendering
-/// that makes it, and never changed afterwards.
+/// Resources by type and name: those of a part of a proxy, or of all of it. Of two with one name the first stays. It is
+/// filled by the rendering that makes it, and never changed afterwards.
 /// </summary>
 internal sealed class ResourceSet(RenderBudget budget)
 {
@@ -30,22 +30,35 @@ internal sealed class ResourceSet(RenderBudget budget)
     /// <summary>Why the proxy gets nothing, and its stream ends; null if it is served.</summary>
     public string? Refusal { get; init; }
 
-    /// <summary>The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one otherwise.</summary>
+    /// <summary>
+    /// The types of which the proxy gets a first response also if there is no resource. Envoy waits 15 s for one
+    /// otherwise.
+    /// </summary>
     public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
-    /// <summary>Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a gateway's port open.</summary>
+    /// <summary>
+    /// Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a
+    /// gateway's port open.
+    /// </summary>
     public bool HasAllListeners { get; init; }
 
-    /// <summary>What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.</summary>
+    /// <summary>
+    /// What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.
+    /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
     /// <summary>In the set of a whole sidecar, the certificate that its resources hold; for its status.</summary>
     public IssuedCert? Leaf { get; set; }
 
-    /// <summary>The load assignments, which are rendered apart: instances change far more often than anything else.</summary>
+    /// <summary>
+    /// The load assignments, which are rendered apart: instances change far more often than anything else.
+    /// </summary>
     public IEnumerable<Assignment> Assignments => _assignments;
 
-    /// <summary>The services for which a cluster was generated with the name of another service's cluster; see <see cref="ChainNames"/>.</summary>
+    /// <summary>
+    /// The services for which a cluster was generated with the name of another service's cluster; see
+    /// <see cref="ChainNames"/>.
+    /// </summary>
     public SortedSet<string>? Displaced { get; private set; }
 
     /// <summary>What a pass over its names costs.</summary>
@@ -125,7 +138,10 @@ internal sealed class ResourceSet(RenderBudget budget)
         return whole;
     }
 
-    /// <summary>A copy in which resources are replaced or added, and each load assignment by the one at its position. The caller charges <see cref="IndexBytes"/>.</summary>
+    /// <summary>
+    /// A copy in which resources are replaced or added, and each load assignment by the one at its position. The caller
+    /// charges <see cref="IndexBytes"/>.
+    /// </summary>
     public ResourceSet With(IEnumerable<XdsResource> changed, IEnumerable<Assignment> assignments, RenderBudget copying)
     {
         var copy = EmptyLike(copying);
@@ -163,7 +179,8 @@ internal sealed class ResourceSet(RenderBudget budget)
             && first.Length != second.Length
         )
         {
-            // A generated name adds to the name of its service, so the cluster's name is the plain one of the longer service.
+            // A generated name adds to the name of its service, so the cluster's name is the plain one of the longer
+            // service.
             (Displaced ??= new(StringComparer.Ordinal)).Add(first.Length < second.Length ? first : second);
         }
     }

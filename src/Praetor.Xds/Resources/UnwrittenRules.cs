@@ -6,10 +6,15 @@ using Google.Protobuf;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>The rules that Envoy applies in its code and that its descriptors do not carry, as far as a valid entry can break them.</summary>
+/// <summary>
+/// The rules that Envoy applies in its code and that its descriptors do not carry, as far as a valid entry can break
+/// them.
+/// </summary>
 internal static class UnwrittenRules
 {
-    /// <summary>In the form of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>, for the message's own fields.</summary>
+    /// <summary>
+    /// In the form of <see cref="EnvoyRules.FaultOf(IMessage, bool)"/>, for the message's own fields.
+    /// </summary>
     public static string? FaultOf(IMessage message) =>
         message switch
         {

@@ -18,10 +18,15 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     /// <summary>How the names of the members of a failover begin.</summary>
     public const string MemberPrefix = "failover-target~";
 
-    /// <summary>Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.</summary>
+    /// <summary>
+    /// Whether the caller is a gateway, whose aggregate clusters have an outlier detection in Consul.
+    /// </summary>
     public bool IsOfGateway { get; init; }
 
-    /// <summary>Whether the caller is a mesh gateway that serves the chain to peers. It passes TCP on with the peer's TLS, and reaches only its own datacenter.</summary>
+    /// <summary>
+    /// Whether the caller is a mesh gateway that serves the chain to peers. It passes TCP on with the peer's TLS, and
+    /// reaches only its own datacenter.
+    /// </summary>
     public bool IsExported { get; init; }
 
     /// <summary>Where the caller runs.</summary>
@@ -123,7 +128,10 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
     public static string ClusterOf(PreparedInstancesQuery query, string datacenter, TrustRoots roots) =>
         $"{query.Name}.default.{datacenter}.query.{roots.TrustDomain}";
 
-    /// <summary>With a failover, the resolver's name is that of an aggregate, and each target has a cluster with the resolver's settings.</summary>
+    /// <summary>
+    /// With a failover, the resolver's name is that of an aggregate, and each target has a cluster with the resolver's
+    /// settings.
+    /// </summary>
     private void AddResolver(
         RenderContext context,
         ResourceSet resources,
@@ -170,7 +178,10 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         }
     }
 
-    /// <summary>Gives a cluster the TLS and the endpoints of a target. False, with a note, if the caller cannot reach the target.</summary>
+    /// <summary>
+    /// Gives a cluster the TLS and the endpoints of a target. False, with a note, if the caller cannot reach the
+    /// target.
+    /// </summary>
     private bool TryAddTarget(
         RenderContext context,
         ResourceSet resources,
@@ -217,7 +228,9 @@ internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, 
         return true;
     }
 
-    /// <summary>Null unless the target wants priorities, so that callers in all places share its load assignment.</summary>
+    /// <summary>
+    /// Null unless the target wants priorities, so that callers in all places share its load assignment.
+    /// </summary>
     private Place? NearOf(RenderContext context, ChainTarget target)
     {
         var isWanted = target.PrioritizeByLocality?.Mode == "failover";

@@ -55,7 +55,9 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
     protected override bool IsSameValue(RoutedFilter before, RoutedFilter after) =>
         before.Filter.Equals(after.Filter) && before.Routes.IsSameAs(after.Routes);
 
-    /// <summary>Routes that entries describe are a resource of their own, so that changing them does not drain the listener.</summary>
+    /// <summary>
+    /// Routes that entries describe are a resource of their own, so that changing them does not drain the listener.
+    /// </summary>
     private Filter OfChain(RenderContext context, DiscoveryChain chain, ResourceSet routes)
     {
         var protocol = Upstream.ProtocolOr(chain.Protocol);

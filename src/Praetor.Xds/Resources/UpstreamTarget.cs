@@ -6,10 +6,12 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// What an upstream's registration says about how it is called, as plain values: proxies that say the same share its resources. Where the proxy
-/// listens for it is not part of this.
+/// What an upstream's registration says about how it is called, as plain values: proxies that say the same share its
+/// resources. Where the proxy listens for it is not part of this.
 /// </summary>
-/// <param name="Name">That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>db?peer=east</c>, <c>prepared_query:near</c>.</param>
+/// <param name="Name">
+/// That of its listener and routes: <c>db</c>, <c>db?dc=dc2</c>, <c>db?peer=east</c>, <c>prepared_query:near</c>.
+/// </param>
 internal sealed record UpstreamTarget(string Name)
 {
     /// <summary>Null for a prepared query, and for a service of a peer.</summary>
@@ -38,8 +40,9 @@ internal sealed record UpstreamTarget(string Name)
     public string ClusterJson { get; init; } = "";
 
     /// <summary>
-    /// The services whose clusters cannot have their usual names at this proxy, joined by <see cref="ChainNames.Separator"/>. Nearly always empty.
-    /// It is a string so that equal upstreams compare as equal.
+    /// The services whose clusters cannot have their usual names at this proxy, joined by
+    /// <see cref="ChainNames.Separator"/>. Nearly always empty. It is a string so that equal upstreams compare as
+    /// equal.
     /// </summary>
     public string RenamedServices { get; init; } = "";
 

@@ -5,7 +5,9 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>The types of resources that proxies get. Certificates are inside clusters and listeners; a secret only names files.</summary>
+/// <summary>
+/// The types of resources that proxies get. Certificates are inside clusters and listeners; a secret only names files.
+/// </summary>
 internal enum ResourceType
 {
     Cluster,
@@ -37,7 +39,9 @@ internal static class ResourceTypes
         Array.FindIndex(Names, it => it.Url == url) is >= 0 and var found ? (ResourceType)found : null;
 }
 
-/// <summary>A resource as it is sent: validated and encoded once, for all proxies that share it. Equal values give equal bytes.</summary>
+/// <summary>
+/// A resource as it is sent: validated and encoded once, for all proxies that share it. Equal values give equal bytes.
+/// </summary>
 internal sealed record XdsResource
 {
     // The objects around the bytes.
@@ -58,7 +62,9 @@ internal sealed record XdsResource
     /// <summary>The names of the load assignment of a cluster, or of the routes of a listener.</summary>
     public IReadOnlyList<string> Children { get; init; } = [];
 
-    /// <summary>Whether it only stands for a resource that is not known. It never replaces one that a proxy has.</summary>
+    /// <summary>
+    /// Whether it only stands for a resource that is not known. It never replaces one that a proxy has.
+    /// </summary>
     public bool IsPlaceholder { get; init; }
 
     /// <summary>Null if no extension selects it, as for an exposed path.</summary>

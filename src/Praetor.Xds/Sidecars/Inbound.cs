@@ -10,7 +10,9 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 
-/// <summary>What leads to a sidecar's own application: the public listener, the listeners of exposed paths, and their clusters.</summary>
+/// <summary>
+/// What leads to a sidecar's own application: the public listener, the listeners of exposed paths, and their clusters.
+/// </summary>
 internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : ResourcePart
 {
     public const string LocalCluster = "local_app";
@@ -82,7 +84,10 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : R
         return cluster;
     }
 
-    /// <summary>A listener without TLS and intentions, for exactly one path. That of a check takes connections from the agent only.</summary>
+    /// <summary>
+    /// A listener without TLS and intentions, for exactly one path. That of a check takes connections from the agent
+    /// only.
+    /// </summary>
     private void AddExposed(
         RenderContext context,
         ResourceSet resources,

@@ -8,13 +8,19 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Keeps a config entry from exposing the ports of the agent and of other services' proxies. An exposed path needs neither mTLS nor an
-/// intention, and a service's own token can write <c>Expose.Paths</c> into its <c>service-defaults</c> from any host.
+/// Keeps a config entry from exposing the ports of the agent and of other services' proxies. An exposed path needs
+/// neither mTLS nor an intention, and a service's own token can write <c>Expose.Paths</c> into its
+/// <c>service-defaults</c> from any host.
 /// </summary>
 internal static class NeighbourPorts
 {
-    /// <summary>The paths that a proxy has from a config entry, and that lead to a neighbour's port or listen on one.</summary>
-    /// <remarks>Paths of the registration are never withheld: only its author can know that the proxy has a network namespace of its own.</remarks>
+    /// <summary>
+    /// The paths that a proxy has from a config entry, and that lead to a neighbour's port or listen on one.
+    /// </summary>
+    /// <remarks>
+    /// Paths of the registration are never withheld: only its author can know that the proxy has a network namespace of
+    /// its own.
+    /// </remarks>
     public static IReadOnlyList<ExposePath> WithheldPaths(ServiceEntry entry, LocalView view, PortsConfig agent)
     {
         var proxy = entry.Service.Proxy;
@@ -32,7 +38,8 @@ internal static class NeighbourPorts
             .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.IdentityOf(it) != identity)
             .ToList();
 
-        // The ports of these gateways are in config entries, which the service's token may be unable to read. So any port could be theirs.
+        // The ports of these gateways are in config entries, which the service's token may be unable to read. So any
+        // port could be theirs.
         var hasGateway = neighbours.Exists(static it =>
             it.Kind is ServiceKinds.IngressGateway or ServiceKinds.ApiGateway
         );

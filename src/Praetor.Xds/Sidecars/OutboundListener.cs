@@ -12,12 +12,14 @@ using Praetor.Xds.Snapshots;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Makes the one listener of a transparent proxy, to which all outgoing traffic is redirected, with the clusters behind it. It has a filter chain
-/// for each service that intentions let the proxy call, chosen by the address that the application has called.
+/// Makes the one listener of a transparent proxy, to which all outgoing traffic is redirected, with the clusters behind
+/// it. It has a filter chain for each service that intentions let the proxy call, chosen by the address that the
+/// application has called.
 /// </summary>
 /// <remarks>
-/// Envoy rejects a listener in which two chains match the same address, and any service may claim addresses in its registration. So each address
-/// goes to the first that claims it, and those that the servers have given out come first.
+/// Envoy rejects a listener in which two chains match the same address, and any service may claim addresses in its
+/// registration. So each address goes to the first that claims it, and those that the servers have given out come
+/// first.
 /// </remarks>
 internal sealed class OutboundListener(
     RenderContext context,
@@ -183,7 +185,10 @@ internal sealed class OutboundListener(
         }
     }
 
-    /// <summary>TCP is told apart by address or by the name in the TLS handshake; HTTP by the port, and then by the host of each request.</summary>
+    /// <summary>
+    /// TCP is told apart by address or by the name in the TLS handshake; HTTP by the port, and then by the host of each
+    /// request.
+    /// </summary>
     private void AddDestinations(IReadOnlyList<string> names)
     {
         var byPort = new SortedDictionary<int, (string Protocol, RouteConfiguration Routes)>();

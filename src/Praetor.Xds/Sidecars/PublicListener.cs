@@ -13,7 +13,9 @@ using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Confi
 
 namespace Praetor.Xds.Sidecars;
 
-/// <summary>Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.</summary>
+/// <summary>
+/// Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.
+/// </summary>
 /// <param name="context">The facts.</param>
 /// <param name="proxy">The sidecar.</param>
 /// <param name="style">Its logs and tracing.</param>
@@ -142,7 +144,10 @@ internal sealed class PublicListener(
         return manager;
     }
 
-    /// <summary>Every filter chain of a user's listener gets the intentions: for requests if it has an HTTP manager, else for connections.</summary>
+    /// <summary>
+    /// Every filter chain of a user's listener gets the intentions: for requests if it has an HTTP manager, else for
+    /// connections.
+    /// </summary>
     private Listener? Users(Listener listener, MeshConfig? mesh)
     {
         foreach (var chain in ListenerStyle.ChainsOf(listener))

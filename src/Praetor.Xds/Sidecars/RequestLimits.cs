@@ -21,7 +21,10 @@ internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<
         Routes.Select(it => new Route(it) { Route_ = last.Route_ }).Append(last);
 }
 
-/// <summary>The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the intentions.</summary>
+/// <summary>
+/// The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the
+/// intentions.
+/// </summary>
 internal sealed record RequestLimits(string Service) : Derived<Buckets>
 {
     private const string FilterName = "envoy.filters.http.local_ratelimit";

@@ -6,14 +6,19 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 
-/// <summary>Puts together the resources of a sidecar proxy. Without its inbound side it gets nothing; an upstream that fails is left out.</summary>
+/// <summary>
+/// Puts together the resources of a sidecar proxy. Without its inbound side it gets nothing; an upstream that fails is
+/// left out.
+/// </summary>
 internal static class Sidecar
 {
     private const string Collector = "consul-telemetry-collector";
 
     /// <param name="context">Provides the facts.</param>
     /// <param name="registration">The sidecar.</param>
-    /// <param name="onlyUpstreams">If set, only the inbound resources and the explicit upstreams with these names are rendered.</param>
+    /// <param name="onlyUpstreams">
+    /// If set, only the inbound resources and the explicit upstreams with these names are rendered.
+    /// </param>
     public static ResourceSet Render(
         RenderContext context,
         ProxyRegistration registration,

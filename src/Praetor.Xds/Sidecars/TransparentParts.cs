@@ -11,7 +11,9 @@ namespace Praetor.Xds.Sidecars;
 /// <param name="Direct">Those of the instances that may be called directly.</param>
 internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<string> Direct);
 
-/// <summary>Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.</summary>
+/// <summary>
+/// Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.
+/// </summary>
 internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresses>
 {
     // About what one costs in the listener of each caller.
@@ -46,7 +48,9 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 /// <summary>The addresses that lead to one target of a chain.</summary>
 /// <param name="Service">The target's.</param>
 /// <param name="Addresses">The virtual ones only if it is the chain's own service.</param>
-/// <param name="DirectCluster">One cluster, for connections to instances by their own addresses; null if there are none.</param>
+/// <param name="DirectCluster">
+/// One cluster, for connections to instances by their own addresses; null if there are none.
+/// </param>
 internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
 
 /// <summary>The claims of the targets that a chain has in this datacenter.</summary>
@@ -98,7 +102,9 @@ internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derive
     }
 }
 
-/// <summary>A destination outside the catalog, as a transparent proxy reaches it through terminating gateways.</summary>
+/// <summary>
+/// A destination outside the catalog, as a transparent proxy reaches it through terminating gateways.
+/// </summary>
 /// <param name="Protocol">In lower case.</param>
 /// <param name="Port">The one that applications call.</param>
 /// <param name="Addresses">Its IP addresses and host names, each with the name of its cluster.</param>

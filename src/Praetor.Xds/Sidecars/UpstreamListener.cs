@@ -6,7 +6,10 @@ using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 
-/// <summary>The listener at which an application reaches one upstream, with its routes. Sidecars with the same settings share it.</summary>
+/// <summary>
+/// The listener at which an application reaches one upstream, with its routes. Sidecars with the same settings share
+/// it.
+/// </summary>
 internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle Style) : ResourcePart
 {
     /// <summary>Where the listener binds; empty for 127.0.0.1.</summary>

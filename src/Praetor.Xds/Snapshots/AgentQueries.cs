@@ -24,7 +24,10 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
             : query.FetchAsync(context, cancellationToken);
     }
 
-    /// <summary>A denial once the token may no longer read all answers: a subscription would omit new instances without saying so.</summary>
+    /// <summary>
+    /// A denial once the token may no longer read all answers: a subscription would omit new instances without saying
+    /// so.
+    /// </summary>
     private async ValueTask<RpcResult<QueryResult>> FetchWhileTokenSharesAsync(
         InstancesQuery query,
         QueryContext context,

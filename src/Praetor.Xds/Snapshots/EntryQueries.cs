@@ -105,8 +105,9 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
     public override bool IsCommon => true;
 
     /// <summary>
-    /// The overrides are mostly merged from the entries that the chain is made of. If a change makes them count, the registration is about to
-    /// change too; without the delay, proxies would get clusters with other names for a moment.
+    /// The overrides are mostly merged from the entries that the chain is made of. If a change makes them count, the
+    /// registration is about to change too; without the delay, proxies would get clusters with other names for a
+    /// moment.
     /// </summary>
     public override TimeSpan DelayOf(object before, object after) =>
         ((DiscoveryChain)before).CustomizationHash == ((DiscoveryChain)after).CustomizationHash

@@ -5,8 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// The mesh gateways of another datacenter, from the federation states of this one. <see cref="MeshGatewaysQuery"/> asks that datacenter, which
-/// servers that federate through gateways can only do once the gateways know each other.
+/// The mesh gateways of another datacenter, from the federation states of this one. <see cref="MeshGatewaysQuery"/>
+/// asks that datacenter, which servers that federate through gateways can only do once the gateways know each other.
 /// </summary>
 /// <param name="Datacenter">Not the agent's own.</param>
 /// <param name="AreForServers">Whether only those are meant that carry the traffic of servers.</param>

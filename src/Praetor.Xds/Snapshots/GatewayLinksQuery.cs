@@ -4,14 +4,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>The services of an ingress or terminating gateway that the token may read, with wildcards replaced; by name.</summary>
+/// <summary>
+/// The services of an ingress or terminating gateway that the token may read, with wildcards replaced; by name.
+/// </summary>
 internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<GatewayService>>
 {
     public override string Subject => $"the services of the gateway {GoQuote.Quote(Gateway)}";
 
     public override bool IsCommon => true;
 
-    /// <summary>The links have no hosts and indexes, so that they compare by value and outlast a change of another link.</summary>
+    /// <summary>
+    /// The links have no hosts and indexes, so that they compare by value and outlast a change of another link.
+    /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,
         CancellationToken cancellationToken

@@ -39,7 +39,9 @@ internal sealed record RootsQuery : Query<TrustRoots>
     }
 }
 
-/// <summary>The leaf of a service with its key, from the agent's cache, which renews it while this query waits.</summary>
+/// <summary>
+/// The leaf of a service with its key, from the agent's cache, which renews it while this query waits.
+/// </summary>
 internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 {
     /// <summary>The DNS names beside the SPIFFE ID, with blanks between them: a fact is compared by value.</summary>
@@ -64,7 +66,9 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
     }
 }
 
-/// <summary>The leaf with which the mesh gateways of this datacenter end the TLS of peers. It needs <c>mesh:write</c>.</summary>
+/// <summary>
+/// The leaf with which the mesh gateways of this datacenter end the TLS of peers. It needs <c>mesh:write</c>.
+/// </summary>
 internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
 {
     public override string Subject => "the leaf certificate of mesh gateways";

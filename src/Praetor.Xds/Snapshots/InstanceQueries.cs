@@ -27,7 +27,9 @@ internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
     protected string DatacenterFor(QueryContext context) => Datacenter.Length > 0 ? Datacenter : context.Datacenter;
 }
 
-/// <summary>The proxies, native instances and terminating gateways that take the mesh's traffic for a service.</summary>
+/// <summary>
+/// The proxies, native instances and terminating gateways that take the mesh's traffic for a service.
+/// </summary>
 /// <param name="Service">The destination.</param>
 /// <param name="Datacenter">Empty for the agent's own.</param>
 /// <param name="Filter">That of a subset; empty for all.</param>
@@ -39,7 +41,10 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
     public override string Subject =>
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
-    /// <summary>The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the answer tells its type.</summary>
+    /// <summary>
+    /// The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the answer tells
+    /// its type.
+    /// </summary>
     public override bool MayBeSlow => base.MayBeSlow || Filter.Length > 0;
 
     public override long TextLength => Filter.Length;
@@ -110,7 +115,9 @@ internal sealed record DestinationGatewaysQuery(string Service) : InstancesQuery
         );
 }
 
-/// <summary>What a prepared query finds. Servers cannot wait for a change of that, so it is executed at intervals.</summary>
+/// <summary>
+/// What a prepared query finds. Servers cannot wait for a change of that, so it is executed at intervals.
+/// </summary>
 internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : InstancesQuery(Datacenter)
 {
     // As in Consul.

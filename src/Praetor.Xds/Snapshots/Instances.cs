@@ -34,7 +34,10 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
     public override int GetHashCode() => HashCode.Combine(Service, Datacenter, All.Count);
 }
 
-/// <summary>What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake no stream.</summary>
+/// <summary>
+/// What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake
+/// no stream.
+/// </summary>
 internal sealed record Instance
 {
     // A longer text is no IP address, and each subset would repeat it.
@@ -43,7 +46,9 @@ internal sealed record Instance
     // RFC 1035 section 2.3.4. A longer text is taken as no address.
     private const int HostLengthMax = 255;
 
-    /// <summary>An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.</summary>
+    /// <summary>
+    /// An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.
+    /// </summary>
     public required string Host { get; init; }
 
     public required int Port { get; init; }
@@ -67,7 +72,9 @@ internal sealed record Instance
     public Place Place { get; init; } = Place.Unknown;
 
     /// <param name="found">As the catalog has it.</param>
-    /// <param name="service">The service that it was found for, which is not its own name if it is a terminating gateway.</param>
+    /// <param name="service">
+    /// The service that it was found for, which is not its own name if it is a terminating gateway.
+    /// </param>
     /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
     public static Instance Of(CheckServiceNode found, string service, bool isRemote)
     {

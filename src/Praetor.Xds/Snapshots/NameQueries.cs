@@ -25,7 +25,9 @@ internal sealed record ServiceNamesQuery : Query<IReadOnlyList<string>>
         before.SequenceEqual(after, StringComparer.Ordinal);
 }
 
-/// <summary>The sorted names of all datacenters. Servers cannot wait for a change of them, so they are asked at intervals.</summary>
+/// <summary>
+/// The sorted names of all datacenters. Servers cannot wait for a change of them, so they are asked at intervals.
+/// </summary>
 internal sealed record DatacentersQuery : Query<IReadOnlyList<string>>
 {
     // The call is cheap, and an agent makes it once for all its gateways.

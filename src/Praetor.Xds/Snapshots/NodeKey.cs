@@ -3,8 +3,9 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// Names something that the configuration of a proxy is made from: the answer to a <see cref="Query{T}"/>, or a rendered <see cref="Derived{T}"/>.
-/// Proxies that need equal facts share one value, so a fact is a record of plain values, and its value is never changed.
+/// Names something that the configuration of a proxy is made from: the answer to a <see cref="Query{T}"/>, or a
+/// rendered <see cref="Derived{T}"/>. Proxies that need equal facts share one value, so a fact is a record of plain
+/// values, and its value is never changed.
 /// </summary>
 internal abstract record NodeKey
 {
@@ -12,21 +13,25 @@ internal abstract record NodeKey
     public abstract string Subject { get; }
 
     /// <summary>
-    /// Whether the value is the same for every token that may read all services and nodes of this datacenter. Such tokens then share it. A
-    /// common part reads only common facts.
+    /// Whether the value is the same for every token that may read all services and nodes of this datacenter. Such
+    /// tokens then share it. A common part reads only common facts.
     /// </summary>
     public virtual bool IsCommon => false;
 
     /// <summary>
-    /// Whether it would be common but for instances of another datacenter. Tokens that may read the same there share it; see
-    /// <see cref="SharedScopes"/>. A remote part reads only remote and common facts.
+    /// Whether it would be common but for instances of another datacenter. Tokens that may read the same there share
+    /// it; see <see cref="SharedScopes"/>. A remote part reads only remote and common facts.
     /// </summary>
     public virtual bool IsRemote => false;
 
-    /// <summary>Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.</summary>
+    /// <summary>
+    /// Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.
+    /// </summary>
     public virtual bool ServesWhileLate => false;
 
-    /// <summary>The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.</summary>
+    /// <summary>
+    /// The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.
+    /// </summary>
     public virtual long TextLength => 0;
 
     /// <summary>Whether a new value is no news for the parts that read the old one.</summary>
@@ -49,22 +54,27 @@ internal interface IDerived
     long BytesMax { get; }
 
     /// <summary>
-    /// Whether it is rendered without the optional parts that are still waiting. Otherwise a slow upstream could keep new intentions and
-    /// certificates from a proxy. It still waits for its own queries, for example while the servers are unreachable.
+    /// Whether it is rendered without the optional parts that are still waiting. Otherwise a slow upstream could keep
+    /// new intentions and certificates from a proxy. It still waits for its own queries, for example while the servers
+    /// are unreachable.
     /// </summary>
     bool OmitsLateParts { get; }
 
     object? RenderValue(RenderContext context);
 }
 
-/// <summary>A fact that is a pure function of other facts. It is rendered again when one that it has read changes.</summary>
+/// <summary>
+/// A fact that is a pure function of other facts. It is rendered again when one that it has read changes.
+/// </summary>
 internal abstract record Derived<T> : NodeKey<T>, IDerived
     where T : class
 {
     /// <summary>Half of the limit of a whole proxy. The other half is for resources that repeat its parts.</summary>
     protected const long ProxyBytesMax = SizeLimits.Proxies.ConfigurationBytes / 2;
 
-    /// <summary>Some four hundred clusters or ten thousand routes. So one upstream cannot use up what a whole proxy may have.</summary>
+    /// <summary>
+    /// Some four hundred clusters or ten thousand routes. So one upstream cannot use up what a whole proxy may have.
+    /// </summary>
     public virtual long BytesMax => SizeLimits.Proxies.UpstreamBytes;
 
     public virtual bool OmitsLateParts => false;

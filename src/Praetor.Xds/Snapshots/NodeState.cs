@@ -9,10 +9,14 @@ internal sealed record NodeState
     /// <summary>The latest value, which stays when a later query or rendering fails; null before the first.</summary>
     public object? Value { get; init; }
 
-    /// <summary>Whether an answer that it needs is still to come. Nothing that depends on it is sent meanwhile.</summary>
+    /// <summary>
+    /// Whether an answer that it needs is still to come. Nothing that depends on it is sent meanwhile.
+    /// </summary>
     public bool IsWaiting { get; init; }
 
-    /// <summary>Whether something is left out because of an error. A proxy then keeps the resources that it has.</summary>
+    /// <summary>
+    /// Whether something is left out because of an error. A proxy then keeps the resources that it has.
+    /// </summary>
     public bool IsPartial { get; init; }
 
     /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
@@ -24,7 +28,9 @@ internal sealed record NodeState
     /// <summary>Its size with all that it has read.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.</summary>
+    /// <summary>
+    /// Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.
+    /// </summary>
     public long Version { get; set; }
 
     /// <summary>Drops the middle of a long note: its cause is at the end.</summary>

@@ -7,7 +7,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>A query about peers, whose answer is a sorted list of plain values. It is empty while the servers have peering switched off.</summary>
+/// <summary>
+/// A query about peers, whose answer is a sorted list of plain values. It is empty while the servers have peering
+/// switched off.
+/// </summary>
 internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
 {
     // Switching it on takes a restart of the servers.
@@ -84,7 +87,10 @@ internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
         );
 }
 
-/// <summary>The bundles of the peers to which a service, or a chain that leads to it, is exported; for a mesh gateway, those of all peers.</summary>
+/// <summary>
+/// The bundles of the peers to which a service, or a chain that leads to it, is exported; for a mesh gateway, those of
+/// all peers.
+/// </summary>
 internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway = false) : PeerListQuery<PeerBundle>
 {
     public override string Subject => $"the peers that may call {GoQuote.Quote(Service)}";
@@ -145,7 +151,10 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
         );
 }
 
-/// <summary>The services that are exported for the mesh, once for each peer. Not stale: a server that is cut off would keep an export open.</summary>
+/// <summary>
+/// The services that are exported for the mesh, once for each peer. Not stale: a server that is cut off would keep an
+/// export open.
+/// </summary>
 internal sealed record ExportsQuery : PeerListQuery<PeerService>
 {
     public override string Subject => "the exported services";
@@ -173,7 +182,10 @@ internal sealed record ExportsQuery : PeerListQuery<PeerService>
 /// <param name="Address">A host and a port.</param>
 internal sealed record DialedServer(string ServerName, string Address);
 
-/// <summary>The addresses of all peers that this cluster dials. Of several peerings with one cluster, the one that was written last counts.</summary>
+/// <summary>
+/// The addresses of all peers that this cluster dials. Of several peerings with one cluster, the one that was written
+/// last counts.
+/// </summary>
 internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
 {
     public override string Subject => "the servers of peers";
@@ -206,7 +218,10 @@ internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQue
 {
     public override string Subject => $"the instances of {Import.Subject}";
 
-    /// <summary>Only the address that our servers have given out is taken: a peer must not claim other addresses at transparent proxies.</summary>
+    /// <summary>
+    /// Only the address that our servers have given out is taken: a peer must not claim other addresses at transparent
+    /// proxies.
+    /// </summary>
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
         QueryContext context,
         CancellationToken cancellationToken
@@ -257,7 +272,9 @@ internal sealed record PeerTerms(string ServerName, IReadOnlyList<string> Identi
     public override int GetHashCode() => HashCode.Combine(ServerName, Protocol);
 }
 
-/// <summary>The voters of this datacenter, each with its gRPC port with TLS, at which peers open their streams.</summary>
+/// <summary>
+/// The voters of this datacenter, each with its gRPC port with TLS, at which peers open their streams.
+/// </summary>
 internal sealed record PeeringPortsQuery() : InstancesQuery("")
 {
     private const string Servers = "consul";

@@ -2,10 +2,13 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>The locality of a proxy or an instance, as a plain value for facts. The region is empty if it is not known.</summary>
+/// <summary>
+/// The locality of a proxy or an instance, as a plain value for facts. The region is empty if it is not known.
+/// </summary>
 internal sealed record Place(string Region, string Zone)
 {
-    // Each upstream of a proxy, and each subset of an instance, repeats the names. A place with a longer one is unknown.
+    // Each upstream of a proxy, and each subset of an instance, repeats the names. A place with a longer one is
+    // unknown.
     private const int NameLengthMax = 1024;
 
     public static Place Unknown { get; } = new("", "");

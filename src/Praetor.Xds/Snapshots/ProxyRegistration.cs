@@ -10,7 +10,9 @@ using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>One version of a proxy's registration, with config entries merged in. Facts that contain it compare it by identity.</summary>
+/// <summary>
+/// One version of a proxy's registration, with config entries merged in. Facts that contain it compare it by identity.
+/// </summary>
 internal sealed class ProxyRegistration(NodeService service)
 {
     public NodeService Service => service;
@@ -18,7 +20,10 @@ internal sealed class ProxyRegistration(NodeService service)
     /// <summary>The service whose identity the proxy has: its destination, or a gateway's own.</summary>
     public string Identity => IdentityOf(service);
 
-    /// <summary>The secret that it was registered with on this agent; null for a proxy of the catalog, for which the stream's token asks.</summary>
+    /// <summary>
+    /// The secret that it was registered with on this agent; null for a proxy of the catalog, for which the stream's
+    /// token asks.
+    /// </summary>
     public string? Token { get; init; }
 
     /// <summary>The paths of the checks that the agent sends through it.</summary>
@@ -85,7 +90,8 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
 
     private ProxyRegistration? OfCatalog(RenderContext context)
     {
-        // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service can stop the others.
+        // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service
+        // can stop the others.
         var isMerged = !context.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
         var services = context.Read(new NodeServicesQuery(Node, isMerged));
         var service = services?.GetValueOrDefault(Id);
@@ -108,7 +114,9 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
     }
 }
 
-/// <summary>The services of this agent, the token of each, the locality of its node, and the agent's own ports.</summary>
+/// <summary>
+/// The services of this agent, the token of each, the locality of its node, and the agent's own ports.
+/// </summary>
 internal sealed record LocalServices(
     LocalView View,
     Func<ServiceEntry, string> TokenOf,
@@ -116,7 +124,9 @@ internal sealed record LocalServices(
     PortsConfig Ports
 );
 
-/// <summary>Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.</summary>
+/// <summary>
+/// Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.
+/// </summary>
 internal sealed record LocalServicesQuery : Query<LocalServices>
 {
     public override string Subject => "the services of this agent";
@@ -156,10 +166,14 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
         && before.View.ProxyVersion == after.View.ProxyVersion;
 }
 
-/// <summary>The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share the query.</summary>
+/// <summary>
+/// The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share
+/// the query.
+/// </summary>
 internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
 {
-    // The names of about a hundred services. A stream for a further one is not denied, but waits like one for a service that its token cannot read.
+    // The names of about a hundred services. A stream for a further one is not denied, but waits like one for a service
+    // that its token cannot read.
     private const long DeniedBytesMax = 64 * 1024;
 
     public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
@@ -186,7 +200,10 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
             cancellationToken
         );
 
-    /// <summary>Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill the agent's memory.</summary>
+    /// <summary>
+    /// Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill
+    /// the agent's memory.
+    /// </summary>
     /// <param name="services">Those of the node.</param>
     /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>
     public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)

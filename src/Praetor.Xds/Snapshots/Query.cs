@@ -9,7 +9,10 @@ namespace Praetor.Xds.Snapshots;
 /// <summary>A query, whatever the type of its answer.</summary>
 internal interface IQuery
 {
-    /// <summary>Whether another datacenter may have to answer, or a filter may be costly. Proxies do not wait long for it, and go on without it.</summary>
+    /// <summary>
+    /// Whether another datacenter may have to answer, or a filter may be costly. Proxies do not wait long for it, and
+    /// go on without it.
+    /// </summary>
     bool MayBeSlow { get; }
 
     /// <summary>How long a new value is held back, because another one is known to follow it.</summary>
@@ -53,7 +56,9 @@ internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string 
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
-    /// <summary>The token's rights, if the answer is kept for it alone; null if other tokens share the answer.</summary>
+    /// <summary>
+    /// The token's rights, if the answer is kept for it alone; null if other tokens share the answer.
+    /// </summary>
     public Authorizer? SoleReader { get; init; }
 
     public string Datacenter => Agent.Config.Node.Datacenter;

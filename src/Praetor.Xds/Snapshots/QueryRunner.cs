@@ -14,10 +14,13 @@ internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
     CancellationToken cancellationToken
 );
 
-/// <summary>Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.</summary>
+/// <summary>
+/// Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.
+/// </summary>
 internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time, Jitter jitter, ILogger logger)
 {
-    // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other work.
+    // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other
+    // work.
     private const double WakesPerSecond = 10_000;
     private const double ResponsesPerSecondMax = 50;
     private const int BurstMax = 4;
@@ -118,8 +121,9 @@ internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time,
         };
 
     /// <summary>
-    /// The last answer stays. Without one, proxies wait while the servers cannot answer: one that has reconnected would lose what it has. They go
-    /// on without the fact if the servers refuse, so that one upstream cannot keep a proxy from all its configuration.
+    /// The last answer stays. Without one, proxies wait while the servers cannot answer: one that has reconnected would
+    /// lose what it has. They go on without the fact if the servers refuse, so that one upstream cannot keep a proxy
+    /// from all its configuration.
     /// </summary>
     private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key) =>
         before.Failed(key, error.Text) is var failed && before.Value is not null

@@ -3,8 +3,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// Asks one query, for the loop that follows it. If tokens share the query, it tries them until one may read the whole answer: a token that has
-/// lost rights must not take anything from the others.
+/// Asks one query, for the loop that follows it. If tokens share the query, it tries them until one may read the whole
+/// answer: a token that has lost rights must not take anything from the others.
 /// </summary>
 internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery request)
 {
@@ -17,7 +17,9 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
     private Scope? _lastScope;
     private long _confirmedSnapshotAt;
 
-    /// <summary>If no token could read the last answer, completes when a further token may ask; otherwise null.</summary>
+    /// <summary>
+    /// If no token could read the last answer, completes when a further token may ask; otherwise null.
+    /// </summary>
     public Task? NextQueryScope { get; private set; }
 
     public async ValueTask<RpcResult<QueryResult>> FetchAsync(ulong index, CancellationToken cancellationToken)

@@ -3,7 +3,10 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things are made.</summary>
+/// <summary>
+/// Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things
+/// are made.
+/// </summary>
 /// <param name="bytesMax">The fixed limit.</param>
 /// <param name="outer">A budget that also pays for each charge that succeeds.</param>
 internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
@@ -35,7 +38,9 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
     }
 }
 
-/// <summary>A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.</summary>
+/// <summary>
+/// A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.
+/// </summary>
 internal class RenderException(string message) : Exception(message);
 
 /// <summary>A rendering has used up a <see cref="RenderBudget"/>.</summary>

@@ -1,6 +1,9 @@
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of the facts.</summary>
+/// <summary>
+/// What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of
+/// the facts.
+/// </summary>
 internal sealed class RenderContext
 {
     // More would not be read, and a transparent proxy may have thousands of upstreams without instances.
@@ -25,7 +28,10 @@ internal sealed class RenderContext
 
     public RenderBudget Budget { get; private set; }
 
-    /// <summary>While a whole proxy is rendered, the value for <see cref="Resources.UpstreamTarget.RenamedServices"/> of its upstreams.</summary>
+    /// <summary>
+    /// While a whole proxy is rendered, the value for <see cref="Resources.UpstreamTarget.RenamedServices"/> of its
+    /// upstreams.
+    /// </summary>
     public string RenamedServices { get; set; } = "";
 
     private IDerived Derived => (IDerived)_key;
@@ -43,8 +49,9 @@ internal sealed class RenderContext
     ) => new RenderContext(key, agentSettings, find).Render(before);
 
     /// <summary>
-    /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and whatever the part returns is
-    /// dropped. A part should read all that it can before it returns: the answers are then asked for together.
+    /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and
+    /// whatever the part returns is dropped. A part should read all that it can before it returns: the answers are then
+    /// asked for together.
     /// </summary>
     public T? Read<T>(NodeKey<T> key)
         where T : class => Take(key, waits: key is not IDerived || !Derived.OmitsLateParts);
@@ -61,7 +68,10 @@ internal sealed class RenderContext
     /// <inheritdoc cref="NodeState.IsInvalid"/>
     public bool IsInvalid(NodeKey query) => _find(query).IsInvalid;
 
-    /// <summary>Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up still fails the part.</summary>
+    /// <summary>
+    /// Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up
+    /// still fails the part.
+    /// </summary>
     /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
     /// <param name="render">May throw a <see cref="RenderException"/>.</param>
     public T? Attempt<T>(string consequence, Func<T?> render)
@@ -85,12 +95,15 @@ internal sealed class RenderContext
         Note($"{consequence}: {fault.Message}");
     }
 
-    /// <summary>Tells the operator why the proxy does not get what it might expect. No secret may be in the text.</summary>
+    /// <summary>
+    /// Tells the operator why the proxy does not get what it might expect. No secret may be in the text.
+    /// </summary>
     public void Note(string note) => Add(NodeState.Shorten(note), isFirst: false);
 
     /// <summary>
-    /// Discards a rendering that has used up its budget, so that the part can render less. The result counts as partial, so the proxy keeps its
-    /// other resources. The facts that were read stay inputs of the part, so it is rendered again when they shrink.
+    /// Discards a rendering that has used up its budget, so that the part can render less. The result counts as
+    /// partial, so the proxy keeps its other resources. The facts that were read stay inputs of the part, so it is
+    /// rendered again when they shrink.
     /// </summary>
     public void Restart(string note)
     {

@@ -14,7 +14,10 @@ internal delegate Task FollowQuery(RenderGraph graph, GraphNode node, Cancellati
 /// <remarks>
 /// <list type="number">
 /// <item>A new answer marks all that depends on it as stale, and wakes those streams. Nothing else is touched.</item>
-/// <item>A stream brings its own fact up to date, on its own thread. A stale part is rendered only if something that it read differs.</item>
+/// <item>
+/// A stream brings its own fact up to date, on its own thread. A stale part is rendered only if something that it read
+/// differs.
+/// </item>
 /// <item>A fact that is no longer read is dropped, and its query ends.</item>
 /// </list>
 /// </remarks>
@@ -43,7 +46,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <param name="key">What is needed.</param>
     /// <param name="token">The secret to ask with.</param>
     /// <param name="permissions">Its present rights. The caller disposes the lease when they change.</param>
-    /// <param name="wake">Called, on any thread, when <see cref="NodeLease.Read"/> may give something new. Must not wait.</param>
+    /// <param name="wake">
+    /// Called, on any thread, when <see cref="NodeLease.Read"/> may give something new. Must not wait.
+    /// </param>
     public NodeLease Follow(NodeKey key, string token, Authorizer permissions, Action wake)
     {
         GraphNode top;
@@ -67,8 +72,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     }
 
     /// <summary>
-    /// The scope whose token a query is sent with. A shared query uses the token that needed it first, because servers queue requests by token.
-    /// If that token is gone or was denied, the query uses a token that was not denied, or else another token at each attempt.
+    /// The scope whose token a query is sent with. A shared query uses the token that needed it first, because servers
+    /// queue requests by token. If that token is gone or was denied, the query uses a token that was not denied, or
+    /// else another token at each attempt.
     /// </summary>
     public Scope? QueryScopeOf(GraphNode query, int attempt)
     {

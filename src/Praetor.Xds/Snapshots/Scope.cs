@@ -3,11 +3,13 @@ using Praetor.Acl.Authorizer;
 namespace Praetor.Xds.Snapshots;
 
 /// <summary>
-/// The facts that are known with one set of rights. A value never passes from one scope to another, so no proxy sees what its token may not read.
-/// The lock of the <see cref="RenderGraph"/> guards it.
+/// The facts that are known with one set of rights. A value never passes from one scope to another, so no proxy sees
+/// what its token may not read. The lock of the <see cref="RenderGraph"/> guards it.
 /// </summary>
 /// <param name="token">The secret with which its queries are asked.</param>
-/// <param name="permissions">What the token had when the scope was made. With other rights it gets another scope.</param>
+/// <param name="permissions">
+/// What the token had when the scope was made. With other rights it gets another scope.
+/// </param>
 internal sealed class Scope(string token, Authorizer permissions)
 {
     public string Token => token;
@@ -20,11 +22,14 @@ internal sealed class Scope(string token, Authorizer permissions)
     /// <summary>The same for <see cref="NodeKey.IsRemote"/>.</summary>
     public Scope? Remote { get; init; }
 
-    /// <summary>The scopes that share this one, if its queries are asked with their tokens; null if it has a token itself.</summary>
+    /// <summary>
+    /// The scopes that share this one, if its queries are asked with their tokens; null if it has a token itself.
+    /// </summary>
     public List<Scope>? QueryScopes { get; init; }
 
     /// <summary>
-    /// Whether the last shared query with its token was refused. A scope outlives a deleted token while its proxy is kept. Set without the lock:
+    /// Whether the last shared query with its token was refused. A scope outlives a deleted token while its proxy is
+    /// kept. Set without the lock:
     /// a late reader only tries the token once more.
     /// </summary>
     public bool IsRefused { get; set; }
@@ -35,7 +40,9 @@ internal sealed class Scope(string token, Authorizer permissions)
     public int Leases { get; set; }
 }
 
-/// <summary>A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.</summary>
+/// <summary>
+/// A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.
+/// </summary>
 /// <param name="key">Null for the reader at the top.</param>
 /// <param name="scope">Where it is found.</param>
 /// <param name="requester">The scope of the token that needed the fact first.</param>

@@ -2,10 +2,13 @@ using Praetor.Acl.Authorizer;
 
 namespace Praetor.Xds.Snapshots;
 
-/// <summary>Decides which tokens share facts. Only those do that may read all services and nodes of this datacenter.</summary>
+/// <summary>
+/// Decides which tokens share facts. Only those do that may read all services and nodes of this datacenter.
+/// </summary>
 /// <remarks>
-/// They all share the common facts. For remote facts there are two groups: the tokens whose rights hold in all datacenters, and local tokens,
-/// which are anonymous in every other datacenter. Any other token has its own remote facts.
+/// They all share the common facts. For remote facts there are two groups: the tokens whose rights hold in all
+/// datacenters, and local tokens, which are anonymous in every other datacenter. Any other token has its own remote
+/// facts.
 /// </remarks>
 internal sealed class SharedScopes
 {

@@ -124,7 +124,9 @@ internal sealed class AgentCommand : ICommand
         }
     }
 
-    /// <summary>Stopping writes to the log, and would wait forever for a full pipe. All that was acknowledged is on disk.</summary>
+    /// <summary>
+    /// Stopping writes to the log, and would wait forever for a full pipe. All that was acknowledged is on disk.
+    /// </summary>
     private static void ExitIfHanging(AgentLog log)
     {
         if (log.HangsFor(LogHangMax))

@@ -6,7 +6,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Commands;
 
-/// <summary>This executable with another command, as a child process that is killed when it is disposed. Its output is shown only if it fails.</summary>
+/// <summary>
+/// This executable with another command, as a child process that is killed when it is disposed. Its output is shown
+/// only if it fails.
+/// </summary>
 internal sealed class ChildProgram : IDisposable
 {
     private const int LinesMax = 15;
@@ -47,7 +50,10 @@ internal sealed class ChildProgram : IDisposable
         _process.BeginErrorReadLine();
     }
 
-    /// <summary>If this process is such a child, ends it when its parent has been killed, which closes the child's standard input.</summary>
+    /// <summary>
+    /// If this process is such a child, ends it when its parent has been killed, which closes the child's standard
+    /// input.
+    /// </summary>
     public static void EndWithParent()
     {
         if (Environment.GetEnvironmentVariable(ChildVariable) is not null)
@@ -66,7 +72,10 @@ internal sealed class ChildProgram : IDisposable
         }
     }
 
-    /// <summary>For a parent that must clean up when its terminal is closed: SIGHUP cancels the source, until the result is disposed.</summary>
+    /// <summary>
+    /// For a parent that must clean up when its terminal is closed: SIGHUP cancels the source, until the result is
+    /// disposed.
+    /// </summary>
     public static IDisposable CancelAtHangUp(CancellationTokenSource stopping) =>
         PosixSignalRegistration.Create(
             PosixSignal.SIGHUP,

@@ -78,7 +78,10 @@ internal static class CommandLine
         return await new CommandRunner(CreateTable()).RunAsync(context, LineOf(args), CancellationToken.None);
     }
 
-    /// <summary>Under the name of a program that it replaces, the executable runs the command that replaces it. <c>join TOKEN</c> is <c>machine join</c>.</summary>
+    /// <summary>
+    /// Under the name of a program that it replaces, the executable runs the command that replaces it.
+    /// <c>join TOKEN</c> is <c>machine join</c>.
+    /// </summary>
     private static string[] LineOf(string[] args) =>
         ProgramName.Read() switch
         {

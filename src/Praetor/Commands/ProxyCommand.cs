@@ -20,7 +20,9 @@ using Praetor.RestClient.Connecting;
 
 namespace Praetor.Commands;
 
-/// <summary><c>connect proxy</c>: finds the proxies that the flags name and the source of each, and runs them until a signal.</summary>
+/// <summary>
+/// <c>connect proxy</c>: finds the proxies that the flags name and the source of each, and runs them until a signal.
+/// </summary>
 internal sealed class ProxyCommand : ApiCommand
 {
     private readonly ProxyFlags _proxy;
@@ -234,7 +236,8 @@ internal sealed class ProxyCommand : ApiCommand
                 : throw new CommandException(NoPort);
         }
 
-        // Without authorities, a port of this machine is trusted as its HTTP port is, and any other by the authorities of the machine.
+        // Without authorities, a port of this machine is trusted as its HTTP port is, and any other by the authorities
+        // of the machine.
         EndPoint address = agent.Port is { } port
             ? IPEndPoint.Parse($"{port}")
             : new UnixDomainSocketEndPoint(agent.SocketPath);
@@ -287,7 +290,8 @@ internal sealed class ProxyCommand : ApiCommand
             (draining.IsCancellationRequested ? stopping : draining).Cancel()
         );
 
-        // Envoy ignores it too, and scripts that rotate logs send it. On Windows it is the end of the console, which ends the process anyway.
+        // Envoy ignores it too, and scripts that rotate logs send it. On Windows it is the end of the console, which
+        // ends the process anyway.
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
         var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
         var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);

@@ -4,7 +4,9 @@ using Praetor.Renderer;
 
 namespace Praetor.Commands;
 
-/// <summary><c>template</c>: gives the renderer the streams of the process, and returns memory when it is idle.</summary>
+/// <summary>
+/// <c>template</c>: gives the renderer the streams of the process, and returns memory when it is idle.
+/// </summary>
 internal sealed class TemplateCommand : ICommand
 {
     public string Help => RendererProgram.Help;

@@ -6,7 +6,9 @@ namespace Praetor.Commands;
 /// <summary>Decides which escape sequences the outputs of the process get.</summary>
 internal static class Terminal
 {
-    /// <summary>Without TERM, as in the consoles of Windows, it is unknown whether escape sequences are understood.</summary>
+    /// <summary>
+    /// Without TERM, as in the consoles of Windows, it is unknown whether escape sequences are understood.
+    /// </summary>
     public static CommandOutput OutputOf(Stream stream, bool isRedirected) =>
         new(stream)
         {
@@ -16,8 +18,9 @@ internal static class Terminal
         };
 
     /// <summary>
-    /// Opens an output that is a terminal; null for any other. The streams of <see cref="Console"/> would first send the sequence that
-    /// switches the keypad's mode, and it would become a part of <c>$(docker exec -t NAME consul kv get KEY)</c>.
+    /// Opens an output that is a terminal; null for any other. The streams of <see cref="Console"/> would first send
+    /// the sequence that switches the keypad's mode, and it would become a part of
+    /// <c>$(docker exec -t NAME consul kv get KEY)</c>.
     /// </summary>
     public static Stream? TryOpen(int descriptor, bool isRedirected) =>
         isRedirected || OperatingSystem.IsWindows()

@@ -22,15 +22,16 @@ using Praetor.Probes;
 namespace Praetor.Composition;
 
 /// <summary>
-/// A running agent: its parts, created by hand, started in the numbered order of <see cref="StartAsync"/> and stopped in reverse.
-/// What differs between a server and a client is in its <see cref="IAgentRole"/>.
+/// A running agent: its parts, created by hand, started in the numbered order of <see cref="StartAsync"/> and stopped
+/// in reverse. What differs between a server and a client is in its <see cref="IAgentRole"/>.
 /// </summary>
 internal sealed partial class AgentNode : IAsyncDisposable
 {
     // A transfer of the leadership takes milliseconds, unless the other servers are behind or cannot be reached.
     private static readonly TimeSpan HandOverMax = TimeSpan.FromSeconds(2);
 
-    // Consul's limit for a graceful leave. It takes up to 13 s: 5 s for the broadcast in each pool, 3 s to answer late probes.
+    // Consul's limit for a graceful leave. It takes up to 13 s: 5 s for the broadcast in each pool, 3 s to answer late
+    // probes.
     private static readonly TimeSpan LeaveMax = TimeSpan.FromSeconds(15);
 
     private readonly ConfigSource _source;
@@ -79,7 +80,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
     /// <summary>The agent's UUID; empty before it is started.</summary>
     public string NodeId { get; private set; } = "";
 
-    /// <summary>Whether the datacenter's pool has keys, from the configuration or from the disk; false before the start.</summary>
+    /// <summary>
+    /// Whether the datacenter's pool has keys, from the configuration or from the disk; false before the start.
+    /// </summary>
     public bool IsGossipEncrypted => _pools?.Lan.View.Numbers.IsEncrypted ?? false;
 
     /// <exception cref="OperationCanceledException">The agent was stopped while it started.</exception>
@@ -140,7 +143,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
         LogRunning(_logger);
     }
 
-    /// <summary>Waits until the agent must end: by a signal, by a request to leave, or because one of its loops failed.</summary>
+    /// <summary>
+    /// Waits until the agent must end: by a signal, by a request to leave, or because one of its loops failed.
+    /// </summary>
     public async ValueTask EndedAsync()
     {
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(
@@ -225,7 +230,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private AgentCertificates LoadCertificates() =>
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
-    /// <summary>With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its configuration.</summary>
+    /// <summary>
+    /// With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its
+    /// configuration.
+    /// </summary>
     private async Task EnrollAsync(AgentCertificates certificates, DataDirectory data, KnownServers servers)
     {
         _enrollment = new NodeEnrollment(servers.AddTo(_config), certificates).Create(data.Disk, _loggers);
@@ -401,7 +409,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    /// <summary>Answers for a while, so that clients which have not heard of the departure find this server and not a closed port.</summary>
+    /// <summary>
+    /// Answers for a while, so that clients which have not heard of the departure find this server and not a closed
+    /// port.
+    /// </summary>
     private async ValueTask DrainAsync(CancellationToken ended)
     {
         try

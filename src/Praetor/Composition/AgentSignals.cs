@@ -6,12 +6,13 @@ using Praetor.Platform.Processes;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The signals that an operator sends to the agent's process. Created before anything else of the agent, so that a signal
-/// during the start has its effect as soon as the start allows it. Read from any thread.
+/// The signals that an operator sends to the agent's process. Created before anything else of the agent, so that a
+/// signal during the start has its effect as soon as the start allows it. Read from any thread.
 /// </summary>
 /// <remarks>
-/// SIGHUP reloads the configuration. SIGINT and SIGTERM end the agent; whether it leaves its gossip pools first is configured
-/// (<c>skip_leave_on_interrupt</c>, <c>leave_on_terminate</c>). A second one ends a departure that is under way.
+/// SIGHUP reloads the configuration. SIGINT and SIGTERM end the agent; whether it leaves its gossip pools first is
+/// configured (<c>skip_leave_on_interrupt</c>, <c>leave_on_terminate</c>). A second one ends a departure that is under
+/// way.
 /// </remarks>
 internal sealed class AgentSignals : IDisposable
 {

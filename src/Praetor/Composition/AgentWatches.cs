@@ -9,8 +9,9 @@ using Praetor.RestClient.Watches;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Runs the <c>watches</c> of the configuration: each reads from the agent's own HTTP API, and hands changes to its handler, one after another.
-/// A reload ends all of them and starts those of the new configuration, so that every handler gets the present state again, as in Consul.
+/// Runs the <c>watches</c> of the configuration: each reads from the agent's own HTTP API, and hands changes to its
+/// handler, one after another. A reload ends all of them and starts those of the new configuration, so that every
+/// handler gets the present state again, as in Consul.
 /// </summary>
 internal sealed partial class AgentWatches(ILogger<AgentWatches> logger) : IDisposable
 {

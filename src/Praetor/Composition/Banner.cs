@@ -5,7 +5,9 @@ using Praetor.Model;
 
 namespace Praetor.Composition;
 
-/// <summary>What the agent says on standard output before its log begins: Consul's lines, for people and their scripts.</summary>
+/// <summary>
+/// What the agent says on standard output before its log begins: Consul's lines, for people and their scripts.
+/// </summary>
 internal static class Banner
 {
     public static void Write(TextWriter output, AgentConfig config, string nodeId, bool isGossipEncrypted)

@@ -162,7 +162,9 @@ internal sealed class ClientRole : IAgentRole
             )
             : _link;
 
-    /// <summary>The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.</summary>
+    /// <summary>
+    /// The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.
+    /// </summary>
     private IReadOnlyList<SnapshotServer> SnapshotServers() =>
         [.. _link.Servers.Select(server => new SnapshotServer(server, () => !_link.Servers.Contains(server)))];
 }

@@ -10,14 +10,16 @@ using Praetor.Platform.Tls;
 namespace Praetor.Composition;
 
 /// <summary>
-/// Loads the configuration again and puts it into effect, as far as that is possible without a restart: on SIGHUP, and when a
-/// client asks for it over HTTP. A configuration with an error changes nothing.
+/// Loads the configuration again and puts it into effect, as far as that is possible without a restart: on SIGHUP, and
+/// when a client asks for it over HTTP. A configuration with an error changes nothing.
 /// </summary>
 /// <param name="source">Reads the files and flags.</param>
 /// <param name="enrollment">Has the values of <c>auto_config</c>; null without them.</param>
 /// <param name="agent">Takes services, checks and its own settings.</param>
 /// <param name="certificates">Takes new certificates and rules for TLS.</param>
-/// <param name="apply">Gives a new configuration to the other parts; called when nothing can refuse it any more.</param>
+/// <param name="apply">
+/// Gives a new configuration to the other parts; called when nothing can refuse it any more.
+/// </param>
 /// <param name="logger">Where errors are logged that have no client.</param>
 internal sealed partial class ConfigReload(
     ConfigSource source,
@@ -44,7 +46,9 @@ internal sealed partial class ConfigReload(
         }
     }
 
-    /// <summary>Reloads when the configuration's files have changed, until stopping: <c>auto_reload_config</c>.</summary>
+    /// <summary>
+    /// Reloads when the configuration's files have changed, until stopping: <c>auto_reload_config</c>.
+    /// </summary>
     public async Task RunOnChangesAsync(CancellationToken stopping)
     {
         var changes = new FileChanges(source.Paths);

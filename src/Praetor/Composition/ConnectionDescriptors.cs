@@ -4,7 +4,9 @@ using Praetor.Platform.Processes;
 
 namespace Praetor.Composition;
 
-/// <summary>Creates the limit by which each listener refuses connections before the process runs out of file descriptors.</summary>
+/// <summary>
+/// Creates the limit by which each listener refuses connections before the process runs out of file descriptors.
+/// </summary>
 internal static class ConnectionDescriptors
 {
     public static DescriptorLimit LimitOf(ILoggerFactory loggers) =>

@@ -6,12 +6,14 @@ using Praetor.Logging;
 namespace Praetor.Composition;
 
 /// <summary>
-/// An agent in the process of another program. The package <c>Praetor.Testing</c> calls it by name from another load context, so its signature
-/// has only types of .NET.
+/// An agent in the process of another program. The package <c>Praetor.Testing</c> calls it by name from another load
+/// context, so its signature has only types of .NET.
 /// </summary>
 internal static class EmbeddedAgent
 {
-    /// <summary>Completes when the agent has ended: by the token, by a request to leave, or because one of its loops failed.</summary>
+    /// <summary>
+    /// Completes when the agent has ended: by the token, by a request to leave, or because one of its loops failed.
+    /// </summary>
     public static async Task RunAsync(string[] arguments, TextWriter output, Action started, CancellationToken stopping)
     {
         var flags = new AgentFlags();

@@ -10,7 +10,10 @@ using Praetor.Server.Federation;
 
 namespace Praetor.Composition;
 
-/// <summary>Leads a server's calls and gossip for other datacenters through mesh gateways. Members of the WAN pool are named <c>node.datacenter</c>.</summary>
+/// <summary>
+/// Leads a server's calls and gossip for other datacenters through mesh gateways. Members of the WAN pool are named
+/// <c>node.datacenter</c>.
+/// </summary>
 internal sealed class GatewayFederation : IPoolTunnels
 {
     private readonly GatewayDialer _dialer;
@@ -23,7 +26,10 @@ internal sealed class GatewayFederation : IPoolTunnels
 
     public GatewayJoinLoop Joins { get; }
 
-    /// <summary>Changes the dialer and the pool, before either is used. Null, and no change, unless the configuration asks for it.</summary>
+    /// <summary>
+    /// Changes the dialer and the pool, before either is used. Null, and no change, unless the configuration asks for
+    /// it.
+    /// </summary>
     public static GatewayFederation? Install(
         AgentConfig config,
         GatewayLocator gateways,

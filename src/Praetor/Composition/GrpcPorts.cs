@@ -18,7 +18,10 @@ using Praetor.Xds;
 
 namespace Praetor.Composition;
 
-/// <summary>The ports for proxies and other gRPC clients outside of the cluster: 8502 without TLS and 8503 with it. Both have the same services.</summary>
+/// <summary>
+/// The ports for proxies and other gRPC clients outside of the cluster: 8502 without TLS and 8503 with it. Both have
+/// the same services.
+/// </summary>
 internal sealed class GrpcPorts : IDisposable
 {
     // For the TLS handshake, and again for the first call. Clients of these ports connect in order to call at once.
@@ -122,7 +125,8 @@ internal sealed class GrpcPorts : IDisposable
         var profile = _certificates.Current.Grpc;
         await using var secured = await AcceptAsync(profile, connection.Socket, client, stopping);
 
-        // Anyone can ask for the name of peers, so it must not open xDS or DNS to a client without the certificate that the rules demand.
+        // Anyone can ask for the name of peers, so it must not open xDS or DNS to a client without the certificate that
+        // the rules demand.
         var isUnverified = profile.Settings.VerifiesIncoming && IsForPeers(secured.TargetHostName);
         await (isUnverified ? _peerServer : _server).ServeAsync(secured, client, stopping);
     }

@@ -31,7 +31,10 @@ internal static class HostReport
     private static DiskUsage DiskOf(AgentConfig config) =>
         (config.DevMode ? null : DiskUsage.Of(config.Node.DataDirectory)) ?? default;
 
-    /// <summary>The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life, so only the last twentieth warns.</summary>
+    /// <summary>
+    /// The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life,
+    /// so only the last twentieth warns.
+    /// </summary>
     private static CertificateEnd[] IssuedEndOf(TlsProfile profile)
     {
         if (ChainExpiry.Of(profile.Certificate, profile.CACertificates) is not { } shown || shown == profile.Expiry)

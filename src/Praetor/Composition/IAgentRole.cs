@@ -11,8 +11,9 @@ using Praetor.Links.Snapshots;
 namespace Praetor.Composition;
 
 /// <summary>
-/// What the agent is in its datacenter: it answers requests itself as a server, or sends them to servers. Everything else of an
-/// agent is the same for both, see <see cref="AgentNode"/>, which owns the role and calls its members in the order written here.
+/// What the agent is in its datacenter: it answers requests itself as a server, or sends them to servers. Everything
+/// else of an agent is the same for both, see <see cref="AgentNode"/>, which owns the role and calls its members in the
+/// order written here.
 /// </summary>
 internal interface IAgentRole : IAsyncDisposable
 {
@@ -44,13 +45,17 @@ internal interface IAgentRole : IAsyncDisposable
     /// <summary>Applies a reloaded configuration, as far as the role can without a restart. From any thread.</summary>
     void Apply(AgentConfig config);
 
-    /// <summary>A member of the datacenter's gossip pool joined, failed, left or changed. From any thread; does not wait.</summary>
+    /// <summary>
+    /// A member of the datacenter's gossip pool joined, failed, left or changed. From any thread; does not wait.
+    /// </summary>
     void MemberChanged(SerfEvent.Member change);
 
     /// <summary>The role's part of <c>consul info</c>, by group and name.</summary>
     IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent);
 
-    /// <summary>The agent is about to stop: another server must lead, if this one does. Returns when it does, or cannot.</summary>
+    /// <summary>
+    /// The agent is about to stop: another server must lead, if this one does. Returns when it does, or cannot.
+    /// </summary>
     ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken);
 
     /// <summary>Answers every blocking query with the current state: the agent is about to stop.</summary>

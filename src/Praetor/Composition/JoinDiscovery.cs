@@ -6,7 +6,9 @@ using Praetor.Platform.AutoJoin;
 
 namespace Praetor.Composition;
 
-/// <summary>Finds the addresses for entries of <c>retry_join</c> that name a provider. Nothing is kept between two searches.</summary>
+/// <summary>
+/// Finds the addresses for entries of <c>retry_join</c> that name a provider. Nothing is kept between two searches.
+/// </summary>
 internal static class JoinDiscovery
 {
     /// <exception cref="AutoJoinException">They cannot be found.</exception>
@@ -31,7 +33,9 @@ internal static class JoinDiscovery
 
     private static HttpMessageInvoker Connect(TlsClient tls) => new(tls.Handler());
 
-    /// <summary>Services in the local network: <c>provider=mdns service=_consul._tcp domain=local timeout=5s</c>.</summary>
+    /// <summary>
+    /// Services in the local network: <c>provider=mdns service=_consul._tcp domain=local timeout=5s</c>.
+    /// </summary>
     private sealed class MulticastProvider : IJoinProvider
     {
         public async Task<IReadOnlyList<string>> FindAsync(JoinQuery query, CancellationToken cancellationToken)

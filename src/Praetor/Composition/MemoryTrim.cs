@@ -1,8 +1,9 @@
 namespace Praetor.Composition;
 
 /// <summary>
-/// Returns memory to the operating system when the agent or the renderer of templates has become idle. The garbage collector runs only
-/// when memory is allocated: after a burst of requests an idle process would keep what the burst took.
+/// Returns memory to the operating system when the agent or the renderer of templates has become idle. The garbage
+/// collector runs only when memory is allocated: after a burst of requests an idle process would keep what the burst
+/// took.
 /// </summary>
 internal sealed class MemoryTrim(TimeProvider time)
 {
@@ -21,7 +22,8 @@ internal sealed class MemoryTrim(TimeProvider time)
     // Compacting stops all threads, for about 1 ms for each 4 MiB in use.
     private const long CompactedMax = 256 * 1024 * 1024;
 
-    // With a large heap, a burst is this part of its size. A round of keep-alive messages and reports for its connections is less.
+    // With a large heap, a burst is this part of its size. A round of keep-alive messages and reports for its
+    // connections is less.
     private const int BurstDivisor = 4;
 
     private long _trimAt;
@@ -47,9 +49,10 @@ internal sealed class MemoryTrim(TimeProvider time)
     }
 
     /// <summary>
-    /// A large heap is first collected beside the other threads. Only then is it known how much is in use; if it is little enough, the
-    /// next round compacts it and returns the rest. If not, it is collected again only after the next burst: the heap of 5,000 proxies takes
-    /// a second, and their keep-alive messages alone would cause that again and again.
+    /// A large heap is first collected beside the other threads. Only then is it known how much is in use; if it is
+    /// little enough, the next round compacts it and returns the rest. If not, it is collected again only after the
+    /// next burst: the heap of 5,000 proxies takes a second, and their keep-alive messages alone would cause that again
+    /// and again.
     /// </summary>
     private void Trim()
     {

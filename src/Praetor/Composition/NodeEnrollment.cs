@@ -15,7 +15,9 @@ using Praetor.Rpc.Pool;
 
 namespace Praetor.Composition;
 
-/// <summary>Connects the <see cref="Enrollment"/> of a client agent to the network, its files and its certificates.</summary>
+/// <summary>
+/// Connects the <see cref="Enrollment"/> of a client agent to the network, its files and its certificates.
+/// </summary>
 internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certificates)
 {
     private const string TokenVariable = "CONSUL_INTRO_TOKEN";
@@ -89,7 +91,10 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
         return found.Count > 0 ? [.. found.Distinct().Shuffle().Select(LinkTo)] : throw new IOException(fault);
     }
 
-    /// <summary>A port in <c>retry_join</c> is that of gossip, so the agent's own <c>ports.server</c> is used instead, as in Consul.</summary>
+    /// <summary>
+    /// A port in <c>retry_join</c> is that of gossip, so the agent's own <c>ports.server</c> is used instead, as in
+    /// Consul.
+    /// </summary>
     private async Task<IEnumerable<IPEndPoint>> ResolveAsync(string entry, CancellationToken cancellationToken)
     {
         var (host, port) =

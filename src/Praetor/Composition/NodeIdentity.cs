@@ -6,7 +6,8 @@ using Praetor.Platform.Machine;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The agent's UUID: from the configuration, else from the data directory, else that of the machine or a new one, which is kept there.
+/// The agent's UUID: from the configuration, else from the data directory, else that of the machine or a new one, which
+/// is kept there.
 /// </summary>
 internal static class NodeIdentity
 {
@@ -14,7 +15,8 @@ internal static class NodeIdentity
     private const int FileLengthMax = 64;
 
     /// <summary>
-    /// The node's ID: the configured one, the one in the data directory, or another one, which is written there before anything uses it.
+    /// The node's ID: the configured one, the one in the data directory, or another one, which is written there before
+    /// anything uses it.
     /// </summary>
     /// <exception cref="StorageException">The data directory cannot be read or written.</exception>
     public static async ValueTask<string> ResolveAsync(NodeConfig config, IDisk disk, IIdSource ids)
@@ -38,8 +40,8 @@ internal static class NodeIdentity
     }
 
     /// <summary>
-    /// Writes a configured ID to the data directory. Once the rest of the directory was accepted with it: a start that is refused
-    /// must leave the old ID there.
+    /// Writes a configured ID to the data directory. Once the rest of the directory was accepted with it: a start that
+    /// is refused must leave the old ID there.
     /// </summary>
     /// <exception cref="StorageException">The data directory cannot be written.</exception>
     public static async ValueTask KeepAsync(string id, IDisk disk)

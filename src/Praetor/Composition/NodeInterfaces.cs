@@ -81,7 +81,9 @@ internal sealed partial class NodeInterfaces(
         }
     }
 
-    /// <summary>Ends the loops of DNS, which have a token of their own. Call it before waiting for the agent's loops.</summary>
+    /// <summary>
+    /// Ends the loops of DNS, which have a token of their own. Call it before waiting for the agent's loops.
+    /// </summary>
     public ValueTask CloseDnsAsync() => _dns?.DisposeAsync() ?? ValueTask.CompletedTask;
 
     /// <summary>Call it after the agent's loops have ended.</summary>

@@ -10,7 +10,9 @@ using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
 
-/// <summary>What the agent measures, with the measurements of its process and machine, and the servers that get the metrics.</summary>
+/// <summary>
+/// What the agent measures, with the measurements of its process and machine, and the servers that get the metrics.
+/// </summary>
 internal sealed class NodeTelemetry : IDisposable
 {
     // As long as an agent may take to start without the DogStatsD server.
@@ -90,7 +92,9 @@ internal sealed class NodeTelemetry : IDisposable
             );
 
     /// <summary>Begins to send metrics and traces, if there is a server for them.</summary>
-    /// <exception cref="StartException">The DogStatsD server cannot be reached, and the configuration demands that it can.</exception>
+    /// <exception cref="StartException">
+    /// The DogStatsD server cannot be reached, and the configuration demands that it can.
+    /// </exception>
     public async ValueTask StartAsync(ILoggerFactory loggers, Background background, CancellationToken stopping)
     {
         if (_dogstatsd is not null && !_config.RetriesFailedConnection)
@@ -126,7 +130,8 @@ internal sealed class NodeTelemetry : IDisposable
             }
             catch (NotSupportedException refused)
             {
-                // Such variables are often set for all programs of a machine, and the agent matters more than its traces.
+                // Such variables are often set for all programs of a machine, and the agent matters more than its
+                // traces.
                 failures.Report($"no traces are sent: {refused.Message}");
             }
         }

@@ -28,7 +28,10 @@ internal static class OwnAddress
         : address.Equals(IPAddress.IPv6Any) ? IPAddress.IPv6Loopback
         : address;
 
-    /// <summary>The listener may want a certificate of its clients. Its own need not name the address: no one else can listen there.</summary>
+    /// <summary>
+    /// The listener may want a certificate of its clients. Its own need not name the address: no one else can listen
+    /// there.
+    /// </summary>
     private static ClientTlsSettings TlsOf(TlsProtocolSettings tls) =>
         new()
         {

@@ -26,7 +26,9 @@ internal sealed class RaftDialer(ServerDialer dialer, GossipPool lan, string dat
         }
     }
 
-    /// <summary>Raft knows addresses only. A server that gossip does not know yet is tried without TLS, if that is permitted.</summary>
+    /// <summary>
+    /// Raft knows addresses only. A server that gossip does not know yet is tried without TLS, if that is permitted.
+    /// </summary>
     private ServerAddress ServerAt(string address) =>
         lan.View.Members.Select(static member => ServerMember.Of(member.Name, member.Address, member.Tags)?.Address)
             .FirstOrDefault(server => server?.Address == address)

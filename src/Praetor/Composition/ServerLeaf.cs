@@ -5,8 +5,9 @@ using Praetor.Model.Mesh;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The certificate that a server shows on its gRPC port with TLS to peers, and to all if none is configured: a leaf of the mesh's authority, as in Consul. It is signed
-/// for the first handshake, and renewed by the one that finds it due. From any thread.
+/// The certificate that a server shows on its gRPC port with TLS to peers, and to all if none is configured: a leaf of
+/// the mesh's authority, as in Consul. It is signed for the first handshake, and renewed by the one that finds it due.
+/// From any thread.
 /// </summary>
 /// <param name="leaves">Keeps the leaf.</param>
 /// <param name="secret">The servers' own token, which may ask for it.</param>

@@ -9,7 +9,9 @@ using Praetor.Server.AutoConfig;
 
 namespace Praetor.Composition;
 
-/// <summary>The rules for TLS between agents and servers, from the certificates that are in use at the moment.</summary>
+/// <summary>
+/// The rules for TLS between agents and servers, from the certificates that are in use at the moment.
+/// </summary>
 /// <param name="certificates">The agent's certificates.</param>
 /// <param name="node">Names the datacenter and the domain, which servers' certificates are for.</param>
 internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig node)
@@ -37,7 +39,8 @@ internal sealed class ServerPortTls(AgentCertificates certificates, NodeConfig n
             IsFederatedServer = connection =>
                 !TlsProfile.IsOfMesh(connection) && CertificateTrust.DnsNamesOf(connection).Any(IsServerName),
             IsRequiredIncoming = settings.VerifiesIncoming,
-            // Every agent has a certificate of the same authority, and one that sends Raft messages could become the leader.
+            // Every agent has a certificate of the same authority, and one that sends Raft messages could become the
+            // leader.
             IsServer = connection =>
                 !TlsProfile.IsOfMesh(connection)
                 && (

@@ -155,7 +155,8 @@ internal sealed class ServerRole : IAgentRole
 
         _port.Bind();
 
-        // Nothing is served while the snapshot is restored, so pauses do no harm. Background collections made it take an eighth longer.
+        // Nothing is served while the snapshot is restored, so pauses do no harm. Background collections made it take
+        // an eighth longer.
         var usual = GCSettings.LatencyMode;
         GCSettings.LatencyMode = GCLatencyMode.Batch;
         try
@@ -220,7 +221,8 @@ internal sealed class ServerRole : IAgentRole
         new()
         {
             Disk = disk,
-            // With -dev the disk is memory. Consul then looks in data_dir if there is one, and else in the working directory.
+            // With -dev the disk is memory. Consul then looks in data_dir if there is one, and else in the working
+            // directory.
             OperatorFiles = config.DevMode ? new FileDisk(Path.Combine(".", config.Node.DataDirectory)) : null,
             Lan = pools.Lan,
             Wan = pools.Wan,

@@ -3,7 +3,9 @@ using Praetor.Platform.Files;
 
 namespace Praetor.Composition;
 
-/// <summary>Applies <c>unix_sockets</c> to the sockets that the HTTP API and gRPC listen on, with and without TLS.</summary>
+/// <summary>
+/// Applies <c>unix_sockets</c> to the sockets that the HTTP API and gRPC listen on, with and without TLS.
+/// </summary>
 internal static class UnixSockets
 {
     /// <exception cref="IOException">The configured owner or mode cannot be set.</exception>

@@ -7,7 +7,9 @@ using Praetor.Platform.Network;
 
 namespace Praetor.Composition;
 
-/// <summary>The console that an agent serves: the files of <c>ui/dist</c>, which are resources of the executable, or a folder.</summary>
+/// <summary>
+/// The console that an agent serves: the files of <c>ui/dist</c>, which are resources of the executable, or a folder.
+/// </summary>
 internal static class WebUiSetup
 {
     private const string ResourcePrefix = "console/";

@@ -5,7 +5,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Demo;
 
-/// <summary>The processes of the demo and their temporary folder: three servers, a client agent on the default ports, and the sidecars. From any thread.</summary>
+/// <summary>
+/// The processes of the demo and their temporary folder: three servers, a client agent on the default ports, and the
+/// sidecars. From any thread.
+/// </summary>
 internal sealed class DemoCluster : IDisposable
 {
     private const string Entries = """
@@ -52,7 +55,9 @@ internal sealed class DemoCluster : IDisposable
         await ChildProgram.RetryAsync(Processes(), () => RequirePassingAsync(cancellationToken), cancellationToken);
     }
 
-    /// <summary>Starts those that do not run. Autopilot keeps a dead one, so that the console goes on showing it.</summary>
+    /// <summary>
+    /// Starts those that do not run. Autopilot keeps a dead one, so that the console goes on showing it.
+    /// </summary>
     public void StartServers()
     {
         foreach (var (name, port) in Servers)

@@ -7,14 +7,19 @@ using Praetor.RestClient;
 
 namespace Praetor.Demo;
 
-/// <summary>The demo's page, what it shows, and its buttons. It is no part of the agent, which has no endpoint that kills a process.</summary>
+/// <summary>
+/// The demo's page, what it shows, and its buttons. It is no part of the agent, which has no endpoint that kills a
+/// process.
+/// </summary>
 internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
 {
     public const int Port = 8550;
 
     private static readonly ReadOptions Stale = new() { AllowStale = true };
 
-    /// <summary>Buttons use PUT, which a browser does not send for another site; the check of the host stops DNS rebinding.</summary>
+    /// <summary>
+    /// Buttons use PUT, which a browser does not send for another site; the check of the host stops DNS rebinding.
+    /// </summary>
     public async Task ServeAsync(HttpContext http)
     {
         try
@@ -62,7 +67,9 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
         await page.CopyToAsync(http.Response.Body, http.RequestAborted);
     }
 
-    /// <summary>Intention and split are read from the cluster, so that changes by the console or the command line show too.</summary>
+    /// <summary>
+    /// Intention and split are read from the cluster, so that changes by the console or the command line show too.
+    /// </summary>
     private async Task<JsonObject> StateAsync(CancellationToken cancellationToken)
     {
         var leader = await cluster.LeaderAsync(cancellationToken);

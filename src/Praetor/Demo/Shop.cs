@@ -11,7 +11,10 @@ namespace Praetor.Demo;
 /// <param name="Outcome">The ID of the instance that has answered, or the error.</param>
 internal sealed record ShopCall(DateTimeOffset Time, string Service, int Status, string Outcome);
 
-/// <summary>The services of the demo and their visitor. The services call each other only through their sidecars. From any thread.</summary>
+/// <summary>
+/// The services of the demo and their visitor. The services call each other only through their sidecars. From any
+/// thread.
+/// </summary>
 internal sealed class Shop : IDisposable
 {
     public static readonly TimeSpan VisitInterval = TimeSpan.FromMilliseconds(100);

@@ -7,8 +7,9 @@ using Praetor.Platform.Logging;
 namespace Praetor.Logging;
 
 /// <summary>
-/// The agent's log in Consul's format: on standard output, and in a file and in the machine's syslog where they are configured.
-/// Standard output gets its entries after the start-up banner, as in Consul, so that the banner stands first.
+/// The agent's log in Consul's format: on standard output, and in a file and in the machine's syslog where they are
+/// configured. Standard output gets its entries after the start-up banner, as in Consul, so that the banner stands
+/// first.
 /// </summary>
 internal sealed class AgentLog : ILoggerProvider
 {
@@ -68,7 +69,9 @@ internal sealed class AgentLog : ILoggerProvider
         }
     }
 
-    /// <summary>Waits for the entry that is being written, if any; true if its output does not take it in time.</summary>
+    /// <summary>
+    /// Waits for the entry that is being written, if any; true if its output does not take it in time.
+    /// </summary>
     public bool HangsFor(TimeSpan time)
     {
         if (!_gate.TryEnter(time))
@@ -98,7 +101,9 @@ internal sealed class AgentLog : ILoggerProvider
             OldFilesMax = config.RotateMaxFiles,
         };
 
-    /// <summary>The part's name as Consul's operators know it: <c>agent</c>, <c>agent.server</c>, <c>agent.http</c>.</summary>
+    /// <summary>
+    /// The part's name as Consul's operators know it: <c>agent</c>, <c>agent.server</c>, <c>agent.http</c>.
+    /// </summary>
     private static string NameOf(string category)
     {
         var parts = category.Split('.');
@@ -194,7 +199,9 @@ internal sealed class AgentLog : ILoggerProvider
         }
     }
 
-    /// <summary>Consul's choice: its levels are one step higher in syslog, where few rules keep debug messages.</summary>
+    /// <summary>
+    /// Consul's choice: its levels are one step higher in syslog, where few rules keep debug messages.
+    /// </summary>
     private static SyslogSeverity SeverityOf(LogLevel level) =>
         level switch
         {
@@ -221,7 +228,8 @@ internal sealed class AgentLog : ILoggerProvider
             Func<TState, Exception?, string> formatter
         )
         {
-            // Kestrel reports a client that disconnects during an answer as an error, if the connection is a stream: with TLS, and for gRPC.
+            // Kestrel reports a client that disconnects during an answer as an error, if the connection is a stream:
+            // with TLS, and for gRPC.
             if (name == KestrelName && exception is IOException)
             {
                 logLevel = LogLevel.Debug;

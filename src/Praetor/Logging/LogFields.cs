@@ -7,10 +7,14 @@ using Praetor.Foundation.Text;
 namespace Praetor.Logging;
 
 /// <summary>
-/// Formats the values of a log entry. The template <c>Request finished: from={Source}</c> has the sentence <c>Request finished</c> and the field
-/// <c>from</c>. In JSON, a value within the sentence stays there, and is also a field under the name of its placeholder.
+/// Formats the values of a log entry. The template <c>Request finished: from={Source}</c> has the sentence
+/// <c>Request finished</c> and the field <c>from</c>. In JSON, a value within the sentence stays there, and is also a
+/// field under the name of its placeholder.
 /// </summary>
-/// <remarks>Clients choose many values. This class quotes and escapes them, so that no value can forge a field. Callers pass values as they are.</remarks>
+/// <remarks>
+/// Clients choose many values. This class quotes and escapes them, so that no value can forge a field. Callers pass
+/// values as they are.
+/// </remarks>
 /// <param name="message">The text of an entry that has no template.</param>
 /// <param name="properties">The values by the names of their placeholders, and the template.</param>
 internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePair<string, object?>> properties)
@@ -19,7 +23,10 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
 
     private string? Template => Find("{OriginalFormat}") as string;
 
-    /// <summary>The value of a field in a line of text. It is quoted if a reader of <c>key=value</c> pairs would not take it as one word.</summary>
+    /// <summary>
+    /// The value of a field in a line of text. It is quoted if a reader of <c>key=value</c> pairs would not take it as
+    /// one word.
+    /// </summary>
     public static string Quoted(string value) =>
         value.Length == 0 || value.Any(static it => it is <= ' ' or '"' or '\'' or '\\' or > '~')
             ? GoQuote.QuoteWhole(value)
@@ -57,7 +64,8 @@ internal sealed partial class LogFields(string message, IReadOnlyList<KeyValuePa
             return match.Groups["lead"].Value + Quoted(Placeholder.Replace(match.Groups["value"].Value, TextOf));
         }
 
-        // Within the sentence, a value is quoted only if it looks like a field, or if it could hide the fields after it in a quotation.
+        // Within the sentence, a value is quoted only if it looks like a field, or if it could hide the fields after it
+        // in a quotation.
         var text = TextOf(match);
         return CouldForgeField.IsMatch(text) || text.Count(static it => it == '"') % 2 == 1 ? Quoted(text) : text;
     }

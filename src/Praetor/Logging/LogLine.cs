@@ -7,7 +7,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Logging;
 
-/// <summary>How a log entry looks: Consul's line, <c>2006-01-02T15:04:05.000Z [INFO]  agent.server: message</c>, or its JSON.</summary>
+/// <summary>
+/// How a log entry looks: Consul's line, <c>2006-01-02T15:04:05.000Z [INFO]  agent.server: message</c>, or its JSON.
+/// </summary>
 internal static class LogLine
 {
     public static string Text(DateTimeOffset time, LogLevel level, string name, LogFields entry, Exception? error)
@@ -25,7 +27,8 @@ internal static class LogLine
             line.Append(": error=").Append(LogFields.Quoted(error.Message));
             if (level >= LogLevel.Error)
             {
-                // A person must act on it, and will want to report where it happened. The indentation keeps its lines from passing for entries.
+                // A person must act on it, and will want to report where it happened. The indentation keeps its lines
+                // from passing for entries.
                 line.Append($"\n{error}".ReplaceLineEndings("\n    "));
             }
         }
@@ -64,7 +67,9 @@ internal static class LogLine
         return Encoding.UTF8.GetString(buffer.WrittenSpan) + "\n";
     }
 
-    /// <summary>Names come from clients: a line break or control character in one must not make a line of its own.</summary>
+    /// <summary>
+    /// Names come from clients: a line break or control character in one must not make a line of its own.
+    /// </summary>
     private static string OneLine(string text) =>
         text.Any(char.IsControl)
             ? string.Concat(text.Select(c => char.IsControl(c) ? $"\\u{(int)c:x4}" : c.ToString()))

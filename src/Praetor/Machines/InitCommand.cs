@@ -96,8 +96,8 @@ internal sealed class InitCommand : SetUpCommand
     }
 
     /// <summary>
-    /// Runs the server once to write the first tokens, so that neither <c>bootstrap</c> nor the management token stays in the configuration.
-    /// Meanwhile its API is a socket in a folder that other users cannot enter.
+    /// Runs the server once to write the first tokens, so that neither <c>bootstrap</c> nor the management token stays
+    /// in the configuration. Meanwhile its API is a socket in a folder that other users cannot enter.
     /// </summary>
     private async Task<string> BootstrapAsync(
         MachineFiles files,

@@ -14,7 +14,9 @@ using static Praetor.Foundation.Text.GoQuote;
 
 namespace Praetor.Machines;
 
-/// <summary>The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their user can read the files.</summary>
+/// <summary>
+/// The configuration that <c>init</c> and <c>join TOKEN</c> write. Only their user can read the files.
+/// </summary>
 internal sealed record MachineFiles
 {
     private const string Settings = "praetor.hcl";
@@ -60,7 +62,10 @@ internal sealed record MachineFiles
         }
     }
 
-    /// <summary>Writes the files without secrets and removes them, to find a full disk or a contradiction before a name is spent.</summary>
+    /// <summary>
+    /// Writes the files without secrets and removes them, to find a full disk or a contradiction before a name is
+    /// spent.
+    /// </summary>
     public async Task RehearseAsync(JoinToken token, string domain)
     {
         await WriteAsync(
@@ -75,9 +80,13 @@ internal sealed record MachineFiles
         Delete();
     }
 
-    /// <summary>Finds what would fail on this machine before the servers are asked, since they give each name only once.</summary>
+    /// <summary>
+    /// Finds what would fail on this machine before the servers are asked, since they give each name only once.
+    /// </summary>
     /// <returns>The operator's own configuration, with this machine's name, folder and address.</returns>
-    /// <exception cref="CommandException">An agent has been set up here, or its configuration would be refused.</exception>
+    /// <exception cref="CommandException">
+    /// An agent has been set up here, or its configuration would be refused.
+    /// </exception>
     private async Task<AgentConfig> PrepareAsync()
     {
         if (
@@ -143,11 +152,15 @@ internal sealed record MachineFiles
             ? "tls.internal_rpc"
         : null;
 
-    /// <summary>Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of these was there before.</summary>
+    /// <summary>
+    /// Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of these was there before.
+    /// </summary>
     private void Delete() => Array.ForEach(Names, name => File.Delete(PathOf(name)));
 
     /// <summary>Removes what the server of a failed <c>init</c> has written.</summary>
-    /// <exception cref="StorageException">Another agent has started on the directory meanwhile; nothing is removed.</exception>
+    /// <exception cref="StorageException">
+    /// Another agent has started on the directory meanwhile; nothing is removed.
+    /// </exception>
     public void DeleteData()
     {
         using var held = new FileDisk(DataFolder).Lock(DataDirectory.LockFile);

@@ -7,7 +7,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Machines;
 
-/// <summary>Makes this machine an agent of the cluster that a join token names: <c>machine join</c>, for which <c>join TOKEN</c> is short.</summary>
+/// <summary>
+/// Makes this machine an agent of the cluster that a join token names: <c>machine join</c>, for which <c>join TOKEN</c>
+/// is short.
+/// </summary>
 internal sealed class MachineJoinCommand : SetUpCommand
 {
     // `init` prints the join tokens before its agent has started and has elected itself.
@@ -65,7 +68,10 @@ internal sealed class MachineJoinCommand : SetUpCommand
         );
     }
 
-    /// <summary>Asks the servers in turn until one admits this node. Repeats that while every server is unreachable or has no leader.</summary>
+    /// <summary>
+    /// Asks the servers in turn until one admits this node. Repeats that while every server is unreachable or has no
+    /// leader.
+    /// </summary>
     /// <param name="servers">Their addresses.</param>
     /// <param name="request">Asks one server.</param>
     /// <param name="report">Gets each different line for the user once.</param>

@@ -12,10 +12,14 @@ using Praetor.Rpc.Port;
 
 namespace Praetor.Machines;
 
-/// <summary>Asks one server to admit this machine. The token's secret is sent only to a server of the authorities that the token pins.</summary>
+/// <summary>
+/// Asks one server to admit this machine. The token's secret is sent only to a server of the authorities that the token
+/// pins.
+/// </summary>
 internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
 {
-    // Why this side has rejected the server in a TLS handshake. The link reports that as an unreachable server, which the caller would retry.
+    // Why this side has rejected the server in a TLS handshake. The link reports that as an unreachable server, which
+    // the caller would retry.
     private RpcError? _rejection;
 
     public async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(

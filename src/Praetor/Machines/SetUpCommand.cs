@@ -11,7 +11,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Machines;
 
-/// <summary>What <c>init</c> and <c>join TOKEN</c> share: they write a machine's configuration, and then start its agent.</summary>
+/// <summary>
+/// What <c>init</c> and <c>join TOKEN</c> share: they write a machine's configuration, and then start its agent.
+/// </summary>
 internal abstract class SetUpCommand : Command
 {
     // The name of the packages' unit, and of its user.
@@ -93,7 +95,9 @@ internal abstract class SetUpCommand : Command
         CancellationToken cancellationToken
     );
 
-    /// <summary>The service's user writes the files: it must own them, and root must not follow links in that user's folders.</summary>
+    /// <summary>
+    /// The service's user writes the files: it must own them, and root must not follow links in that user's folders.
+    /// </summary>
     private async Task<int> SetUpServiceAsync(CancellationToken cancellationToken)
     {
         var line = ChildProgram.LineOf(Environment.GetCommandLineArgs()[1..]);

@@ -13,8 +13,9 @@ using Praetor.RestClient.Requests;
 namespace Praetor.Migration;
 
 /// <summary>
-/// Collects the <see cref="ClusterInventory"/> with GET requests, one at a time so that it adds little load. It sends one request for each list,
-/// ACL policy and auth method, regardless of the number of nodes and services. Use an instance once.
+/// Collects the <see cref="ClusterInventory"/> with GET requests, one at a time so that it adds little load. It sends
+/// one request for each list, ACL policy and auth method, regardless of the number of nodes and services. Use an
+/// instance once.
 /// </summary>
 internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, CancellationToken stopping)
 {
@@ -26,7 +27,9 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
 
     private readonly List<Finding> _unread = [];
 
-    /// <exception cref="ApiException">The agent cannot be reached, is no Consul agent, or does not know the token.</exception>
+    /// <exception cref="ApiException">
+    /// The agent cannot be reached, is no Consul agent, or does not know the token.
+    /// </exception>
     public async Task<ClusterInventory> ReadAsync()
     {
         // Every valid token may send this request, so an error means that the command cannot run at all.
@@ -174,7 +177,10 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         }
     }
 
-    /// <summary>Null if the response has no facts. Unless the cluster lacks the whole feature, a finding then says what was not checked.</summary>
+    /// <summary>
+    /// Null if the response has no facts. Unless the cluster lacks the whole feature, a finding then says what was not
+    /// checked.
+    /// </summary>
     private T? Extract<T>(Source source, ApiResponse response, Func<JsonElement, T> extract)
         where T : class
     {
@@ -226,6 +232,8 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
         error.Contains(ConfigEntryKinds.InvalidKindText(""), StringComparison.Ordinal)
         || error.Contains("Connect must be enabled", StringComparison.Ordinal);
 
-    /// <summary>How a finding describes the objects behind a request, and the ACL permission that the request needs.</summary>
+    /// <summary>
+    /// How a finding describes the objects behind a request, and the ACL permission that the request needs.
+    /// </summary>
     private sealed record Source(string Area, string Subject, string Permission);
 }

@@ -12,8 +12,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Migration;
 
 /// <summary>
-/// Takes the facts out of Consul's responses. The model's records reject unknown fields, and other versions of Consul have such fields, so
-/// these methods pick the fields that the findings need. They never pick the secret ID of a token.
+/// Takes the facts out of Consul's responses. The model's records reject unknown fields, and other versions of Consul
+/// have such fields, so these methods pick the fields that the findings need. They never pick the secret ID of a token.
 /// </summary>
 internal static class ConsulJson
 {

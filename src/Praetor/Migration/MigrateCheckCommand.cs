@@ -11,7 +11,10 @@ using Praetor.Platform.Tls;
 
 namespace Praetor.Migration;
 
-/// <summary>Lists what would break or behave differently if a running Consul cluster were migrated to Praetor: <c>migrate check</c>.</summary>
+/// <summary>
+/// Lists what would break or behave differently if a running Consul cluster were migrated to Praetor:
+/// <c>migrate check</c>.
+/// </summary>
 internal sealed class MigrateCheckCommand : ApiCommand
 {
     private readonly ReadableFiles _files;
@@ -97,7 +100,8 @@ internal sealed class MigrateCheckCommand : ApiCommand
     {
         foreach (var path in paths)
         {
-            // A flag after the first path would be taken for a path. The error must not quote it, because it can be -token.
+            // A flag after the first path would be taken for a path. The error must not quote it, because it can be
+            // -token.
             if (path.StartsWith('-'))
             {
                 throw new CommandException("Put all options before the first file or directory.");
@@ -139,7 +143,10 @@ internal sealed class MigrateCheckCommand : ApiCommand
             $"Error reading the configuration in {path}: {reason}. Check the path, and run the command as the agent's user."
         );
 
-    /// <summary>A file that this user cannot read stops the command. The loader would report it as a configuration that Praetor rejects.</summary>
+    /// <summary>
+    /// A file that this user cannot read stops the command. The loader would report it as a configuration that Praetor
+    /// rejects.
+    /// </summary>
     private sealed class ReadableFiles(IConfigFiles files) : IConfigFiles
     {
         public ConfigPathKind Examine(string path, out string reason) => files.Examine(path, out reason);

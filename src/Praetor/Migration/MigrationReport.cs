@@ -28,7 +28,10 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
         }
     }
 
-    /// <summary>Prints the findings last, so that they stay on the screen. Findings that differ only in their subject are printed together.</summary>
+    /// <summary>
+    /// Prints the findings last, so that they stay on the screen. Findings that differ only in their subject are
+    /// printed together.
+    /// </summary>
     public void WriteText(CommandOutput output)
     {
         output.WriteLine("This command cannot check the following. The pages are in docs/compatibility.");

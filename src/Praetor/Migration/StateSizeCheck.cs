@@ -9,7 +9,9 @@ using Praetor.State;
 
 namespace Praetor.Migration;
 
-/// <summary>Finds out whether a cluster's state fits into the default quota of servers with a given amount of memory.</summary>
+/// <summary>
+/// Finds out whether a cluster's state fits into the default quota of servers with a given amount of memory.
+/// </summary>
 internal static class StateSizeCheck
 {
     private const string Subject = "the state of the datacenter";
@@ -82,7 +84,9 @@ internal static class StateSizeCheck
             );
     }
 
-    /// <summary>A snapshot contains secrets. Only this user can read the file, and its name is removed at once.</summary>
+    /// <summary>
+    /// A snapshot contains secrets. Only this user can read the file, and its name is removed at once.
+    /// </summary>
     private static FileStream TemporaryFile()
     {
         var file = new FileStream(Path.GetTempFileName(), FileMode.Open, FileAccess.ReadWrite, FileShare.Delete);

@@ -3,16 +3,20 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Overload;
 
 /// <summary>Measures the share of the heap limit that live objects take. For one loop.</summary>
-/// <remarks>Only a full collection tells live objects from garbage, so this class forces one when the heap looks nearly full.</remarks>
+/// <remarks>
+/// Only a full collection tells live objects from garbage, so this class forces one when the heap looks nearly full.
+/// </remarks>
 internal sealed class LiveHeap(TimeProvider time)
 {
-    // A blocking collection of this heap stops all threads for up to a second. A larger heap is collected in the background.
+    // A blocking collection of this heap stops all threads for up to a second. A larger heap is collected in the
+    // background.
     private const long BlockingBytesMax = 1L << 30;
 
     // Forced collections take at most a fifth of the time.
     private const int RestFactor = 4;
 
-    // A heap that has grown by less than this share is collected only after IdleInterval, to see whether memory was freed.
+    // A heap that has grown by less than this share is collected only after IdleInterval, to see whether memory was
+    // freed.
     private const double GrowthMin = 0.03;
     private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5);
 

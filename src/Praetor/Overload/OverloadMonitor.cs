@@ -5,7 +5,9 @@ using Praetor.Model.Diagnosis;
 
 namespace Praetor.Overload;
 
-/// <summary>Drives the <see cref="MemoryPressure"/>, and reports overload in the log and in <c>praetor status</c>.</summary>
+/// <summary>
+/// Drives the <see cref="MemoryPressure"/>, and reports overload in the log and in <c>praetor status</c>.
+/// </summary>
 internal sealed partial class OverloadMonitor(
     FairQueue queue,
     Action dropCaches,
@@ -95,7 +97,9 @@ internal sealed partial class OverloadMonitor(
 
     private static long[] Totals() => [.. Enum.GetValues<RejectionReason>().Select(Rejections.TotalOf)];
 
-    /// <summary>A level counts as left only at the end of a period, so a heap that hovers at a threshold floods no log.</summary>
+    /// <summary>
+    /// A level counts as left only at the end of a period, so a heap that hovers at a threshold floods no log.
+    /// </summary>
     private void LogRise()
     {
         if (queue.Pressure.Level > _logged)

@@ -3,7 +3,9 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.XdsReplay;
 
-/// <summary>Starts agents, and gives one to the next case with the same configuration: starting a debug build takes seconds.</summary>
+/// <summary>
+/// Starts agents, and gives one to the next case with the same configuration: starting a debug build takes seconds.
+/// </summary>
 internal sealed class AgentPool(string binary) : IAsyncDisposable
 {
     private readonly ConcurrentDictionary<string, ConcurrentQueue<(RunningAgent Agent, byte[] Snapshot)>> _idle = [];
@@ -28,7 +30,9 @@ internal sealed class AgentPool(string binary) : IAsyncDisposable
         }
     }
 
-    /// <summary>Plays a case on an agent without services and entries. Afterwards its first snapshot is restored.</summary>
+    /// <summary>
+    /// Plays a case on an agent without services and entries. Afterwards its first snapshot is restored.
+    /// </summary>
     public async Task OnEmptyAsync(JsonObject config, Func<IReadOnlyList<RunningAgent>, Task> play)
     {
         var idle = _idle.GetOrAdd(config.ToJsonString(), static _ => new());

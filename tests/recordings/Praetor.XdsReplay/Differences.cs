@@ -7,7 +7,9 @@ namespace Praetor.XdsReplay;
 /// <summary>An agent has not done what the recording says.</summary>
 public sealed class ReplayException(string message) : Exception(message);
 
-/// <summary>Compares decoded values, apart from the intended differences that a file lists by scenario and place.</summary>
+/// <summary>
+/// Compares decoded values, apart from the intended differences that a file lists by scenario and place.
+/// </summary>
 internal sealed class Differences(string file)
 {
     /// <summary>Stands for a value that differed between two recordings, such as a key.</summary>

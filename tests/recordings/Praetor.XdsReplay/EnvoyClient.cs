@@ -8,8 +8,8 @@ using Praetor.Xds.Resources;
 namespace Praetor.XdsReplay;
 
 /// <summary>
-/// Asks as Envoy does: for clusters, for their load assignments before it acknowledges them, for listeners once all those have come, and for the
-/// routes of listeners.
+/// Asks as Envoy does: for clusters, for their load assignments before it acknowledges them, for listeners once all
+/// those have come, and for the routes of listeners.
 /// </summary>
 public sealed class EnvoyClient(XdsCall call, Node node)
 {

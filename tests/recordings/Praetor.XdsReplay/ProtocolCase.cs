@@ -11,7 +11,9 @@ using Praetor.Xds.Resources;
 
 namespace Praetor.XdsReplay;
 
-/// <summary>Plays one raw exchange of <c>protocol-cases.json</c>, request by request and response by response.</summary>
+/// <summary>
+/// Plays one raw exchange of <c>protocol-cases.json</c>, request by request and response by response.
+/// </summary>
 internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
 {
     // A response that is wrongly sent comes within milliseconds; if later, it fails the next expectation.
@@ -23,7 +25,10 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
     // Versions are the server's own, so a client that reconnects names those that it has got here.
     private readonly Dictionary<(string Type, string Name), string> _versions = [];
 
-    /// <summary>A rejection needs a new agent too: a used one first offers what it has kept, and the change after that ends the silence.</summary>
+    /// <summary>
+    /// A rejection needs a new agent too: a used one first offers what it has kept, and the change after that ends the
+    /// silence.
+    /// </summary>
     public Task PlayAsync()
     {
         var configs = ProtocolSetup.ConfigsOf(recording);
@@ -124,7 +129,9 @@ internal sealed class ProtocolCase(JsonObject recording, AgentPool pool)
             : $"got {response.TypeUrl} {response.Nonce} [{string.Join(' ', names)}] removed {response.RemovedResources}";
     }
 
-    /// <summary>A stream may end earlier than Consul's, which notices a deleted token only with the next change.</summary>
+    /// <summary>
+    /// A stream may end earlier than Consul's, which notices a deleted token only with the next change.
+    /// </summary>
     private async Task<string?> FaultOfSilenceAsync(string name, int at)
     {
         var (call, next) = _streams[name];

@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.XdsReplay;
 
-/// <summary>The agents and registrations that the protocol cases were recorded with, which their file does not hold.</summary>
+/// <summary>
+/// The agents and registrations that the protocol cases were recorded with, which their file does not hold.
+/// </summary>
 internal static class ProtocolSetup
 {
     private const string Writer = "00000001-dddd-eeee-ffff-000000000000";

@@ -23,7 +23,9 @@ public sealed class RunningAgent : IAsyncDisposable
     private readonly JsonObject _config;
 
     /// <param name="binary">The executable.</param>
-    /// <param name="config">Its configuration, without ports. It is a server in <c>-dev</c> mode unless it says <c>server</c>.</param>
+    /// <param name="config">
+    /// Its configuration, without ports. It is a server in <c>-dev</c> mode unless it says <c>server</c>.
+    /// </param>
     /// <param name="first">The agent that it joins, if its configuration names any.</param>
     public RunningAgent(string binary, JsonObject config, RunningAgent? first = null)
     {
@@ -143,7 +145,10 @@ public sealed class RunningAgent : IAsyncDisposable
         return ((int)response.StatusCode, await response.Content.ReadAsByteArrayAsync());
     }
 
-    /// <summary>Makes a call as recordings have it: method, path, body, token, and the status that it must get or the text to wait for.</summary>
+    /// <summary>
+    /// Makes a call as recordings have it: method, path, body, token, and the status that it must get or the text to
+    /// wait for.
+    /// </summary>
     /// <returns>The body of the answer; nothing after a wait.</returns>
     public async Task<byte[]> PlayAsync(JsonNode call)
     {

@@ -8,8 +8,9 @@ using Praetor.Xds.Resources;
 namespace Praetor.XdsReplay;
 
 /// <summary>
-/// Plays one recorded scenario. After the setup and after each step it reads until the proxy has what it had in the recording, and has got again
-/// what was sent again there. How that is split into responses depends on timing, and is left to the protocol cases.
+/// Plays one recorded scenario. After the setup and after each step it reads until the proxy has what it had in the
+/// recording, and has got again what was sent again there. How that is split into responses depends on timing, and is
+/// left to the protocol cases.
 /// </summary>
 internal sealed class Scenario(string name, JsonObject recording, Differences differences, AgentPool pool)
 {
@@ -40,7 +41,8 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
 
         var configs = ItemsOf(recording["agents"]).Select(static it => it["config"]!.AsObject()).ToList();
 
-        // What an agent remembers of an earlier case must not reach the one response that is rejected, nor outlast a change of the authority.
+        // What an agent remembers of an earlier case must not reach the one response that is rejected, nor outlast a
+        // change of the authority.
         return
             configs is [var only]
             && _rejected.Count == 0
@@ -129,7 +131,10 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         }
     }
 
-    /// <summary>Applies the recorded responses of a step, and returns what they have sent unchanged; the empty name stands for an empty response.</summary>
+    /// <summary>
+    /// Applies the recorded responses of a step, and returns what they have sent unchanged; the empty name stands for
+    /// an empty response.
+    /// </summary>
     private HashSet<(string Type, string Name)> Record(int step)
     {
         var again = new HashSet<(string, string)>();
@@ -195,7 +200,9 @@ internal sealed class Scenario(string name, JsonObject recording, Differences di
         }
     }
 
-    /// <summary>The recorded agent had the default port for gRPC with TLS, to which a mesh gateway passes the streams of peers.</summary>
+    /// <summary>
+    /// The recorded agent had the default port for gRPC with TLS, to which a mesh gateway passes the streams of peers.
+    /// </summary>
     private void MovePort(int port)
     {
         var addresses =

@@ -4,8 +4,8 @@ using Praetor.TestKit.Gossip;
 namespace Praetor.Simulation;
 
 /// <summary>
-/// Random and broken packets and streams, as many as asked for, against codecs and core of every captured pool, encrypted
-/// or not. Ends well if nothing crashed and the live memory stayed flat.
+/// Random and broken packets and streams, as many as asked for, against codecs and core of every captured pool,
+/// encrypted or not. Ends well if nothing crashed and the live memory stayed flat.
 /// </summary>
 internal sealed record GossipFuzzRun(int Count, int Seed)
 {

@@ -51,7 +51,8 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
         var done = Parallel.For(
             0,
             Seeds,
-            // Without a limit it takes every thread of the pool, and work that waits there keeps finished runs in memory.
+            // Without a limit it takes every thread of the pool, and work that waits there keeps finished runs in
+            // memory.
             new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount },
             (at, state) =>
             {

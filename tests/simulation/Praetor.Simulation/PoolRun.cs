@@ -5,7 +5,8 @@ using Praetor.TestKit.Gossip.Host;
 namespace Praetor.Simulation;
 
 /// <summary>
-/// Gives a real agent a pool of many members to live in, by the real clock, and measures what a process takes meanwhile:
+/// Gives a real agent a pool of many members to live in, by the real clock, and measures what a process takes
+/// meanwhile:
 /// the agent's, if its number is given.
 /// </summary>
 internal sealed record PoolRun(int Members, IPEndPoint First, IPEndPoint Agent, TimeSpan Time, int? Process)

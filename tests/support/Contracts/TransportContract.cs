@@ -7,7 +7,9 @@ namespace Praetor.Contracts;
 /// <summary>What every transport keeps to, real or in memory. Compiled into the test project of each.</summary>
 public abstract class TransportContract
 {
-    /// <summary>Runs a test, which makes transports with addresses of their own. They are disposed at its end.</summary>
+    /// <summary>
+    /// Runs a test, which makes transports with addresses of their own. They are disposed at its end.
+    /// </summary>
     protected abstract Task RunAsync(Func<Func<ITransport>, Task> test);
 
     [Fact]

@@ -14,9 +14,10 @@ using Praetor.Platform.Storage;
 namespace Praetor.PoolMember;
 
 /// <summary>
-/// The command line, after serf's: <c>-node</c> name, <c>-bind</c> address:port, <c>-advertise</c> address:port, <c>-tag</c>
-/// key=value, <c>-encrypt</c> key in base64, <c>-keyring-file</c> and <c>-snapshot</c> paths, <c>-disable-compression=true</c>,
-/// <c>-rejoin=true</c>, <c>-allow</c> network/bits. Each flag has a value, behind an equals sign or as the next argument.
+/// The command line, after serf's: <c>-node</c> name, <c>-bind</c> address:port, <c>-advertise</c> address:port,
+/// <c>-tag</c> key=value, <c>-encrypt</c> key in base64, <c>-keyring-file</c> and <c>-snapshot</c> paths,
+/// <c>-disable-compression=true</c>, <c>-rejoin=true</c>, <c>-allow</c> network/bits. Each flag has a value, behind an
+/// equals sign or as the next argument.
 /// </summary>
 internal sealed class MemberSettings
 {

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests;
 
-/// <summary>Every command line does what Consul did: what it asks the agent, what it says where, and its exit code.</summary>
+/// <summary>
+/// Every command line does what Consul did: what it asks the agent, what it says where, and its exit code.
+/// </summary>
 public sealed class RecordedCommandTests
 {
     public static TheoryData<string, string> Cases { get; } =

@@ -92,7 +92,9 @@ public sealed class AddressTests
         Assert.StartsWith("unable to parse address template", error, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: only the interface of the default route was seen. The values are those of Consul 1.7.3 on such a machine.</summary>
+    /// <summary>
+    /// Bug: only the interface of the default route was seen. The values are those of Consul 1.7.3 on such a machine.
+    /// </summary>
     [Theory]
     [InlineData("", "GetPrivateInterfaces", "172.17.0.1 10.0.0.5 192.168.56.5 100.64.0.5 fd00::5")]
     [InlineData("eth1", "GetPrivateInterfaces", "192.168.56.5 fd00::5 172.17.0.1 10.0.0.5 100.64.0.5")]
@@ -125,7 +127,9 @@ public sealed class AddressTests
         Assert.Equal(expected, expanded);
     }
 
-    /// <summary>Bug: an address had to have all flags. The values are those of Consul 1.7.3 on such a machine.</summary>
+    /// <summary>
+    /// Bug: an address had to have all flags. The values are those of Consul 1.7.3 on such a machine.
+    /// </summary>
     [Theory]
     [InlineData("exclude `flags` `loopback|link-local unicast`", "10.0.0.5 100.64.0.1 192.168.0.5 172.16.0.5")]
     [InlineData(
@@ -216,7 +220,9 @@ public sealed class AddressTests
         Assert.Equal("0.0.0.0", addresses.SerfLanBind.ToString());
     }
 
-    /// <summary>Bug: such a machine, offline or in a sandbox, was refused; Consul advertises its loopback address.</summary>
+    /// <summary>
+    /// Bug: such a machine, offline or in a sandbox, was refused; Consul advertises its loopback address.
+    /// </summary>
     [Fact]
     public void A_machine_without_a_network_advertises_its_loopback_address()
     {
@@ -235,7 +241,10 @@ public sealed class AddressTests
         );
     }
 
-    /// <summary>Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a machine without a private address.</summary>
+    /// <summary>
+    /// Bug: "bind_addr cannot be empty" was all that an operator read whose file sets it, on a machine without a
+    /// private address.
+    /// </summary>
     [Theory]
     [InlineData("bind_addr")]
     [InlineData("client_addr")]

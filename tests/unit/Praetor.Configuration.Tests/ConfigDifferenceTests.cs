@@ -64,7 +64,10 @@ public sealed class ConfigDifferenceTests
         Assert.Equal(["datacenter", "ports.http"], difference.RestartKeys);
     }
 
-    /// <summary>Bug: after a reload the agent wrote its services under a changed node name, and its watches called a port that was not open.</summary>
+    /// <summary>
+    /// Bug: after a reload the agent wrote its services under a changed node name, and its watches called a port that
+    /// was not open.
+    /// </summary>
     [Fact]
     public void Keys_that_need_a_restart_keep_their_running_values_at_a_reload()
     {

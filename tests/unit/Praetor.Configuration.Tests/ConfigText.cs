@@ -8,8 +8,8 @@ using Praetor.Model.ConfigEntries;
 namespace Praetor.Configuration.Tests;
 
 /// <summary>
-/// Shows all that a configuration holds, so that a test can see whether a key has landed in it: in a property, or, where no part
-/// of the agent reads the key yet, among the values that were set.
+/// Shows all that a configuration holds, so that a test can see whether a key has landed in it: in a property, or,
+/// where no part of the agent reads the key yet, among the values that were set.
 /// </summary>
 internal static class ConfigText
 {

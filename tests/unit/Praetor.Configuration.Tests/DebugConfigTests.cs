@@ -9,8 +9,8 @@ namespace Praetor.Configuration.Tests;
 public sealed class DebugConfigTests
 {
     /// <summary>
-    /// Bug: 50 of the 207 names were there, and the Go client panics without <c>SerfAdvertiseAddrLAN</c>. debug-config.json was recorded from
-    /// <c>consul agent -dev -node n1</c>, version 1.16.4.
+    /// Bug: 50 of the 207 names were there, and the Go client panics without <c>SerfAdvertiseAddrLAN</c>.
+    /// debug-config.json was recorded from <c>consul agent -dev -node n1</c>, version 1.16.4.
     /// </summary>
     [Fact]
     public void All_names_of_Consul_are_there_with_its_values_unless_this_agent_differs()

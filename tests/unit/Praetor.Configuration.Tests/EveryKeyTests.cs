@@ -66,8 +66,9 @@ public sealed class EveryKeyTests
     }
 
     /// <summary>
-    /// Bug: some eighty keys were accepted and ignored. Each key is set on a client and on a server. Unless the agent refuses it, it either warns
-    /// that the key has no effect, or the key is declared to have one on such an agent and changes the settings of one of the agent's parts.
+    /// Bug: some eighty keys were accepted and ignored. Each key is set on a client and on a server. Unless the agent
+    /// refuses it, it either warns that the key has no effect, or the key is declared to have one on such an agent and
+    /// changes the settings of one of the agent's parts.
     /// </summary>
     [Theory]
     [InlineData(false)]

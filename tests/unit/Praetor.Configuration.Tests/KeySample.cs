@@ -2,7 +2,9 @@ using System.Text.Json.Nodes;
 
 namespace Praetor.Configuration.Tests;
 
-/// <summary>One row of the table of Consul's keys, and a document that sets just that key to something unusual.</summary>
+/// <summary>
+/// One row of the table of Consul's keys, and a document that sets just that key to something unusual.
+/// </summary>
 internal sealed record KeySample(string Path, string Type, string Note)
 {
     // Values that a check accepts and that differ from the default.

@@ -4,8 +4,8 @@ using Xunit;
 namespace Praetor.Configuration.Tests;
 
 /// <summary>
-/// Keys whose effect is tested on a component that is handed its settings (tests/support/surface/core.tsv): each value reaches the setting that
-/// belongs to its key.
+/// Keys whose effect is tested on a component that is handed its settings (tests/support/surface/core.tsv): each value
+/// reaches the setting that belongs to its key.
 /// </summary>
 public sealed class KeySettingTests
 {

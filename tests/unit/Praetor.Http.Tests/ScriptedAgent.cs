@@ -125,7 +125,9 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
     /// <summary>What the server was asked.</summary>
     public List<object> Requests { get; } = [];
 
-    /// <summary>The agent's services and checks. No loop of the agent runs, so they cannot be registered by a request.</summary>
+    /// <summary>
+    /// The agent's services and checks. No loop of the agent runs, so they cannot be registered by a request.
+    /// </summary>
     public LocalState Local => _agent.Local;
 
     /// <summary>What the pool tells the agent.</summary>

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Links.Tests;
 
-/// <summary>Goal: each query has the right index and time. Method: a script of answers in simulated time; null is an error.</summary>
+/// <summary>
+/// Goal: each query has the right index and time. Method: a script of answers in simulated time; null is an error.
+/// </summary>
 public sealed class QueryFollowerTests
 {
     private static readonly Backoff Retries = new(TimeSpan.FromSeconds(3), TimeSpan.FromSeconds(60));
@@ -61,7 +63,10 @@ public sealed class QueryFollowerTests
         Assert.NotEqual(first[1].At - first[0].At, second[1].At - second[0].At, tolerance: 0.01);
     }
 
-    /// <summary>Bug: after the servers were rebuilt with lower indexes, the agent's cache waited for the old index until its query timed out.</summary>
+    /// <summary>
+    /// Bug: after the servers were rebuilt with lower indexes, the agent's cache waited for the old index until its
+    /// query timed out.
+    /// </summary>
     [Fact]
     public void Error_is_followed_by_a_query_that_does_not_wait() =>
         Assert.Equal(0UL, Follow(new(Retries, _jitter, _world), [5, null])[2].Index);

@@ -26,7 +26,9 @@ internal sealed partial class LocalServer : IAsyncDisposable
 
     public string? Request { get; private set; }
 
-    /// <summary>An answer with a length. The server closes each connection, and the client must not send another request on it.</summary>
+    /// <summary>
+    /// An answer with a length. The server closes each connection, and the client must not send another request on it.
+    /// </summary>
     public static string Answer(string status, string body) =>
         $"HTTP/1.1 {status}\r\nConnection: close\r\nContent-Length: {Encoding.UTF8.GetByteCount(body)}\r\n\r\n{body}";
 
@@ -55,8 +57,8 @@ internal sealed partial class LocalServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// Whether a body of ASCII text has not arrived completely. To close the connection before would reset it, and the client
-    /// might lose the answer.
+    /// Whether a body of ASCII text has not arrived completely. To close the connection before would reset it, and the
+    /// client might lose the answer.
     /// </summary>
     private static bool IsBodyMissing(string request)
     {

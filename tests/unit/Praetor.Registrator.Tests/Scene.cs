@@ -12,7 +12,9 @@ namespace Praetor.Registrator.Tests;
 /// <summary>The core on the machine of the recordings, with an agent that does what it is asked.</summary>
 internal sealed class Scene(params string[] flags)
 {
-    /// <summary>What gliderlabs/registrator 7.4.0 did beside Consul 1.16.4 and Docker 20.10, by the name of the container.</summary>
+    /// <summary>
+    /// What gliderlabs/registrator 7.4.0 did beside Consul 1.16.4 and Docker 20.10, by the name of the container.
+    /// </summary>
     public static readonly IReadOnlyDictionary<string, JsonNode> Recorded = File.ReadLines(
             Path.Combine(AppContext.BaseDirectory, "registrator-7.4.0.jsonl")
         )
@@ -68,7 +70,10 @@ internal sealed class Scene(params string[] flags)
             Port = port,
         };
 
-    /// <summary>A round in which the engine knows no further containers. Gives the requests as <c>+ID</c>, <c>-ID</c> and <c>ID=STATUS</c>.</summary>
+    /// <summary>
+    /// A round in which the engine knows no further containers. Gives the requests as <c>+ID</c>, <c>-ID</c> and
+    /// <c>ID=STATUS</c>.
+    /// </summary>
     public string Round(int seconds = 0, bool sweeps = false, bool inspects = true)
     {
         Containers.Track(Ownership.ContainersNamedBy(Services.Values));

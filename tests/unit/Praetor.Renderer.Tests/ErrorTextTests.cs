@@ -6,7 +6,10 @@ namespace Praetor.Renderer.Tests;
 
 public sealed class ErrorTextTests
 {
-    /// <summary>Bug: secrets were replaced first, which could remove the quotes or the words by which derived values were then found.</summary>
+    /// <summary>
+    /// Bug: secrets were replaced first, which could remove the quotes or the words by which derived values were then
+    /// found.
+    /// </summary>
     [Theory]
     [InlineData("cannot parse hunter2 as \"int\"", "hunter2", "cannot parse [redacted] as \"int\"")]
     [InlineData("parsing \"HUNTER2\": no", "hunter2", "parsing \"[redacted]\": no")]

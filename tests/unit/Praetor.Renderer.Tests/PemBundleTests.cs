@@ -10,7 +10,9 @@ public sealed class PemBundleTests
     private static readonly string Leaf = Certificate("a.test", isCA: false);
     private static readonly string CA = Certificate("a.test", isCA: true);
 
-    /// <summary>Bug: a block without white space before it was not found, so each restart issued a certificate.</summary>
+    /// <summary>
+    /// Bug: a block without white space before it was not found, so each restart issued a certificate.
+    /// </summary>
     [Theory]
     [InlineData("CERT=\"", "\n", "\"")]
     [InlineData("cert: |\n  ", "\n  ", "")]

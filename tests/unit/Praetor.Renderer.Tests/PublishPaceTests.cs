@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Renderer.Tests;
 
-/// <summary>Bug: each pass deflated all answers, and each change uploaded them again although they were too large.</summary>
+/// <summary>
+/// Bug: each pass deflated all answers, and each change uploaded them again although they were too large.
+/// </summary>
 public sealed class PublishPaceTests
 {
     private readonly PublishPace _pace = new();

@@ -10,8 +10,9 @@ using Xunit;
 namespace Praetor.Renderer.Tests;
 
 /// <summary>
-/// Goal: a template with <c>sandbox_path</c> reads no file outside that directory. Method: each test starts from the text of a
-/// configuration file, and executes the template against a temporary directory. Only the function <c>file</c> is subject to the setting.
+/// Goal: a template with <c>sandbox_path</c> reads no file outside that directory. Method: each test starts from the
+/// text of a configuration file, and executes the template against a temporary directory. Only the function <c>file</c>
+/// is subject to the setting.
 /// </summary>
 public sealed class SandboxTests : IDisposable
 {
@@ -74,7 +75,9 @@ public sealed class SandboxTests : IDisposable
         await AssertRejectedAsync(Load(call, PathOf(sandbox)));
     }
 
-    /// <summary>As text the path simplifies to <c>box/secret</c>, but the kernel follows the link before it applies <c>..</c>.</summary>
+    /// <summary>
+    /// As text the path simplifies to <c>box/secret</c>, but the kernel follows the link before it applies <c>..</c>.
+    /// </summary>
     [Fact]
     public async Task Parent_of_a_linked_directory_outside_the_sandbox_is_rejected() =>
         await AssertRejectedAsync(Load(CallOf(PathOf("box/link-to-sibling/../secret")), PathOf("box")));
@@ -150,7 +153,9 @@ public sealed class SandboxTests : IDisposable
         Assert.Empty(template.Queries.Used);
     }
 
-    /// <summary>Runs two passes, as the renderer does: the first pass finds the queries, and the second pass uses their results.</summary>
+    /// <summary>
+    /// Runs two passes, as the renderer does: the first pass finds the queries, and the second pass uses their results.
+    /// </summary>
     private async Task<string?> RenderAsync(LoadedTemplate template)
     {
         template.Execute(TimeSpan.Zero, _clock, CancellationToken.None);

@@ -5,7 +5,10 @@ using Xunit;
 
 namespace Praetor.Templates.Tests;
 
-/// <summary>What the comparison with Go 1.19 cannot show: later additions to the language, the texts of errors, options and bounds.</summary>
+/// <summary>
+/// What the comparison with Go 1.19 cannot show: later additions to the language, the texts of errors, options and
+/// bounds.
+/// </summary>
 public sealed class TemplateTests
 {
     [Theory]

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Tidy;
 
-/// <summary>A function that returns null if all is well, and otherwise why not, has one name. CONTRIBUTING.md states it.</summary>
+/// <summary>
+/// A function that returns null if all is well, and otherwise why not, has one name. CONTRIBUTING.md states it.
+/// </summary>
 public sealed partial class FaultNames
 {
     [Fact]

@@ -4,8 +4,9 @@ using Xunit;
 namespace Praetor.Tidy;
 
 /// <summary>
-/// A type with a method <c>Read</c>, <c>Decode</c> or <c>Parse</c> (also <c>TryRead</c>, <c>ReadAsync</c>) that takes bytes, a stream or a
-/// text is a decoder, and has a test that feeds it broken input, marked <c>[FuzzTarget(typeof(TYPE))]</c>.
+/// A type with a method <c>Read</c>, <c>Decode</c> or <c>Parse</c> (also <c>TryRead</c>, <c>ReadAsync</c>) that takes
+/// bytes, a stream or a text is a decoder, and has a test that feeds it broken input, marked
+/// <c>[FuzzTarget(typeof(TYPE))]</c>.
 /// </summary>
 public sealed partial class FuzzTargets
 {
@@ -35,7 +36,9 @@ public sealed partial class FuzzTargets
         );
     }
 
-    /// <summary>DecoderFuzz finds kept messages by the name of the test, so it would not try those of a test that was renamed.</summary>
+    /// <summary>
+    /// DecoderFuzz finds kept messages by the name of the test, so it would not try those of a test that was renamed.
+    /// </summary>
     [Fact]
     public void Every_file_of_kept_messages_has_the_name_of_a_fuzz_test()
     {

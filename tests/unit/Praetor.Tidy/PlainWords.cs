@@ -4,8 +4,8 @@ using Xunit;
 namespace Praetor.Tidy;
 
 /// <summary>
-/// Phrases that were removed from the code and the docs because readers did not understand them at once or could not search for
-/// them. Add one when you have replaced it everywhere.
+/// Phrases that were removed from the code and the docs because readers did not understand them at once or could not
+/// search for them. Add one when you have replaced it everywhere.
 /// </summary>
 public sealed class PlainWords
 {

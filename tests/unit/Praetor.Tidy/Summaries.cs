@@ -3,7 +3,10 @@ using Xunit;
 
 namespace Praetor.Tidy;
 
-/// <summary>A summary of up to three plain words only repeats the name. One that names a value, a route or a member says more, and may be short.</summary>
+/// <summary>
+/// A summary of up to three plain words only repeats the name. One that names a value, a route or a member says more,
+/// and may be short.
+/// </summary>
 public sealed partial class Summaries
 {
     [Fact]

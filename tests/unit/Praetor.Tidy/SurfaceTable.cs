@@ -4,16 +4,18 @@ using Xunit;
 namespace Praetor.Tidy;
 
 /// <summary>
-/// Keeps tests/support/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that an agent has to serve, each with what
-/// drives it. That is the name of a test, a recorded step (<c>scenario/step</c>) that is replayed, a file below tests that has the item's
-/// last word, or a phrase of docs/compatibility/ that says why nothing does. A row may have several drivers, with commas between.
+/// Keeps tests/support/surface/core.tsv: every endpoint, parameter, command, key, name and message of Consul that an
+/// agent has to serve, each with what drives it. That is the name of a test, a recorded step (<c>scenario/step</c>)
+/// that is replayed, a file below tests that has the item's last word, or a phrase of docs/compatibility/ that says why
+/// nothing does. A row may have several drivers, with commas between.
 /// </summary>
 public sealed partial class SurfaceTable
 {
     private const string Core = "tests/support/surface/core.tsv";
     private const string Exception = "compatibility: ";
 
-    // It takes the keys from a table. It shows that a key is refused, warned of or reaches the settings, and not what it does there.
+    // It takes the keys from a table. It shows that a key is refused, warned of or reaches the settings, and not what
+    // it does there.
     private const string TestOfAllKeys = "Every_key_of_Consul_is_read_from_JSON_and_HCL_and_lands_somewhere";
 
     // The text of a test's file, by the name of the test.
@@ -39,7 +41,9 @@ public sealed partial class SurfaceTable
             .Select(static line => line.Split('\t')[0]),
     ];
 
-    /// <summary>A requirement of the mesh is a sentence, whose last word need not be in a file that drives it.</summary>
+    /// <summary>
+    /// A requirement of the mesh is a sentence, whose last word need not be in a file that drives it.
+    /// </summary>
     [Theory]
     [InlineData(Core, 1200)]
     [InlineData("tests/support/surface/mesh-security.tsv", 28)]
@@ -109,7 +113,9 @@ public sealed partial class SurfaceTable
 
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Root, path));
 
-    /// <summary>The name of an RPC method whole, and of a gRPC method or a key its last part: files name the others apart.</summary>
+    /// <summary>
+    /// The name of an RPC method whole, and of a gRPC method or a key its last part: files name the others apart.
+    /// </summary>
     private static string LastWord(string item) =>
         item.Split(
                 item.StartsWith("gRPC ", StringComparison.Ordinal) ? '/'

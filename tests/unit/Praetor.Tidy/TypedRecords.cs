@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Tidy;
 
-/// <summary>A field that is named by a text compiles when it is misspelt, and reads as zero. So only the model does that.</summary>
+/// <summary>
+/// A field that is named by a text compiles when it is misspelt, and reads as zero. So only the model does that.
+/// </summary>
 public sealed partial class TypedRecords
 {
     private const string Methods = @"(?:Has|Texts?|Number|Flag|Records?|Field|With|WithNil|WithEncoded)\(";
@@ -24,7 +26,9 @@ public sealed partial class TypedRecords
         );
     }
 
-    /// <summary>The type itself, the content of an entry except for its bytes and size, or a method that takes a name.</summary>
+    /// <summary>
+    /// The type itself, the content of an entry except for its bytes and size, or a method that takes a name.
+    /// </summary>
     [GeneratedRegex(
         @"\bEncodedRecord\b|[eE]ntry\??\.Content\b(?!\.Encoded|\.HeapBytes)|\bContent\s*\??\."
             + Methods

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Tidy;
 
-/// <summary>Each new part adds a line to a function that creates or starts the parts, so these grow unless a test stops them.</summary>
+/// <summary>
+/// Each new part adds a line to a function that creates or starts the parts, so these grow unless a test stops them.
+/// </summary>
 public sealed partial class WiringFunctions
 {
     private const int LinesMax = 60;

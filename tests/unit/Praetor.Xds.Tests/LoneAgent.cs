@@ -11,7 +11,10 @@ using Praetor.TestKit.Signing;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>An agent that is the only member of its pool. With ACLs it denies by default, and it needs servers for every token but its recovery token.</summary>
+/// <summary>
+/// An agent that is the only member of its pool. With ACLs it denies by default, and it needs servers for every token
+/// but its recovery token.
+/// </summary>
 internal sealed class LoneAgent : IAsyncDisposable
 {
     public const string RecoverySecret = "recovery";

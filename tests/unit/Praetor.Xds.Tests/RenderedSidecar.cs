@@ -14,7 +14,10 @@ using Xunit;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>The resources of a sidecar of <c>web</c> with the HTTP upstream <c>a</c> and the TCP upstream <c>b</c>. JSON has single quotes.</summary>
+/// <summary>
+/// The resources of a sidecar of <c>web</c> with the HTTP upstream <c>a</c> and the TCP upstream <c>b</c>. JSON has
+/// single quotes.
+/// </summary>
 /// <param name="fields">Further fields of its <c>Proxy</c>.</param>
 /// <param name="entries">What the servers have.</param>
 internal sealed class RenderedSidecar(string fields, params ConfigEntry[] entries)

@@ -55,7 +55,10 @@ internal sealed record GrantSet
             TemplatedPolicies = Templated,
         };
 
-    /// <summary>A service identity replaces that of the same service, so that its datacenters can be reduced. The server removes other duplicates.</summary>
+    /// <summary>
+    /// A service identity replaces that of the same service, so that its datacenters can be reduced. The server removes
+    /// other duplicates.
+    /// </summary>
     public GrantSet With(GrantSet added) =>
         new()
         {

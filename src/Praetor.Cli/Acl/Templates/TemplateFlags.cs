@@ -5,7 +5,9 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Cli.Acl.Templates;
 
-/// <summary>Templated policies on the command line: one by its name and <c>-var</c>, or any number from a file.</summary>
+/// <summary>
+/// Templated policies on the command line: one by its name and <c>-var</c>, or any number from a file.
+/// </summary>
 internal sealed class TemplateFlags(
     GoFlagSet flags,
     (string Template, string File) names,
@@ -45,7 +47,10 @@ internal sealed class TemplateFlags(
             _ => throw new CommandException($"Cannot combine -{_template.Name} with -{_file.Name}"),
         };
 
-    /// <summary>As in Consul, the last value counts. The flags are lists only so that an earlier, different value causes a warning.</summary>
+    /// <summary>
+    /// As in Consul, the last value counts. The flags are lists only so that an earlier, different value causes a
+    /// warning.
+    /// </summary>
     private string? LastValueOf(GoFlag<IReadOnlyList<string>> flag, AclCall call)
     {
         if (flag.Value.Distinct(StringComparer.Ordinal).Count() > 1)

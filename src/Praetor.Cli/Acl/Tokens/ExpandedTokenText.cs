@@ -5,7 +5,9 @@ using Praetor.RestClient.Acl;
 
 namespace Praetor.Cli.Acl.Tokens;
 
-/// <summary>A token with all rules that apply to it. The agent is asked for the rules of identities and templates.</summary>
+/// <summary>
+/// A token with all rules that apply to it. The agent is asked for the rules of identities and templates.
+/// </summary>
 internal sealed class ExpandedTokenText(AclApi api, AclExpandedToken expanded)
 {
     public async Task<string> ReadAsync(bool showsMeta, CancellationToken cancellationToken)

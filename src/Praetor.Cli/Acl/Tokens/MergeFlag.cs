@@ -3,11 +3,15 @@ using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Acl.Tokens;
 
-/// <summary>A flag such as <c>-merge-policies</c>. Decides whether an update of a token keeps the stored entries of one kind.</summary>
-/// <param name="replacing">The names of the flags that replace these entries. Each exists with <c>append-</c> too.</param>
+/// <summary>
+/// A flag such as <c>-merge-policies</c>. Decides whether an update of a token keeps the stored entries of one kind.
+/// </summary>
+/// <param name="replacing">
+/// The names of the flags that replace these entries. Each exists with <c>append-</c> too.
+/// </param>
 /// <param name="isOfIdentities">
-/// As in Consul, an update keeps identities only if it merges or appends them, and these flags are not warned of. Policies and roles are kept
-/// unless others are given.
+/// As in Consul, an update keeps identities only if it merges or appends them, and these flags are not warned of.
+/// Policies and roles are kept unless others are given.
 /// </param>
 internal sealed class MergeFlag(GoFlagSet flags, string name, string[] replacing, bool isOfIdentities = false)
 {

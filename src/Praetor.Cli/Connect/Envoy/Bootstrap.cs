@@ -5,8 +5,8 @@ using static Praetor.Cli.Connect.Envoy.EnvoyJson;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The file with which Envoy starts: who it is, where it gets the rest of its configuration, and how it reports. It is built as data, so no value can
-/// change the structure around it. tests/recordings/bootstraps has what Consul writes.
+/// The file with which Envoy starts: who it is, where it gets the rest of its configuration, and how it reports. It is
+/// built as data, so no value can change the structure around it. tests/recordings/bootstraps has what Consul writes.
 /// </summary>
 internal static class Bootstrap
 {
@@ -95,7 +95,9 @@ internal static class Bootstrap
         }.WithoutAbsent();
     }
 
-    /// <summary>Without a CA certificate there is no validation context, because Envoy exits if <c>trusted_ca</c> is empty.</summary>
+    /// <summary>
+    /// Without a CA certificate there is no validation context, because Envoy exits if <c>trusted_ca</c> is empty.
+    /// </summary>
     private static JsonObject TlsOf(string caCertificates) =>
         new()
         {
@@ -139,7 +141,9 @@ internal static class Bootstrap
     }
 }
 
-/// <summary>What the keys of a proxy's configuration add to a bootstrap, whether it is ours or a user's template.</summary>
+/// <summary>
+/// What the keys of a proxy's configuration add to a bootstrap, whether it is ours or a user's template.
+/// </summary>
 internal sealed record BootstrapParts
 {
     public required IReadOnlyList<JsonObject> Clusters { get; init; }

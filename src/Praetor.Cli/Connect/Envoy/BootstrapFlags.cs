@@ -7,7 +7,10 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Cli.Connect.Envoy;
 
-/// <summary>The flags for Envoy's admin interface and what it serves. Each method throws a <see cref="CommandException"/> for a wrong value.</summary>
+/// <summary>
+/// The flags for Envoy's admin interface and what it serves. Each method throws a <see cref="CommandException"/> for a
+/// wrong value.
+/// </summary>
 internal sealed class BootstrapFlags(GoFlagSet flags)
 {
     private static readonly string NoFile = OperatingSystem.IsWindows() ? "nul" : "/dev/null";

@@ -41,7 +41,10 @@ internal sealed record BootstrapSettings
     public required Func<string, string?> Environment { get; init; }
 }
 
-/// <summary>How the listener of <c>envoy_prometheus_bind_addr</c> serves. Empty texts were not given; the files are read by Envoy.</summary>
+/// <summary>
+/// How the listener of <c>envoy_prometheus_bind_addr</c> serves. Empty texts were not given; the files are read by
+/// Envoy.
+/// </summary>
 internal sealed record PrometheusSettings
 {
     /// <summary>A port on the loopback address that answers instead of Envoy's admin interface.</summary>

@@ -48,7 +48,8 @@ internal static class BootstrapTemplate
         BootstrapParts parts
     )
     {
-        // Templates put these between quotes. Escaped, a value from a registration cannot add members to the operator's template.
+        // Templates put these between quotes. Escaped, a value from a registration cannot add members to the operator's
+        // template.
         foreach (var (name, text) in TextsOf(settings).Append(("StatsFlushInterval", parts.FlushInterval)))
         {
             yield return (name, GoType.String, EnvoyJson.TextOf(text ?? "")[1..^1]);

@@ -7,7 +7,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Envoy;
 
-/// <summary>Builds the bootstrap of a sidecar or gateway, and prints it or starts Envoy with it: <c>connect envoy</c>.</summary>
+/// <summary>
+/// Builds the bootstrap of a sidecar or gateway, and prints it or starts Envoy with it: <c>connect envoy</c>.
+/// </summary>
 internal sealed class EnvoyCommand : ApiCommand
 {
     private readonly ProxyFlags _proxy;
@@ -156,8 +158,8 @@ internal sealed class EnvoyCommand : ApiCommand
     }
 
     /// <summary>
-    /// The name of Envoy's cluster and of the service in its metrics. As in Consul, a gateway that is chosen by <c>-gateway</c> and
-    /// <c>-proxy-id</c> alone has the name of its kind, so that existing dashboards keep working.
+    /// The name of Envoy's cluster and of the service in its metrics. As in Consul, a gateway that is chosen by
+    /// <c>-gateway</c> and <c>-proxy-id</c> alone has the name of its kind, so that existing dashboards keep working.
     /// </summary>
     private static string ServiceNameOf(AgentService service, ProxyChoice choice)
     {

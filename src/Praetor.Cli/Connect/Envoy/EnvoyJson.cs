@@ -5,7 +5,10 @@ using Praetor.Cli.Connect.Proxies;
 
 namespace Praetor.Cli.Connect.Envoy;
 
-/// <summary>The small messages of Envoy that several parts of a bootstrap have. Names are spelled as Consul spells them; Envoy takes both styles.</summary>
+/// <summary>
+/// The small messages of Envoy that several parts of a bootstrap have. Names are spelled as Consul spells them; Envoy
+/// takes both styles.
+/// </summary>
 internal static class EnvoyJson
 {
     public const string TypePrefix = "type.googleapis.com/envoy.";

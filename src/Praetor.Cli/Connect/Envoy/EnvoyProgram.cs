@@ -12,7 +12,8 @@ internal sealed partial class EnvoyProgram(GoFlagSet flags)
     // The agent ends the stream of an older one. There is no upper bound: Envoy keeps its API.
     private static readonly Version VersionMin = new(1, 23, 0);
 
-    // With one of these the user manages hot restarts. Without, a second Envoy on the machine would fail on the first one's shared memory.
+    // With one of these the user manages hot restarts. Without, a second Envoy on the machine would fail on the first
+    // one's shared memory.
     private static readonly string[] HotRestartOptions =
     [
         "--disable-hot-restart",

@@ -5,8 +5,8 @@ using static Praetor.Cli.Connect.Envoy.EnvoyJson;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The clusters, listeners and secrets of a bootstrap beside the agent's cluster: the user's own, and listeners that each publish one path of the
-/// admin interface.
+/// The clusters, listeners and secrets of a bootstrap beside the agent's cluster: the user's own, and listeners that
+/// each publish one path of the admin interface.
 /// </summary>
 internal sealed class StaticResources
 {

@@ -68,7 +68,10 @@ internal sealed class StatsSinks
         );
     }
 
-    /// <summary>The whole URL may be any variable. Within a URL only HOST_IP is replaced, so that no secret is sent to a host that the key names.</summary>
+    /// <summary>
+    /// The whole URL may be any variable. Within a URL only HOST_IP is replaced, so that no secret is sent to a host
+    /// that the key names.
+    /// </summary>
     private static string Expand(string url, Func<string, string?> environment) =>
         url is ['$', .. var name]
             ? environment(name.Trim('{', '}')) ?? ""

@@ -3,12 +3,14 @@ using System.Text.Json.Nodes;
 namespace Praetor.Cli.Connect.Envoy;
 
 /// <summary>
-/// The tags of Envoy's metrics. Dashboards depend on their names, so names and patterns are those of Consul's recorded bootstraps. Envoy removes the
-/// first group of a pattern from the metric's name, and takes the second as the tag's value.
+/// The tags of Envoy's metrics. Dashboards depend on their names, so names and patterns are those of Consul's recorded
+/// bootstraps. Envoy removes the first group of a pattern from the metric's name, and takes the second as the tag's
+/// value.
 /// </summary>
 internal static class StatsTags
 {
-    // A cluster is named [passthrough~][hash~][subset.]service.namespace.[partition.]datacenter.routing-type.trust-domain.consul.
+    // A cluster is named
+    // [passthrough~][hash~][subset.]service.namespace.[partition.]datacenter.routing-type.trust-domain.consul.
     private const string Passthrough = "(?:passthrough~)?";
     private const string Hash = "(?:[^.]+~)?";
     private const string Optional = @"(?:[^.]+\.)?";
@@ -50,7 +52,9 @@ internal static class StatsTags
         ("consul.full_target", $@"^cluster\.(({Hash}{Optional}{Label}\.{Label}\.{Optional}{Label}\.{Label}\.{Label})\.consul\.)"),
     ];
 
-    /// <summary>The bootstrap's <c>stats_config</c>. A tag of the user replaces ours of the same name: Envoy refuses two.</summary>
+    /// <summary>
+    /// The bootstrap's <c>stats_config</c>. A tag of the user replaces ours of the same name: Envoy refuses two.
+    /// </summary>
     public static JsonObject ConfigOf(BootstrapSettings settings)
     {
         if (settings.Keys.Object("envoy_stats_config_json") is { } own)

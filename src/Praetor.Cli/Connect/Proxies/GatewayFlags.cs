@@ -10,7 +10,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Proxies;
 
-/// <summary>The flags with which a gateway registers itself with the agent before it starts. They do not depend on the kind of proxy.</summary>
+/// <summary>
+/// The flags with which a gateway registers itself with the agent before it starts. They do not depend on the kind of
+/// proxy.
+/// </summary>
 public sealed class GatewayFlags(GoFlagSet flags)
 {
     private const int DefaultPort = 8443;
@@ -46,7 +49,9 @@ public sealed class GatewayFlags(GoFlagSet flags)
         "The agent removes the gateway when its check has failed for this long."
     );
 
-    /// <summary>The value of <c>-register</c>, which <c>connect proxy</c> also takes with <c>-service</c> alone.</summary>
+    /// <summary>
+    /// The value of <c>-register</c>, which <c>connect proxy</c> also takes with <c>-service</c> alone.
+    /// </summary>
     public bool Registers => _registers.Value;
 
     /// <summary>Where the gateway listens; the host is empty for the agent's address.</summary>

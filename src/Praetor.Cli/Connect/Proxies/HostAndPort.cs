@@ -43,7 +43,9 @@ public sealed record HostAndPort(string Host, int Port)
     /// <summary>This address, with the given host if it has none.</summary>
     public HostAndPort Or(string host) => Host.Length > 0 ? this : this with { Host = host };
 
-    /// <summary>With an IP address as host, which Envoy needs in a bootstrap. IPv4 is preferred, as by Consul.</summary>
+    /// <summary>
+    /// With an IP address as host, which Envoy needs in a bootstrap. IPv4 is preferred, as by Consul.
+    /// </summary>
     /// <param name="source">The flag or key that has the address, for the error.</param>
     /// <exception cref="CommandException">The name has no address.</exception>
     public async Task<HostAndPort> ResolveAsync(string source, CancellationToken cancellationToken)

@@ -7,7 +7,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Proxies;
 
-/// <summary>The flags and variables that say which registered sidecar or gateway a proxy's process is. They do not depend on the kind of proxy.</summary>
+/// <summary>
+/// The flags and variables that say which registered sidecar or gateway a proxy's process is. They do not depend on the
+/// kind of proxy.
+/// </summary>
 public sealed class ProxyFlags(GoFlagSet flags)
 {
     private readonly GoFlag<string> _id = flags.AddString(
@@ -97,7 +100,10 @@ public sealed class ProxyFlags(GoFlagSet flags)
         };
 }
 
-/// <summary>Names a proxy: by its ID, else by the service beside it, else as the agent's only gateway of a kind. Empty texts were not given.</summary>
+/// <summary>
+/// Names a proxy: by its ID, else by the service beside it, else as the agent's only gateway of a kind. Empty texts
+/// were not given.
+/// </summary>
 public sealed record ProxyChoice
 {
     public string Id { get; init; } = "";

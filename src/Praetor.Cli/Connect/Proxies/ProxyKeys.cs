@@ -8,8 +8,9 @@ using Praetor.Model.Proxies;
 namespace Praetor.Cli.Connect.Proxies;
 
 /// <summary>
-/// The free-form <c>Config</c> of a proxy. Keys may be written in any case, because <see cref="ProxyCode"/> requires permissions for every spelling. Every
-/// method throws a <see cref="CommandException"/> that names the key if the value has another form.
+/// The free-form <c>Config</c> of a proxy. Keys may be written in any case, because <see cref="ProxyCode"/> requires
+/// permissions for every spelling. Every method throws a <see cref="CommandException"/> that names the key if the value
+/// has another form.
 /// </summary>
 internal sealed class ProxyKeys(IReadOnlyDictionary<string, object?>? config)
 {

@@ -6,7 +6,9 @@ using Praetor.Model.Services;
 
 namespace Praetor.Cli.Connect.Proxies;
 
-/// <summary>The flags of <c>connect proxy -service NAME</c>, which describe a sidecar in place of a registration.</summary>
+/// <summary>
+/// The flags of <c>connect proxy -service NAME</c>, which describe a sidecar in place of a registration.
+/// </summary>
 public sealed class UnregisteredProxy(GoFlagSet flags)
 {
     private readonly GoFlag<IReadOnlyList<string>> _upstreams = flags.AddList(

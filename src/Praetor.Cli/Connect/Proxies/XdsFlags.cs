@@ -6,7 +6,9 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Proxies;
 
-/// <summary>The flags and variables that say where a proxy finds the agent's gRPC port. They do not depend on the kind of proxy.</summary>
+/// <summary>
+/// The flags and variables that say where a proxy finds the agent's gRPC port. They do not depend on the kind of proxy.
+/// </summary>
 public sealed class XdsFlags(GoFlagSet flags)
 {
     private const int DefaultPort = 8502;
@@ -31,10 +33,16 @@ public sealed class XdsFlags(GoFlagSet flags)
             + "is the value of -ca-path."
     );
 
-    /// <summary>Whether the plain port is chosen if the agent has both ports and no CA certificate is given. Otherwise the TLS port is chosen.</summary>
+    /// <summary>
+    /// Whether the plain port is chosen if the agent has both ports and no CA certificate is given. Otherwise the TLS
+    /// port is chosen.
+    /// </summary>
     public bool PrefersPlainPortWithoutCA { get; init; }
 
-    /// <summary>Whether there is a gRPC port: one that is given, one that the agent reports, or else the default if that takes a connection.</summary>
+    /// <summary>
+    /// Whether there is a gRPC port: one that is given, one that the agent reports, or else the default if that takes a
+    /// connection.
+    /// </summary>
     public async Task<bool> HasPortAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
     {
         if (_address.Value.Length > 0 || context.Environment("CONSUL_GRPC_ADDR") is { Length: > 0 })
@@ -168,5 +176,7 @@ public sealed class XdsFlags(GoFlagSet flags)
 /// <summary>Where and how a proxy connects to the agent for its configuration.</summary>
 /// <param name="Port">An IP address and a port; null for a socket.</param>
 /// <param name="SocketPath">The Unix socket; empty for a port.</param>
-/// <param name="CACertificates">What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.</param>
+/// <param name="CACertificates">
+/// What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.
+/// </param>
 public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates);

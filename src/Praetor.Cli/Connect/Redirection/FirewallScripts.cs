@@ -2,14 +2,19 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Cli.Connect.Redirection;
 
-/// <summary>A plan in the languages of the two firewalls. The kernel applies a script as a whole or not at all, and it replaces an earlier one.</summary>
+/// <summary>
+/// A plan in the languages of the two firewalls. The kernel applies a script as a whole or not at all, and it replaces
+/// an earlier one.
+/// </summary>
 internal static partial class FirewallScripts
 {
     private const string Table = "ip consul_proxy";
     private const string InboundChain = "CONSUL_PROXY_INBOUND";
     private const string OutboundChain = "CONSUL_PROXY_OUTPUT";
 
-    /// <summary>The input of <c>nft -f -</c>. The table is created first, because deleting a missing one fails.</summary>
+    /// <summary>
+    /// The input of <c>nft -f -</c>. The table is created first, because deleting a missing one fails.
+    /// </summary>
     public static string ForNftables(RedirectionPlan plan) =>
         LinesOf([
             $"add table {Table}",
@@ -20,7 +25,9 @@ internal static partial class FirewallScripts
         ]);
 
     /// <summary>The input of <c>iptables-restore --noflush</c>, for which declaring a chain empties it.</summary>
-    /// <param name="present">The output of <c>iptables-save -t nat</c>. Its jumps to our chains, or to Consul's, are removed.</param>
+    /// <param name="present">
+    /// The output of <c>iptables-save -t nat</c>. Its jumps to our chains, or to Consul's, are removed.
+    /// </param>
     public static string ForIptables(RedirectionPlan plan, string present) =>
         LinesOf([
             "*nat",

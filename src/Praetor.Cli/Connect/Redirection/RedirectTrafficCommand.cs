@@ -7,7 +7,10 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Connect.Redirection;
 
-/// <summary>Makes the kernel send the TCP traffic of a network namespace through a transparent proxy: <c>connect redirect-traffic</c>.</summary>
+/// <summary>
+/// Makes the kernel send the TCP traffic of a network namespace through a transparent proxy:
+/// <c>connect redirect-traffic</c>.
+/// </summary>
 internal sealed class RedirectTrafficCommand : ApiCommand
 {
     private const string Nftables = "nftables";
@@ -77,7 +80,9 @@ internal sealed class RedirectTrafficCommand : ApiCommand
             );
     }
 
-    /// <summary>Takes the ports from the registration, and excludes the proxy's listeners that serve without mutual TLS.</summary>
+    /// <summary>
+    /// Takes the ports from the registration, and excludes the proxy's listeners that serve without mutual TLS.
+    /// </summary>
     private async Task<RedirectionPlan> WithProxyAsync(
         RedirectionPlan plan,
         ApiClient client,

@@ -95,7 +95,9 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     private static List<string> Checked(GoFlag<IReadOnlyList<string>> flag, Regex form) =>
         [.. flag.Value.Select(value => Checked(flag, value, form))];
 
-    /// <summary>The form keeps a value from adding words to a script that root runs. The firewall's program checks the ranges.</summary>
+    /// <summary>
+    /// The form keeps a value from adding words to a script that root runs. The firewall's program checks the ranges.
+    /// </summary>
     private static string Checked(GoFlag flag, string value, Regex form) =>
         form.IsMatch(value) ? value : throw Invalid(flag, value);
 

@@ -1,6 +1,9 @@
 namespace Praetor.Cli.Connect.Redirection;
 
-/// <summary>Which IPv4 traffic of a network namespace goes to a transparent proxy. All texts are checked: they become part of a script.</summary>
+/// <summary>
+/// Which IPv4 traffic of a network namespace goes to a transparent proxy. All texts are checked: they become part of a
+/// script.
+/// </summary>
 internal sealed record RedirectionPlan
 {
     private const string Loopback = "127.0.0.1";
@@ -10,7 +13,9 @@ internal sealed record RedirectionPlan
 
     public required int OutboundPort { get; init; }
 
-    /// <summary>The users whose connections go out directly, the proxy's among them: IDs, ranges of IDs, or names.</summary>
+    /// <summary>
+    /// The users whose connections go out directly, the proxy's among them: IDs, ranges of IDs, or names.
+    /// </summary>
     public required IReadOnlyList<string> ExcludedUsers { get; init; }
 
     /// <summary>Ports, ranges as <c>first:last</c>, or names of services.</summary>
@@ -32,7 +37,9 @@ internal sealed record RedirectionPlan
     public IEnumerable<NatRule> Inbound() =>
         [.. ExcludedInboundPorts.Select(static port => new NatRule { Port = port }), new() { LocalPort = InboundPort }];
 
-    /// <summary>The rules for new connections that leave. Those for DNS are first, so they hold for the proxy's user too.</summary>
+    /// <summary>
+    /// The rules for new connections that leave. Those for DNS are first, so they hold for the proxy's user too.
+    /// </summary>
     public IEnumerable<NatRule> Outbound() =>
         [
             .. Dns(),
@@ -61,7 +68,10 @@ internal sealed record RedirectionPlan
     }
 }
 
-/// <summary>A condition, of which null parts match everything, and where a connection goes. Without a port or a target it keeps its destination.</summary>
+/// <summary>
+/// A condition, of which null parts match everything, and where a connection goes. Without a port or a target it keeps
+/// its destination.
+/// </summary>
 internal sealed record NatRule
 {
     public string Protocol { get; init; } = "tcp";

@@ -35,7 +35,9 @@ internal sealed partial record AppendEntriesResponse : RpcHeader
     /// <summary>Whether a leader on HashiCorp Raft may try again at once after this refusal.</summary>
     public bool NoRetryBackoff { get; init; }
 
-    /// <summary>Not in HashiCorp Raft, which ignores it: <see cref="Core.RaftMessage.AppendReply.ContradictedTerm"/>.</summary>
+    /// <summary>
+    /// Not in HashiCorp Raft, which ignores it: <see cref="Core.RaftMessage.AppendReply.ContradictedTerm"/>.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     public ulong ContradictedTerm { get; init; }
 }

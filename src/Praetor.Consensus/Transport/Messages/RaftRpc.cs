@@ -8,6 +8,8 @@ internal enum RaftRpc : byte
     InstallSnapshot = 2,
     TimeoutNow = 3,
 
-    /// <summary>Since version 1.7 of HashiCorp Raft. Consul 1.16 closes the connection when it gets this byte.</summary>
+    /// <summary>
+    /// Since version 1.7 of HashiCorp Raft. Consul 1.16 closes the connection when it gets this byte.
+    /// </summary>
     RequestPreVote = 4,
 }

@@ -2,7 +2,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Consensus.Transport.Messages;
 
-/// <summary>The fields that all of HashiCorp Raft's requests and responses begin with (its RPCHeader, protocol version 3).</summary>
+/// <summary>
+/// The fields that all of HashiCorp Raft's requests and responses begin with (its RPCHeader, protocol version 3).
+/// </summary>
 internal abstract record RpcHeader
 {
     /// <summary>What this version of the protocol is called on the wire.</summary>
@@ -19,9 +21,9 @@ internal abstract record RpcHeader
     public byte[]? Address { get; init; }
 
     /// <summary>
-    /// Checks that a response counts for the server that was asked: it names that server or none, or it comes from that server's successor,
-    /// which has lost its data and has a new ID. A successor is not in the group yet, and itself announces an address that the group has for
-    /// the old server alone. So no process counts twice.
+    /// Checks that a response counts for the server that was asked: it names that server or none, or it comes from that
+    /// server's successor, which has lost its data and has a new ID. A successor is not in the group yet, and itself
+    /// announces an address that the group has for the old server alone. So no process counts twice.
     /// </summary>
     /// <exception cref="WrongServerException">It comes from another server.</exception>
     public void CheckSender(ServerId requested, ServerConfiguration group)

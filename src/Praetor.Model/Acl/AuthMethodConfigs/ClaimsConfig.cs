@@ -18,7 +18,9 @@ public abstract record ClaimsConfig
 
     public IReadOnlyList<string>? BoundAudiences { get; init; }
 
-    /// <summary>From the name of a claim, or a JSON pointer, to the name after <c>value.</c> in binding rules.</summary>
+    /// <summary>
+    /// From the name of a claim, or a JSON pointer, to the name after <c>value.</c> in binding rules.
+    /// </summary>
     public IReadOnlyDictionary<string, string>? ClaimMappings { get; init; }
 
     /// <summary>From the name of a claim, or a JSON pointer, to the name after <c>list.</c> in selectors.</summary>

@@ -20,7 +20,10 @@ public sealed partial record JwtConfig : ClaimsConfig
 
     public string BoundIssuer { get; init; } = "";
 
-    /// <summary>How long a token without <c>exp</c> is valid. Leeways are nanoseconds; zero is the default, and a negative one is none.</summary>
+    /// <summary>
+    /// How long a token without <c>exp</c> is valid. Leeways are nanoseconds; zero is the default, and a negative one
+    /// is none.
+    /// </summary>
     public long ExpirationLeeway { get; init; }
 
     /// <summary>How long before its <c>exp</c> a token without <c>nbf</c> and <c>iat</c> is valid.</summary>

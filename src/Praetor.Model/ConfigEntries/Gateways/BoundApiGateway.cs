@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>bound-api-gateway</c>: what the controller has bound to the gateway of the same name.</summary>
+/// <summary>
+/// The entry <c>bound-api-gateway</c>: what the controller has bound to the gateway of the same name.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -3,7 +3,10 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The msgpack of <see cref="BoundApiGateway.Services"/>: a map whose keys are <see cref="ServiceName"/> records, not texts.</summary>
+/// <summary>
+/// The msgpack of <see cref="BoundApiGateway.Services"/>: a map whose keys are <see cref="ServiceName"/> records, not
+/// texts.
+/// </summary>
 internal static class BoundServicesCodec
 {
     public static void Write(

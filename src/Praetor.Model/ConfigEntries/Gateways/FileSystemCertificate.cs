@@ -3,7 +3,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>file-system-certificate</c>, from Consul 1.19: a certificate that api gateways read from their own disks. Servers never do.</summary>
+/// <summary>
+/// The entry <c>file-system-certificate</c>, from Consul 1.19: a certificate that api gateways read from their own
+/// disks. Servers never do.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -48,7 +48,9 @@ public sealed partial record HttpResponseFilters
     public IReadOnlyList<HttpHeaderFilter>? Headers { get; init; }
 }
 
-/// <summary>When a gateway repeats a request. The fields mean the same as in the route of a <c>service-router</c>.</summary>
+/// <summary>
+/// When a gateway repeats a request. The fields mean the same as in the route of a <c>service-router</c>.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -35,7 +35,10 @@ public sealed partial record HttpRoute : ConfigEntryRecord, IConfigEntryRecord<H
         (Rules ?? []).SelectMany(static rule => rule.Services ?? []).Select(static it => it.Name);
 
     /// <summary>The hosts for which the route answers at a listener; <c>*</c> for all.</summary>
-    /// <remarks>As in Consul, <c>*.example.com</c> takes every name that ends in <c>example.com</c>, also without a dot before it.</remarks>
+    /// <remarks>
+    /// As in Consul, <c>*.example.com</c> takes every name that ends in <c>example.com</c>, also without a dot before
+    /// it.
+    /// </remarks>
     public IEnumerable<string> HostsAt(ApiGatewayListener listener) =>
         Hostnames is not { Count: > 0 } hosts
             ? [listener.Hostname.Length > 0 ? listener.Hostname : "*"]

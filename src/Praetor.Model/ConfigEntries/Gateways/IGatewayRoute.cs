@@ -1,6 +1,8 @@
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>What the binding to an api gateway needs to know of an <see cref="HttpRoute"/> or a <see cref="TcpRoute"/>.</summary>
+/// <summary>
+/// What the binding to an api gateway needs to know of an <see cref="HttpRoute"/> or a <see cref="TcpRoute"/>.
+/// </summary>
 public interface IGatewayRoute
 {
     string Name { get; }

@@ -3,7 +3,9 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>What an <see cref="IngressGateway"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+/// <summary>
+/// What an <see cref="IngressGateway"/> must satisfy by itself. The texts and their order are Consul's.
+/// </summary>
 internal static class IngressRules
 {
     private const string ClusterRequired = "TLS.SDS.ClusterName is required if CertResource is set";

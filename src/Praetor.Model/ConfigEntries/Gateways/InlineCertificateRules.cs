@@ -5,8 +5,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Model.ConfigEntries.Gateways;
 
 /// <summary>
-/// That the certificate and the key of an <see cref="InlineCertificate"/> can be served. Nothing here trusts the certificate, and it may have
-/// expired. The texts and their order are Consul's.
+/// That the certificate and the key of an <see cref="InlineCertificate"/> can be served. Nothing here trusts the
+/// certificate, and it may have expired. The texts and their order are Consul's.
 /// </summary>
 internal static class InlineCertificateRules
 {

@@ -4,7 +4,10 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
-/// <summary>The entry <c>terminating-gateway</c>: the services outside of the mesh to which a gateway forwards connections from the mesh.</summary>
+/// <summary>
+/// The entry <c>terminating-gateway</c>: the services outside of the mesh to which a gateway forwards connections from
+/// the mesh.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -41,7 +44,9 @@ public sealed partial record TerminatingGateway : ConfigEntryRecord, IConfigEntr
     }
 }
 
-/// <summary>A service behind a <see cref="TerminatingGateway"/>. The files are paths on the gateway's machine.</summary>
+/// <summary>
+/// A service behind a <see cref="TerminatingGateway"/>. The files are paths on the gateway's machine.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -5,8 +5,9 @@ using Praetor.Model.Mesh;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// What makes intentions valid, with Consul's texts and in its order. Servers apply these rules when they apply a change of one intention
-/// from the log, so a rule that Consul 1.16 does not have would make the states of a mixed cluster differ.
+/// What makes intentions valid, with Consul's texts and in its order. Servers apply these rules when they apply a
+/// change of one intention from the log, so a rule that Consul 1.16 does not have would make the states of a mixed
+/// cluster differ.
 /// </summary>
 public static class IntentionRules
 {
@@ -20,7 +21,9 @@ public static class IntentionRules
 
     /// <summary>The first fault of a normalized entry; null if it has none.</summary>
     /// <param name="entry">The entry, with its sources sorted.</param>
-    /// <param name="hasIds">Whether the interface that names intentions by ID writes it: only then sources may have metadata.</param>
+    /// <param name="hasIds">
+    /// Whether the interface that names intentions by ID writes it: only then sources may have metadata.
+    /// </param>
     public static string? FaultOf(ServiceIntentions entry, bool hasIds) =>
         (entry.Name.Length == 0 ? "Name is required" : null)
         ?? FaultOfWildcard("Name", entry.Name)

@@ -4,7 +4,10 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
 
-/// <summary>What a <see cref="JwtProvider"/> must satisfy by itself. The texts, with their misspelling of JWKS, and their order are Consul's.</summary>
+/// <summary>
+/// What a <see cref="JwtProvider"/> must satisfy by itself. The texts, with their misspelling of JWKS, and their order
+/// are Consul's.
+/// </summary>
 internal static class JwtProviderRules
 {
     public static string? FaultOf(JwtProvider provider) =>

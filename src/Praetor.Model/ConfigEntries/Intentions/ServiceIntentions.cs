@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.ConfigEntries.Intentions;
 
-/// <summary>The entry <c>service-intentions</c>: who may call the service of its name, or with <c>*</c> any service.</summary>
+/// <summary>
+/// The entry <c>service-intentions</c>: who may call the service of its name, or with <c>*</c> any service.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -43,7 +45,9 @@ public sealed partial record ServiceIntentions : ConfigEntryRecord, IConfigEntry
     public string? Fault() => IntentionRules.FaultOf(this, hasIds: false);
 }
 
-/// <summary>One intention: what a calling service may do. The legacy fields belong to the interface that names intentions by ID.</summary>
+/// <summary>
+/// One intention: what a calling service may do. The legacy fields belong to the interface that names intentions by ID.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]
@@ -112,7 +116,9 @@ public sealed partial record IntentionSource
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 
-    /// <summary>The source with its type, with its precedence at this destination, and with HTTP methods in upper case.</summary>
+    /// <summary>
+    /// The source with its type, with its precedence at this destination, and with HTTP methods in upper case.
+    /// </summary>
     public IntentionSource Normalize(string destination) =>
         this with
         {
@@ -127,7 +133,9 @@ public sealed partial record IntentionSource
             Permissions = Permissions?.Select(static it => it.Normalize()).ToList(),
         };
 
-    /// <summary>The source without its ID and times. Metadata stays, so that validation refuses the write that would lose it.</summary>
+    /// <summary>
+    /// The source without its ID and times. Metadata stays, so that validation refuses the write that would lose it.
+    /// </summary>
     public IntentionSource WithoutId() =>
         this with
         {

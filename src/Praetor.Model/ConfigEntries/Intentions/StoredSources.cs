@@ -3,8 +3,9 @@ using Praetor.Model.Encoded;
 namespace Praetor.Model.ConfigEntries.Intentions;
 
 /// <summary>
-/// Takes the sources out of a <c>service-intentions</c> entry and puts them back, each with its own bytes: when one intention changes, the
-/// others keep the fields that only a newer Consul knows. Code that only reads uses <see cref="ServiceIntentions.Sources"/>.
+/// Takes the sources out of a <c>service-intentions</c> entry and puts them back, each with its own bytes: when one
+/// intention changes, the others keep the fields that only a newer Consul knows. Code that only reads uses
+/// <see cref="ServiceIntentions.Sources"/>.
 /// </summary>
 public static class StoredSources
 {

@@ -3,7 +3,9 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>Which settings of a <see cref="LoadBalancer"/> go together. The texts and their order are Consul's.</summary>
+/// <summary>
+/// Which settings of a <see cref="LoadBalancer"/> go together. The texts and their order are Consul's.
+/// </summary>
 internal static class LoadBalancerRules
 {
     public static string? FaultOf(LoadBalancer balancer)

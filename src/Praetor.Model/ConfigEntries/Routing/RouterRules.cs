@@ -3,7 +3,9 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>What a <see cref="ServiceRouter"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+/// <summary>
+/// What a <see cref="ServiceRouter"/> must satisfy by itself. The texts and their order are Consul's.
+/// </summary>
 internal static class RouterRules
 {
     private static readonly string[] RetryConditions =

@@ -58,7 +58,9 @@ public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRe
     [JsonField(OmitEmpty = true)]
     public LoadBalancer? LoadBalancer { get; init; }
 
-    /// <summary>Whether the entry defines the subset. The empty name, which stands for all instances, always exists.</summary>
+    /// <summary>
+    /// Whether the entry defines the subset. The empty name, which stands for all instances, always exists.
+    /// </summary>
     public bool HasSubset(string name) => name.Length == 0 || Subsets?.ContainsKey(name) == true;
 
     /// <inheritdoc/>
@@ -86,7 +88,9 @@ public sealed partial record ServiceSubset
     public bool OnlyPassing { get; init; }
 }
 
-/// <summary>The service that is resolved instead of the entry's own. An empty field keeps the value of the request.</summary>
+/// <summary>
+/// The service that is resolved instead of the entry's own. An empty field keeps the value of the request.
+/// </summary>
 [WireRecord]
 [JsonRecord]
 [ShapedRecord]

@@ -68,7 +68,9 @@ public sealed partial record ServiceSplit
     [JsonField(OmitEmpty = true)]
     public HeaderChanges? ResponseHeaders { get; init; }
 
-    /// <summary>A weight rounded to hundredths, with the 32-bit arithmetic of Consul. The result is always finite.</summary>
+    /// <summary>
+    /// A weight rounded to hundredths, with the 32-bit arithmetic of Consul. The result is always finite.
+    /// </summary>
     public static float Rounded(float weight) => Hundredths(weight) / 100f;
 
     internal static long Hundredths(float weight) => (long)MathF.Round(weight * 100f, MidpointRounding.AwayFromZero);

@@ -4,7 +4,9 @@ using static Praetor.Model.ConfigEntries.EntryRules;
 
 namespace Praetor.Model.ConfigEntries.Routing;
 
-/// <summary>What a <see cref="ServiceSplitter"/> must satisfy by itself. The texts and their order are Consul's.</summary>
+/// <summary>
+/// What a <see cref="ServiceSplitter"/> must satisfy by itself. The texts and their order are Consul's.
+/// </summary>
 internal static class SplitterRules
 {
     private const int HundredthsOfAll = 100 * 100;

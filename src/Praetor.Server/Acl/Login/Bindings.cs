@@ -35,7 +35,10 @@ internal static class Bindings
         };
     }
 
-    /// <summary>A token with the rights of all rules that match; null if there are none. Roles and policies that do not exist are skipped.</summary>
+    /// <summary>
+    /// A token with the rights of all rules that match; null if there are none. Roles and policies that do not exist
+    /// are skipped.
+    /// </summary>
     /// <exception cref="AuthMethodException">A rule gives an invalid name.</exception>
     public static AclToken? PermissionsOf(
         LoginIdentity identity,
@@ -83,7 +86,9 @@ internal static class Bindings
             ? name
             : throw new AuthMethodException($"{context}: {fault.Text}");
 
-    /// <summary>The text with variables. The <c>BindName</c> of a templated policy has none: it names the template.</summary>
+    /// <summary>
+    /// The text with variables. The <c>BindName</c> of a templated policy has none: it names the template.
+    /// </summary>
     private static string PatternOf(AclBindingRule rule) =>
         rule.BindType == Template ? rule.BindVars?.Name ?? "" : rule.BindName;
 

@@ -11,7 +11,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary>Logins: the validator of the auth method establishes an identity, the binding rules give it rights, and the leader writes a token.</summary>
+/// <summary>
+/// Logins: the validator of the auth method establishes an identity, the binding rules give it rights, and the leader
+/// writes a token.
+/// </summary>
 internal sealed partial class LoginHandlers(
     TokenWriter writer,
     StateStore store,
@@ -23,7 +26,8 @@ internal sealed partial class LoginHandlers(
     // In characters, for a credential and its metadata together. A JWT with a thousand groups has half of this.
     private const int InputLengthMax = 128 * 1024;
 
-    // Agents cache tens of thousands of tokens, also after their logout. The name of a pod with its namespace has 317 characters at most.
+    // Agents cache tens of thousands of tokens, also after their logout. The name of a pod with its namespace has 317
+    // characters at most.
     private const int DescriptionLengthMax = 1024;
 
     private static readonly RpcError TooLong = RpcError.Invalid(
@@ -128,7 +132,8 @@ internal sealed partial class LoginHandlers(
             );
         }
 
-        // A provider may take seconds to answer. An identity from a provider that is no longer trusted must not get the rights of the current rules.
+        // A provider may take seconds to answer. An identity from a provider that is no longer trusted must not get the
+        // rights of the current rules.
         var view = store.View();
         if (view.AclAuthMethod(method.Name)?.ModifyIndex != method.ModifyIndex)
         {

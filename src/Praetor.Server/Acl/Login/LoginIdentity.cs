@@ -8,7 +8,10 @@ internal abstract record LoginIdentity
     /// <summary>What <c>${...}</c> may name in a rule.</summary>
     public abstract IEnumerable<(string Name, string Value)> Variables { get; }
 
-    /// <summary>Whether a selector matches. The empty one does; an invalid one does not, and gives a fault; nor does one that needs too much work.</summary>
+    /// <summary>
+    /// Whether a selector matches. The empty one does; an invalid one does not, and gives a fault; nor does one that
+    /// needs too much work.
+    /// </summary>
     public abstract bool Matches(string selector, out string? fault);
 }
 

@@ -5,8 +5,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Acl.Login;
 
 /// <summary>
-/// Adds the methods that use auth methods. Each datacenter has its own, which are not replicated; one without local tokens has none. Here an
-/// <see cref="AuthMethodException"/> becomes the error of the call.
+/// Adds the methods that use auth methods. Each datacenter has its own, which are not replicated; one without local
+/// tokens has none. Here an <see cref="AuthMethodException"/> becomes the error of the call.
 /// </summary>
 internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings settings)
 {

@@ -13,7 +13,8 @@ internal sealed class LogoutHandler(TokenWriter writer, StateStore store, RaftNo
     public void AddTo(AclMethodTable table) =>
         table.Add(AclMethods.Logout, ServedBy.Leader, LogoutAsync, resolvesToken: false, inPrimary: IsGlobal);
 
-    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary datacenter.
+    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary
+    // datacenter.
     private bool IsGlobal(AclLogoutRequest request) =>
         store.View().AclTokenBySecret(request.Token) is { } token ? !token.Local : raft.ServesNewest;
 

@@ -11,11 +11,12 @@ namespace Praetor.Server.Acl.Login;
 /// <param name="caCertificates">As <see cref="WebCall.CACertificates"/>.</param>
 internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
 {
-    // For the wait for a connection and the answer together: otherwise the queue before a provider that hangs has no end.
+    // For the wait for a connection and the answer together: otherwise the queue before a provider that hangs has no
+    // end.
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(15);
 
-    // Anyone may attempt a login, and must not use up the server's file descriptors. Further requests wait. At 50 ms for a request these are
-    // 600 requests a second.
+    // Anyone may attempt a login, and must not use up the server's file descriptors. Further requests wait. At 50 ms
+    // for a request these are 600 requests a second.
     private readonly AsyncSlots _connections = new(32);
 
     /// <summary>Whether a PEM text has certificates, and only well-formed ones.</summary>
@@ -33,7 +34,9 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
     }
 
-    /// <exception cref="AuthMethodException">The text is not an HTTP or HTTPS URL; the message begins with the name.</exception>
+    /// <exception cref="AuthMethodException">
+    /// The text is not an HTTP or HTTPS URL; the message begins with the name.
+    /// </exception>
     public static Uri UrlOf(string text, string name) =>
         Uri.TryCreate(text, UriKind.Absolute, out var url) && url.Scheme is "http" or "https"
             ? url

@@ -9,12 +9,15 @@ using Praetor.Server.Acl.Login.Oidc;
 
 namespace Praetor.Server.Acl.Login;
 
-/// <summary>The validators of the auth methods in use, with the keys that they have fetched and their pending logins.</summary>
+/// <summary>
+/// The validators of the auth methods in use, with the keys that they have fetched and their pending logins.
+/// </summary>
 internal sealed class Validators(LoginSeams seams)
 {
     public const string OidcType = "oidc";
 
-    // By the stored record, not by name: a change, a deletion and a restore each replace the record, and so drop its validator.
+    // By the stored record, not by name: a change, a deletion and a restore each replace the record, and so drop its
+    // validator.
     private readonly ConditionalWeakTable<AclAuthMethod, IValidator> _made = [];
 
     /// <exception cref="AuthMethodException">The type or the configuration is invalid.</exception>

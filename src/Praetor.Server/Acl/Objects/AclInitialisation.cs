@@ -13,9 +13,9 @@ namespace Praetor.Server.Acl.Objects;
 
 /// <summary>Writes what access control starts with, where it is missing. A task of the leader.</summary>
 /// <remarks>
-/// In the primary datacenter: the built-in policies, the token of <c>acl.tokens.initial_management</c>, and last the anonymous token.
-/// As in Consul it runs once for each leader and after each restore, so an
-/// initial management token that was deleted returns then, unless it was removed from the configuration.
+/// In the primary datacenter: the built-in policies, the token of <c>acl.tokens.initial_management</c>, and last the
+/// anonymous token. As in Consul it runs once for each leader and after each restore, so an initial management token
+/// that was deleted returns then, unless it was removed from the configuration.
 /// </remarks>
 internal sealed partial class AclInitialisation(
     Proposals proposals,
@@ -47,10 +47,16 @@ internal sealed partial class AclInitialisation(
         },
     ];
 
-    /// <summary>Whether the state has the built-in policies and tokens. Until then, requests that need them are held as during an election.</summary>
+    /// <summary>
+    /// Whether the state has the built-in policies and tokens. Until then, requests that need them are held as during
+    /// an election.
+    /// </summary>
     public static bool IsDone(StateView view) => view.AclTokenBySecret(AnonymousToken.Secret) is not null;
 
-    /// <summary>Whether the first copy of the policies is complete in a secondary datacenter. It writes the management policy last.</summary>
+    /// <summary>
+    /// Whether the first copy of the policies is complete in a secondary datacenter. It writes the management policy
+    /// last.
+    /// </summary>
     public static bool HasCopiedPolicies(StateView view) =>
         view.AclPolicyById(BuiltinPolicies.ManagementId) is not null;
 

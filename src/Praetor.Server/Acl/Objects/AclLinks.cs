@@ -5,7 +5,10 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary>Links to policies and roles. They are written with IDs, and read with the current names and without those whose target is deleted.</summary>
+/// <summary>
+/// Links to policies and roles. They are written with IDs, and read with the current names and without those whose
+/// target is deleted.
+/// </summary>
 internal static class AclLinks
 {
     /// <summary>The links of a request as they go into the log: by ID, each once.</summary>

@@ -16,7 +16,9 @@ internal static class AclSteps
     /// <param name="queries">Runs it.</param>
     /// <param name="request">Its options.</param>
     /// <param name="caller">Whose rights apply.</param>
-    /// <param name="fault">What is wrong with the request, or null; only a caller with the right gets this text.</param>
+    /// <param name="fault">
+    /// What is wrong with the request, or null; only a caller with the right gets this text.
+    /// </param>
     /// <param name="query">Reads the state.</param>
     /// <param name="cancellationToken">Cancelled when the client disconnects.</param>
     public static async ValueTask<RpcResult<TReply>> ReadAclAsync<TReply>(
@@ -59,14 +61,17 @@ internal static class AclSteps
 
         if (await write(decided) is { } error)
         {
-            // Another request took the name first, or deleted what this one names: the text is the same as if it had come earlier.
+            // Another request took the name first, or deleted what this one names: the text is the same as if it had
+            // come earlier.
             return error.Kind == RpcErrorKind.Invalid ? decide().Error ?? error : error;
         }
 
         return findStored(decided) ?? decided;
     }
 
-    /// <summary>The objects with the IDs, as far as they exist. Each comes once, so that a reply is no larger than its table.</summary>
+    /// <summary>
+    /// The objects with the IDs, as far as they exist. Each comes once, so that a reply is no larger than its table.
+    /// </summary>
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 

@@ -11,8 +11,8 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Objects;
 
 /// <summary>
-/// <c>ACL.BootstrapTokens</c>: gives the first caller a management token. An operator who has lost it allows one more bootstrap by writing the
-/// index of the last one into a file in the leader's data directory.
+/// <c>ACL.BootstrapTokens</c>: gives the first caller a management token. An operator who has lost it allows one more
+/// bootstrap by writing the index of the last one into a file in the leader's data directory.
 /// </summary>
 internal sealed partial class BootstrapHandler(
     Proposals proposals,

@@ -4,7 +4,10 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary>Checks the identities and templated policies of a token or role, and merges duplicates. The error texts are Consul's.</summary>
+/// <summary>
+/// Checks the identities and templated policies of a token or role, and merges duplicates. The error texts are
+/// Consul's.
+/// </summary>
 internal static class IdentityValidation
 {
     private const string InvalidName =

@@ -10,7 +10,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary>Reads and writes of roles. All writes go to the primary datacenter, from which the others replicate.</summary>
+/// <summary>
+/// Reads and writes of roles. All writes go to the primary datacenter, from which the others replicate.
+/// </summary>
 internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, StateStore store, IIdSource ids)
 {
     public void AddTo(AclMethodTable table)

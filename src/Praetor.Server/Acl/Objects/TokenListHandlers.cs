@@ -11,7 +11,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary><c>ACL.TokenList</c> and <c>TokenBatchRead</c>. Secrets are shown only to callers with <c>acl:write</c>.</summary>
+/// <summary>
+/// <c>ACL.TokenList</c> and <c>TokenBatchRead</c>. Secrets are shown only to callers with <c>acl:write</c>.
+/// </summary>
 internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings settings, TimeProvider time)
 {
     public void AddTo(AclMethodTable table)

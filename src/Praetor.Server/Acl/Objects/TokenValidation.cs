@@ -84,7 +84,10 @@ internal static class TokenValidation
             : RpcError.Invalid(fault);
     }
 
-    /// <summary>Why a new token cannot have the ID in a field. Accessors are not confidential, so none may be another token's secret.</summary>
+    /// <summary>
+    /// Why a new token cannot have the ID in a field. Accessors are not confidential, so none may be another token's
+    /// secret.
+    /// </summary>
     public static string? FaultOfId(string field, StateView view, string id) =>
         !UuidText.IsValid(id) ? $"Invalid Token: {field} - not a valid UUID"
         : id.StartsWith(ReservedPrefix, StringComparison.Ordinal)

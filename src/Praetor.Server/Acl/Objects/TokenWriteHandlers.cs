@@ -8,7 +8,9 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary><c>ACL.TokenSet</c>, <c>TokenClone</c> and <c>TokenDelete</c>. Global tokens are written in the primary datacenter.</summary>
+/// <summary>
+/// <c>ACL.TokenSet</c>, <c>TokenClone</c> and <c>TokenDelete</c>. Global tokens are written in the primary datacenter.
+/// </summary>
 internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, RaftNode raft, TimeProvider time)
 {
     public void AddTo(AclMethodTable table)
@@ -23,7 +25,8 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         table.Add(AclMethods.TokenDelete, ServedBy.Leader, DeleteAsync, inPrimary: it => IsGlobal(it.TokenID));
     }
 
-    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary datacenter.
+    // A token that a follower lacks may be a new local one. One that the leader lacks can only be in the primary
+    // datacenter.
     private bool IsGlobal(string accessor) =>
         store.View().AclTokenByAccessor(accessor) is { } token ? !token.Local : raft.ServesNewest;
 

@@ -10,10 +10,12 @@ using Praetor.State;
 
 namespace Praetor.Server.Acl.Objects;
 
-/// <summary>Creates, changes and deletes tokens on the leader, for the API and for login. Its callers have checked the rights.</summary>
+/// <summary>
+/// Creates, changes and deletes tokens on the leader, for the API and for login. Its callers have checked the rights.
+/// </summary>
 /// <remarks>
-/// A token is written on the condition that it is as it was when the request was checked. Otherwise an update that meets a deletion would
-/// make a revoked token valid again, and two creations with one accessor would both succeed.
+/// A token is written on the condition that it is as it was when the request was checked. Otherwise an update that
+/// meets a deletion would make a revoked token valid again, and two creations with one accessor would both succeed.
 /// </remarks>
 internal sealed class TokenWriter(
     Proposals proposals,
@@ -23,7 +25,8 @@ internal sealed class TokenWriter(
     TimeProvider time
 )
 {
-    // One of the concurrent changes of a token succeeds in each attempt. More clients than this get the conflict as an error.
+    // One of the concurrent changes of a token succeeds in each attempt. More clients than this get the conflict as an
+    // error.
     private const int AttemptsMax = 64;
 
     /// <summary>Writes a new token; IDs that it lacks are chosen at random.</summary>
@@ -59,8 +62,9 @@ internal sealed class TokenWriter(
         );
 
     /// <summary>
-    /// The local token that <c>auto_config</c> gives a node, with only its identity. Its accessor follows from the name, so an agent that asks
-    /// again gets the same token, and cannot fill the state with more. The caller has checked the name.
+    /// The local token that <c>auto_config</c> gives a node, with only its identity. Its accessor follows from the
+    /// name, so an agent that asks again gets the same token, and cannot fill the state with more. The caller has
+    /// checked the name.
     /// </summary>
     public async ValueTask<RpcResult<AclToken>> OfNodeAsync(string node, CancellationToken cancellationToken)
     {

@@ -9,8 +9,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Acl.Replication;
 
 /// <summary>
-/// Keeps the policies and roles of a secondary datacenter equal to those of the primary one, and with <c>acl.enable_token_replication</c> the
-/// global tokens. Only a leader that has a replication token does anything. Answers <c>ACL.ReplicationStatus</c>.
+/// Keeps the policies and roles of a secondary datacenter equal to those of the primary one, and with
+/// <c>acl.enable_token_replication</c> the global tokens. Only a leader that has a replication token does anything.
+/// Answers <c>ACL.ReplicationStatus</c>.
 /// </summary>
 internal sealed partial class AclReplication
 {

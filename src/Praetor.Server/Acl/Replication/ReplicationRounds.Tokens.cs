@@ -28,7 +28,8 @@ internal sealed partial class ReplicationRounds
             .Where(it => !it.Local)
             .Select(it => it.AccessorID)
             .Except(remote.Select(it => it.AccessorID));
-        // A token that was deleted and created again with its accessor has the same hash. A secret cannot be changed in place.
+        // A token that was deleted and created again with its accessor has the same hash. A secret cannot be changed in
+        // place.
         var replaced = remote
             .Where(it => view.AclTokenByAccessor(it.AccessorID) is { } old && HasOtherSecret(it, old))
             .Select(it => it.AccessorID);
@@ -49,8 +50,8 @@ internal sealed partial class ReplicationRounds
     }
 
     /// <summary>
-    /// Waits for a change of the primary's tokens, or of the auth methods here: deleting one also deletes the copies of the global tokens from
-    /// the primary's method of the same name, and they must be copied again.
+    /// Waits for a change of the primary's tokens, or of the auth methods here: deleting one also deletes the copies of
+    /// the global tokens from the primary's method of the same name, and they must be copied again.
     /// </summary>
     private async ValueTask<RpcResult<AclTokenListReply>> ListTokensAsync(
         ulong since,
@@ -88,7 +89,8 @@ internal sealed partial class ReplicationRounds
         CancellationToken cancellationToken
     )
     {
-        // The anonymous token comes last: once it is there, servers no longer ask the primary for tokens that they lack.
+        // The anonymous token comes last: once it is there, servers no longer ask the primary for tokens that they
+        // lack.
         foreach (var ids in accessors.OrderBy(id => id == AnonymousToken.AccessorId).Chunk(BatchMax))
         {
             var read = await RequestAsync(

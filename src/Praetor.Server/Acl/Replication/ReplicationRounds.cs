@@ -13,11 +13,13 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Replication;
 
 /// <summary>
-/// One round for each table: waits for a change in the primary datacenter, compares its whole list with the state, deletes, then writes.
-/// Each takes the primary's index of the round before (0 for none) and returns the new one, which is lower after a restore there.
+/// One round for each table: waits for a change in the primary datacenter, compares its whole list with the state,
+/// deletes, then writes. Each takes the primary's index of the round before (0 for none) and returns the new one, which
+/// is lower after a restore there.
 /// </summary>
 /// <remarks>
-/// The primary's leader is asked. A follower that lags would bring back a token that was revoked, and delete one that is new.
+/// The primary's leader is asked. A follower that lags would bring back a token that was revoked, and delete one that
+/// is new.
 /// </remarks>
 internal sealed partial class ReplicationRounds(
     StateStore store,
@@ -131,12 +133,14 @@ internal sealed partial class ReplicationRounds(
                     cancellationToken
                 ),
         };
-        // The first copy is one entry: with the first role here, servers no longer ask the primary, and would skip a missing role's deny rules.
+        // The first copy is one entry: with the first role here, servers no longer ask the primary, and would skip a
+        // missing role's deny rules.
         return await ApplyAsync(changes, view.AclRolesIndex == 0 ? int.MaxValue : EntryBytes)
             ?? RpcResult.Of(list.Index);
     }
 
-    // A record that was copied while the target of a link was deleted has the same hash, and lacks the link when a restore brings the target back.
+    // A record that was copied while the target of a link was deleted has the same hash, and lacks the link when a
+    // restore brings the target back.
     private static bool Lacks(IReadOnlyList<AclLink>? local, IReadOnlyList<AclLink>? remote) =>
         (local?.Count ?? 0) < (remote?.Count ?? 0);
 
@@ -146,12 +150,14 @@ internal sealed partial class ReplicationRounds(
     private static bool Differ(byte[]? remote, byte[]? local) => local is null || !local.AsSpan().SequenceEqual(remote);
 
     /// <summary>
-    /// Names are unique after each record of an entry, so two records that swapped theirs could never be written. Each renamed record is first
-    /// written with this name, which no client can choose, in the same entry.
+    /// Names are unique after each record of an entry, so two records that swapped theirs could never be written. Each
+    /// renamed record is first written with this name, which no client can choose, in the same entry.
     /// </summary>
     private static string InterimName(string id) => $"renaming {id}";
 
-    /// <summary>Deletes, renames in one entry, then writes the other records. Each step frees names that the next may need.</summary>
+    /// <summary>
+    /// Deletes, renames in one entry, then writes the other records. Each step frees names that the next may need.
+    /// </summary>
     private static async ValueTask<RpcError?> ApplyAsync<T>(Changes<T> changes, int entryBytes)
         where T : IWireRecord<T>
     {
@@ -217,7 +223,9 @@ internal sealed partial class ReplicationRounds(
             cancellationToken
         );
 
-    /// <summary>What a round has found in the policies or roles, and how one log entry of that table is proposed.</summary>
+    /// <summary>
+    /// What a round has found in the policies or roles, and how one log entry of that table is proposed.
+    /// </summary>
     private sealed class Changes<T>
     {
         public required IEnumerable<string> Gone { get; init; }

@@ -6,8 +6,9 @@ namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>Holds a request on a follower until it has applied a token that its leader already has.</summary>
 /// <remarks>
-/// A client receives its new token before followers learn that the entry is committed, and uses it at once. The leader's answer grants
-/// nothing: the rights still come from this server's state. An unknown token costs one call, as a forwarded request with it does.
+/// A client receives its new token before followers learn that the entry is committed, and uses it at once. The
+/// leader's answer grants nothing: the rights still come from this server's state. An unknown token costs one call, as
+/// a forwarded request with it does.
 /// </remarks>
 internal sealed class NewTokenWait(
     StateStore store,
@@ -19,7 +20,9 @@ internal sealed class NewTokenWait(
     // The commit index arrives within tens of milliseconds.
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(5);
 
-    /// <summary>Ends at once without a leader, and after <see cref="ServerSettings.RpcHoldTimeout"/> at the latest.</summary>
+    /// <summary>
+    /// Ends at once without a leader, and after <see cref="ServerSettings.RpcHoldTimeout"/> at the latest.
+    /// </summary>
     public async ValueTask WaitAsync(string secret, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(settings.RpcHoldTimeout, time);

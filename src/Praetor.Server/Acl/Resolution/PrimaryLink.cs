@@ -4,7 +4,9 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Acl.Resolution;
 
-/// <summary>Calls a server of the primary datacenter, for tokens that this server does not have and for certificates.</summary>
+/// <summary>
+/// Calls a server of the primary datacenter, for tokens that this server does not have and for certificates.
+/// </summary>
 internal sealed class PrimaryLink(RequestForwarding forwarding, ServerSettings settings) : IServerLink
 {
     public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

@@ -13,8 +13,8 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>
-/// <c>ACL.TokenRead</c>, <c>PolicyResolve</c> and <c>RoleResolve</c>: how other agents resolve a token. Knowing a secret is enough to read
-/// its token with its roles and policies; a read by accessor needs <c>acl:read</c>.
+/// <c>ACL.TokenRead</c>, <c>PolicyResolve</c> and <c>RoleResolve</c>: how other agents resolve a token. Knowing a
+/// secret is enough to read its token with its roles and policies; a read by accessor needs <c>acl:read</c>.
 /// </summary>
 internal sealed class TokenReadHandlers(
     BlockingQuery queries,
@@ -65,7 +65,10 @@ internal sealed class TokenReadHandlers(
     private static string SecretOf(AclQuery request) =>
         request.Token.Length > 0 ? request.Token : AnonymousToken.Secret;
 
-    /// <summary>Whether this secondary datacenter can answer for a secret. The first replication of tokens writes the anonymous one last.</summary>
+    /// <summary>
+    /// Whether this secondary datacenter can answer for a secret. The first replication of tokens writes the anonymous
+    /// one last.
+    /// </summary>
     private bool IsReplicated(string secret)
     {
         var view = store.View();
@@ -201,7 +204,10 @@ internal sealed class TokenReadHandlers(
             cancellationToken
         );
 
-    /// <summary>Refuses IDs that the caller's token does not link to. An agent learns from it that its cached token is out of date.</summary>
+    /// <summary>
+    /// Refuses IDs that the caller's token does not link to. An agent learns from it that its cached token is out of
+    /// date.
+    /// </summary>
     private RpcError? DenialOfUnlinked(
         AclQuery request,
         IReadOnlyList<string>? ids,

@@ -11,10 +11,10 @@ using Praetor.State;
 namespace Praetor.Server.Acl.Resolution;
 
 /// <summary>
-/// The tokens, roles, policies and auth methods that the log changes after the snapshot from which this server started. Until a leader
-/// confirms the log, the state is that snapshot, in which a token that was revoked days ago is valid. The server answers no reads
-/// meanwhile, but it resolves tokens for what an operator needs in an outage: a stale snapshot, the Raft configuration, the agent's endpoints.
-/// From any thread after <see cref="Load"/>.
+/// The tokens, roles, policies and auth methods that the log changes after the snapshot from which this server started.
+/// Until a leader confirms the log, the state is that snapshot, in which a token that was revoked days ago is valid.
+/// The server answers no reads meanwhile, but it resolves tokens for what an operator needs in an outage: a stale
+/// snapshot, the Raft configuration, the agent's endpoints. From any thread after <see cref="Load"/>.
 /// </summary>
 internal sealed class UnappliedChanges(RaftNode raft, ServerSettings settings)
 {

@@ -15,7 +15,10 @@ namespace Praetor.Server.CA.Vault;
 /// <param name="Body">The members of its JSON object; null for no body.</param>
 internal sealed record VaultCall(string Method, string Path, string Namespace, (string, object?)[]? Body = null);
 
-/// <summary>Sends requests to one Vault. The files of TLS are read for each, so that replaced ones count at once. From any thread.</summary>
+/// <summary>
+/// Sends requests to one Vault. The files of TLS are read for each, so that replaced ones count at once. From any
+/// thread.
+/// </summary>
 internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 {
     // Vault's errors go to callers and to the log.

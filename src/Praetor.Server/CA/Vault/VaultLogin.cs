@@ -8,7 +8,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Server.CA.Vault;
 
-/// <summary>Makes the request that logs in to Vault. <see cref="VaultSettings.DenialOf"/> has decided that its files may be read.</summary>
+/// <summary>
+/// Makes the request that logs in to Vault. <see cref="VaultSettings.DenialOf"/> has decided that its files may be
+/// read.
+/// </summary>
 internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSeams seams)
 {
     private const string ServiceAccountFile = "/var/run/secrets/kubernetes.io/serviceaccount/token";

@@ -5,13 +5,17 @@ using Praetor.Foundation.Text;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>A mount of Vault's engine <c>pki</c>: https://developer.hashicorp.com/vault/api-docs/secret/pki.</summary>
-/// <remarks>Every method throws <see cref="CAException"/>; those that begin with <c>Try</c> only if Vault does not answer.</remarks>
+/// <remarks>
+/// Every method throws <see cref="CAException"/>; those that begin with <c>Try</c> only if Vault does not answer.
+/// </remarks>
 internal sealed class VaultMount(VaultSession vault, string path, string space)
 {
     private const int NotFound = 404;
     private const int BadRequest = 400;
 
-    /// <summary>The certificate that signs, in PEM; empty if there is none yet, and null if there is no such mount.</summary>
+    /// <summary>
+    /// The certificate that signs, in PEM; empty if there is none yet, and null if there is no such mount.
+    /// </summary>
     /// <param name="route"><c>ca/pem</c>, or <c>ca_chain</c> for the certificates above it too.</param>
     /// <param name="cancellationToken">Ends the request.</param>
     public async ValueTask<string?> CertificateAsync(string route, CancellationToken cancellationToken)
@@ -64,7 +68,10 @@ internal sealed class VaultMount(VaultSession vault, string path, string space)
         CancellationToken cancellationToken
     ) => vault.DataAsync(new("PUT", $"{path}/{route}", space, body), cancellationToken);
 
-    /// <summary>Sends a request that a policy need not allow, or an older Vault does not know. Gives the answer's <c>data</c>, if any.</summary>
+    /// <summary>
+    /// Sends a request that a policy need not allow, or an older Vault does not know. Gives the answer's <c>data</c>,
+    /// if any.
+    /// </summary>
     public async ValueTask<ForeignJson> TryAsync(
         string method,
         string route,

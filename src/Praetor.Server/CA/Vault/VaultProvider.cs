@@ -8,8 +8,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// The provider <c>vault</c>. One mount holds the root, and another the intermediate that signs the leaves of this datacenter. Vault is
-/// told every name, and takes only the key from a request.
+/// The provider <c>vault</c>. One mount holds the root, and another the intermediate that signs the leaves of this
+/// datacenter. Vault is told every name, and takes only the key from a request.
 /// </summary>
 internal sealed class VaultProvider : ICAProvider
 {
@@ -159,14 +159,19 @@ internal sealed class VaultProvider : ICAProvider
             : throw new CAException("error issuing cert: the names that Vault signed differ from the requested names");
     }
 
-    /// <summary>Deletes the mount of the intermediate with its key, unless the next configuration uses it. The root's mount always stays.</summary>
+    /// <summary>
+    /// Deletes the mount of the intermediate with its key, unless the next configuration uses it. The root's mount
+    /// always stays.
+    /// </summary>
     public ValueTask CleanUpAsync(ICAProvider next, CancellationToken cancellationToken) =>
         next is VaultProvider { Config: var used }
         && (Config.IntermediatePKIPath == used.IntermediatePKIPath || Config.IntermediatePKIPath == used.RootPKIPath)
             ? ValueTask.CompletedTask
             : _intermediate.RemoveAsync(cancellationToken);
 
-    /// <summary>A leader of Consul, or an operator, may have changed the role to one that copies names from the request.</summary>
+    /// <summary>
+    /// A leader of Consul, or an operator, may have changed the role to one that copies names from the request.
+    /// </summary>
     private static bool IsAsRequested(CertificateDetails leaf, CheckedRequest request) =>
         leaf is { IsCA: false, Names.Emails: [] }
         && leaf.Key == request.Key
@@ -214,10 +219,15 @@ internal sealed class VaultProvider : ICAProvider
         _isSetUp = true;
     }
 
-    /// <summary>Makes a certificate the one that signs. Since 1.11 a mount has several issuers, and a new one is not the default.</summary>
+    /// <summary>
+    /// Makes a certificate the one that signs. Since 1.11 a mount has several issuers, and a new one is not the
+    /// default.
+    /// </summary>
     /// <param name="pem">The new intermediate.</param>
     /// <param name="keyId">Vault's ID of its key; empty before 1.11.</param>
-    /// <param name="replaced">The intermediate of the state. Only that is deleted: the mount may hold issuers that are not ours.</param>
+    /// <param name="replaced">
+    /// The intermediate of the state. Only that is deleted: the mount may hold issuers that are not ours.
+    /// </param>
     /// <param name="cancellationToken">Ends the requests.</param>
     private async ValueTask InstallAsync(
         string pem,

@@ -5,7 +5,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Server.CA.Vault;
 
-/// <summary>Sends requests to Vault with a token, which is given or comes from a login, and keeps that token alive. From any thread.</summary>
+/// <summary>
+/// Sends requests to Vault with a token, which is given or comes from a login, and keeps that token alive. From any
+/// thread.
+/// </summary>
 /// <remarks>Every method throws <see cref="CAException"/>.</remarks>
 internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
 {
@@ -20,7 +23,9 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
     private readonly AsyncSlots _turn = new(1);
     private volatile Login? _login;
 
-    /// <summary>The answer, whatever its status. If Vault refuses a token from a login, the request is repeated with a new one.</summary>
+    /// <summary>
+    /// The answer, whatever its status. If Vault refuses a token from a login, the request is repeated with a new one.
+    /// </summary>
     public async ValueTask<WebReply> SendAsync(VaultCall call, CancellationToken cancellationToken)
     {
         var token = await TokenAsync(spent: null, cancellationToken);

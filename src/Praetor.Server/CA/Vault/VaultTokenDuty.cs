@@ -5,7 +5,9 @@ using Praetor.Mesh.CA;
 
 namespace Praetor.Server.CA.Vault;
 
-/// <summary>The leader's task that keeps the token for Vault alive, while the stored configuration has that provider.</summary>
+/// <summary>
+/// The leader's task that keeps the token for Vault alive, while the stored configuration has that provider.
+/// </summary>
 internal sealed partial class VaultTokenDuty(
     CAStore store,
     CAProviders providers,
@@ -19,7 +21,10 @@ internal sealed partial class VaultTokenDuty(
 
     private readonly RateLimitedLog _failures = new(time, TimeSpan.FromMinutes(5));
 
-    /// <summary>Looks at the token after a quarter of the time that it has left, and when the configuration changes, until the term ends.</summary>
+    /// <summary>
+    /// Looks at the token after a quarter of the time that it has left, and when the configuration changes, until the
+    /// term ends.
+    /// </summary>
     public async Task RunAsync(CancellationToken term)
     {
         try

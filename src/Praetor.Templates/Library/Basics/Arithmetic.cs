@@ -5,7 +5,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Basics;
 
-/// <summary>The arithmetic of consul-template. The last argument is the left operand, so that <c>10 | subtract 2</c> is 8.</summary>
+/// <summary>
+/// The arithmetic of consul-template. The last argument is the left operand, so that <c>10 | subtract 2</c> is 8.
+/// </summary>
 internal static class Arithmetic
 {
     public static void AddTo(FunctionSet functions)

@@ -78,7 +78,10 @@ internal static class TextFunctions
         return GoStrings.Join("\n", text.Split('\n').Select(line => line.Length == 0 ? line : spaces + line));
     }
 
-    /// <summary>Words as in Unicode's UAX 29: digits, marks, underscores and a single apostrophe, period or colon do not end one.</summary>
+    /// <summary>
+    /// Words as in Unicode's UAX 29: digits, marks, underscores and a single apostrophe, period or colon do not end
+    /// one.
+    /// </summary>
     private static string Title(string text)
     {
         var (isInWord, wasJoiner) = (false, false);

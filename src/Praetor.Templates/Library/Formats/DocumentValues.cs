@@ -6,7 +6,10 @@ namespace Praetor.Templates.Library.Formats;
 /// <summary>What YAML and TOML have in common in how they see a value.</summary>
 internal static class DocumentValues
 {
-    /// <summary>A named value as the number, string or <see cref="Times.Moment"/> that is written for it; any other value as it is.</summary>
+    /// <summary>
+    /// A named value as the number, string or <see cref="Times.Moment"/> that is written for it; any other value as it
+    /// is.
+    /// </summary>
     public static object? PlainOf(object? value) =>
         value switch
         {

@@ -5,13 +5,18 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Formats;
 
-/// <summary>Writes TOML (https://toml.io/en/v1.0.0) in the layout of BurntSushi's encoder: plain values first, then indented tables.</summary>
+/// <summary>
+/// Writes TOML (https://toml.io/en/v1.0.0) in the layout of BurntSushi's encoder: plain values first, then indented
+/// tables.
+/// </summary>
 internal sealed class TomlPrinter
 {
     private readonly StringBuilder _output = new();
     private readonly ValueWalk _walk = new();
 
-    /// <summary>The document of a map or struct, without white space at its ends. Members that are nil are left out.</summary>
+    /// <summary>
+    /// The document of a map or struct, without white space at its ends. Members that are nil are left out.
+    /// </summary>
     /// <exception cref="TemplateException">TOML cannot say the value, or it is too large.</exception>
     public static string TextOf(object? value)
     {

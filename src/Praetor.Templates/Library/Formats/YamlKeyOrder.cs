@@ -2,7 +2,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Formats;
 
-/// <summary>The order in which Go's yaml.v2 writes keys: numbers first, then strings with their runs of digits compared as numbers.</summary>
+/// <summary>
+/// The order in which Go's yaml.v2 writes keys: numbers first, then strings with their runs of digits compared as
+/// numbers.
+/// </summary>
 internal static class YamlKeyOrder
 {
     public static readonly IComparer<object> Comparer = Comparer<object>.Create(Compare);

@@ -36,7 +36,8 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         new YamlPrinter(emitter, output).Print(value);
         emitter.Emit(new DocumentEnd(isImplicit: true));
 
-        // The emitter leaves a tab in double quotes as it is, and marks the beginning of a document that is an empty string.
+        // The emitter leaves a tab in double quotes as it is, and marks the beginning of a document that is an empty
+        // string.
         return value is "" ? "\"\"" : output.Replace("\t", @"\t").ToString().Trim();
     }
 
@@ -68,7 +69,8 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         return new Scalar(default, default, text, NeedsEscapes(text) ? ScalarStyle.DoubleQuoted : style, true, true);
     }
 
-    // The emitter would write these in a literal block too, where Go does not. Its block for a single line feed is an empty string.
+    // The emitter would write these in a literal block too, where Go does not. Its block for a single line feed is an
+    // empty string.
     private static bool NeedsEscapes(string text) =>
         text.Any(static it => (char.IsControl(it) && it != '\n') || char.IsSurrogate(it) || it == '\ufeff')
         || text == "\n"

@@ -4,7 +4,9 @@ using Praetor.Templates.Library.Times;
 
 namespace Praetor.Templates.Library.Formats;
 
-/// <summary>What a scalar without quotes means in YAML 1.1 (https://yaml.org/type/), as Go's yaml.v2 reads it.</summary>
+/// <summary>
+/// What a scalar without quotes means in YAML 1.1 (https://yaml.org/type/), as Go's yaml.v2 reads it.
+/// </summary>
 internal static partial class YamlScalars
 {
     private static readonly string[] TimeLayouts =

@@ -5,7 +5,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>The password of a site by the Master Password algorithm: https://spectre.app/spectre-algorithm.pdf.</summary>
+/// <summary>
+/// The password of a site by the Master Password algorithm: https://spectre.app/spectre-algorithm.pdf.
+/// </summary>
 internal static class MasterPassword
 {
     private const string Letters = "AEIOUaeiouBCDFGHJKLMNPQRSTVWXYZbcdfghjklmnpqrstvwxyz";

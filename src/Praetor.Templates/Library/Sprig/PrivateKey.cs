@@ -7,19 +7,24 @@ using Praetor.Foundation.Ids;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>A private key that signs certificates, with its PEM in the form that Sprig writes for its algorithm.</summary>
+/// <summary>
+/// A private key that signs certificates, with its PEM in the form that Sprig writes for its algorithm.
+/// </summary>
 internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, AsymmetricAlgorithm? owned) : IDisposable
 {
     private const string Pkcs8Label = "PRIVATE KEY";
 
-    // What stands before the seed of an Ed25519 key in PKCS #8 (RFC 8410, section 7). Its bytes 5 to 11 name the algorithm.
+    // What stands before the seed of an Ed25519 key in PKCS #8 (RFC 8410, section 7). Its bytes 5 to 11 name the
+    // algorithm.
     private static readonly byte[] Ed25519Prefix = Convert.FromHexString("302e020100300506032b657004220420");
 
     public string Pem => pem + "\n";
 
     public X509SignatureGenerator Signer => signer;
 
-    /// <summary>The PEM of a new key. .NET makes all but Ed25519 keys from the system's entropy, and takes no other.</summary>
+    /// <summary>
+    /// The PEM of a new key. .NET makes all but Ed25519 keys from the system's entropy, and takes no other.
+    /// </summary>
     public static string Generate(string type, IEntropy entropy)
     {
         if (type == "dsa")

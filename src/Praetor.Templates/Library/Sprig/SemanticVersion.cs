@@ -3,7 +3,9 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>A version of https://semver.org, which may begin with <c>v</c> and lack its minor and patch numbers.</summary>
+/// <summary>
+/// A version of https://semver.org, which may begin with <c>v</c> and lack its minor and patch numbers.
+/// </summary>
 internal sealed partial record SemanticVersion(
     ulong Major,
     ulong Minor,

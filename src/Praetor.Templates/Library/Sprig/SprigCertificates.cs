@@ -7,7 +7,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's keys and certificates: https://masterminds.github.io/sprig/crypto.html. Each certificate serves servers and clients.</summary>
+/// <summary>
+/// Sprig's keys and certificates: https://masterminds.github.io/sprig/crypto.html. Each certificate serves servers and
+/// clients.
+/// </summary>
 internal static class SprigCertificates
 {
     private static readonly GoType PairType = new("sprig.certificate", GoKind.Struct)

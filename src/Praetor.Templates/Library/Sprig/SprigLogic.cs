@@ -4,7 +4,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's defaults and reflection: https://masterminds.github.io/sprig/defaults.html. Empty is what <c>if</c> takes for false.</summary>
+/// <summary>
+/// Sprig's defaults and reflection: https://masterminds.github.io/sprig/defaults.html. Empty is what <c>if</c> takes
+/// for false.
+/// </summary>
 internal static class SprigLogic
 {
     public static void AddTo(FunctionSet sprig) =>

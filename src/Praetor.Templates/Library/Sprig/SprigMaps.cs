@@ -3,7 +3,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's dictionaries: https://masterminds.github.io/sprig/dicts.html. Where Sprig's order is random, keys are sorted.</summary>
+/// <summary>
+/// Sprig's dictionaries: https://masterminds.github.io/sprig/dicts.html. Where Sprig's order is random, keys are
+/// sorted.
+/// </summary>
 internal static class SprigMaps
 {
     public static void AddTo(FunctionSet sprig) =>

@@ -3,7 +3,9 @@ using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig has many functions under several names. These methods add the further names of a function that the set has.</summary>
+/// <summary>
+/// Sprig has many functions under several names. These methods add the further names of a function that the set has.
+/// </summary>
 internal static class SprigNames
 {
     public static FunctionSet Alias(this FunctionSet sprig, string name, string other) =>
@@ -13,7 +15,9 @@ internal static class SprigNames
     public static FunctionSet AlsoAsMust(this FunctionSet sprig, params string[] names) =>
         names.Aggregate(sprig, static (all, name) => all.Alias(name, MustNameOf(name)));
 
-    /// <summary>Moves the function to <c>mustName</c>; under its own name it gives the fallback where it would fail.</summary>
+    /// <summary>
+    /// Moves the function to <c>mustName</c>; under its own name it gives the fallback where it would fail.
+    /// </summary>
     public static FunctionSet FailingOnlyAsMust(this FunctionSet sprig, string name, object? fallback)
     {
         var strict = Get(sprig, name);

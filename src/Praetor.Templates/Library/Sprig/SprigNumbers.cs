@@ -98,7 +98,10 @@ internal static class SprigNumbers
         Func<ExactDecimal, ExactDecimal, ExactDecimal> operation
     ) => others.Prepend(first).Select(Casts.Real).Select(ExactDecimal.Of).Aggregate(operation).ToDouble();
 
-    /// <summary>The value, its decimals, and the fraction from which it is rounded up. As in Sprig, a negative value is always rounded down.</summary>
+    /// <summary>
+    /// The value, its decimals, and the fraction from which it is rounded up. As in Sprig, a negative value is always
+    /// rounded down.
+    /// </summary>
     private static double Round(double[] arguments)
     {
         var scale = Math.Pow(10, arguments[1]);

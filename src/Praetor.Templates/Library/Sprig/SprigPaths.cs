@@ -2,7 +2,10 @@ using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Paths with slashes, as https://pkg.go.dev/path has them. The forms that begin with <c>os</c> are the same on every system.</summary>
+/// <summary>
+/// Paths with slashes, as https://pkg.go.dev/path has them. The forms that begin with <c>os</c> are the same on every
+/// system.
+/// </summary>
 internal static class SprigPaths
 {
     public static void AddTo(FunctionSet sprig) =>

@@ -4,7 +4,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's regular expressions. The text is their second argument, so a piped value is the replacement or the count.</summary>
+/// <summary>
+/// Sprig's regular expressions. The text is their second argument, so a piped value is the replacement or the count.
+/// </summary>
 internal static class SprigPatterns
 {
     public static void AddTo(FunctionSet sprig) =>

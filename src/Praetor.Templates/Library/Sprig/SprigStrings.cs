@@ -6,7 +6,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's functions for strings: https://masterminds.github.io/sprig/strings.html. Their widths and positions count bytes.</summary>
+/// <summary>
+/// Sprig's functions for strings: https://masterminds.github.io/sprig/strings.html. Their widths and positions count
+/// bytes.
+/// </summary>
 internal static class SprigStrings
 {
     private const string Ellipsis = "...";

@@ -6,7 +6,10 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Takes URLs apart and joins them as https://pkg.go.dev/net/url does. .NET's <c>Uri</c> changes paths and hosts as it reads.</summary>
+/// <summary>
+/// Takes URLs apart and joins them as https://pkg.go.dev/net/url does. .NET's <c>Uri</c> changes paths and hosts as it
+/// reads.
+/// </summary>
 internal static partial class SprigUrls
 {
     // What stays unescaped in each part, beside the unreserved characters.

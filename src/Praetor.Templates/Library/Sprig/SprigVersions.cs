@@ -3,7 +3,9 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's semantic versions, and the methods of their values: https://masterminds.github.io/sprig/semver.html.</summary>
+/// <summary>
+/// Sprig's semantic versions, and the methods of their values: https://masterminds.github.io/sprig/semver.html.
+/// </summary>
 internal static class SprigVersions
 {
     private static readonly FunctionSet Methods = new();

@@ -2,10 +2,13 @@ using System.Text.RegularExpressions;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>The constraints of https://masterminds.github.io/sprig/semver.html, such as <c>&gt;=1.2, &lt;2 || 3.x</c>.</summary>
+/// <summary>
+/// The constraints of https://masterminds.github.io/sprig/semver.html, such as <c>&gt;=1.2, &lt;2 || 3.x</c>.
+/// </summary>
 internal static partial class VersionRange
 {
-    // Constraints that people write have a few dozen characters. The bound keeps the backtracking of the expressions below short.
+    // Constraints that people write have a few dozen characters. The bound keeps the backtracking of the expressions
+    // below short.
     private const int LengthMax = 1024;
 
     private const string Version = @"v?[0-9xX*]+(\.[0-9xX*]+){0,2}([-+][0-9A-Za-z.+-]+)?";
@@ -85,7 +88,10 @@ internal static partial class VersionRange
             };
         }
 
-        /// <summary>How many numbers must stay as they are: with a caret up to the first that is not zero, otherwise up to the minor one.</summary>
+        /// <summary>
+        /// How many numbers must stay as they are: with a caret up to the first that is not zero, otherwise up to the
+        /// minor one.
+        /// </summary>
         private int FixedNumbers() =>
             Sign != "^" ? (Given == 3 && Limit is { Major: 0, Minor: 0, Patch: 0 } ? 0 : Math.Min(Given, 2))
             : Limit.Major > 0 || Given == 1 ? 1

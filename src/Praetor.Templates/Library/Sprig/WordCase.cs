@@ -43,7 +43,10 @@ internal static class WordCase
                 }
         );
 
-    /// <summary>Drops the last connector between two words and raises each first letter. Capitals that follow a first capital are lowered.</summary>
+    /// <summary>
+    /// Drops the last connector between two words and raises each first letter. Capitals that follow a first capital
+    /// are lowered.
+    /// </summary>
     public static string Camel(string text)
     {
         var output = new StringBuilder();
@@ -72,7 +75,10 @@ internal static class WordCase
         return output.ToString();
     }
 
-    /// <summary>Lower case with a connector between words. A number joins the small letters behind it, or else the word before it.</summary>
+    /// <summary>
+    /// Lower case with a connector between words. A number joins the small letters behind it, or else the word before
+    /// it.
+    /// </summary>
     public static string Separated(string text, char connector)
     {
         Rune[] runes = [.. text.EnumerateRunes()];

@@ -30,7 +30,9 @@ internal sealed record Zone(string Name, int Offset = 0, TimeZoneInfo? Rules = n
     }
 }
 
-/// <summary>Go's <c>time.Time</c>. .NET's times have no nanoseconds and no year 0, which is the year of a parsed time of day.</summary>
+/// <summary>
+/// Go's <c>time.Time</c>. .NET's times have no nanoseconds and no year 0, which is the year of a parsed time of day.
+/// </summary>
 /// <param name="Seconds">Since 1970 in UTC.</param>
 /// <param name="Nanoseconds">0 to 999,999,999.</param>
 /// <param name="Zone">In which it is shown.</param>
@@ -41,7 +43,8 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
 
     private const int SecondsPerDay = 86_400;
 
-    // The calendar repeats every 400 years, weekdays included, so .NET's calendar serves for the years from 2000 to 2399.
+    // The calendar repeats every 400 years, weekdays included, so .NET's calendar serves for the years from 2000 to
+    // 2399.
     private const long SecondsPerCycle = 146_097L * SecondsPerDay;
     private const long SecondsTo2000 = 946_684_800;
 
@@ -51,7 +54,9 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
     /// <summary>In nanoseconds since 1970.</summary>
     public Int128 Instant => ((Int128)Seconds * Second) + Nanoseconds;
 
-    /// <summary>The year in its zone, and the rest of the date and time of day in a year that has the same calendar.</summary>
+    /// <summary>
+    /// The year in its zone, and the rest of the date and time of day in a year that has the same calendar.
+    /// </summary>
     public (long Year, DateTime Clock) Civil
     {
         get
@@ -64,7 +69,10 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
 
     public static string NameOf(int month) => CultureInfo.InvariantCulture.DateTimeFormat.GetMonthName(month);
 
-    /// <summary>The time of a date in this zone. A month, day or second outside of its range carries over, as in Go's <c>time.Date</c>.</summary>
+    /// <summary>
+    /// The time of a date in this zone. A month, day or second outside of its range carries over, as in Go's
+    /// <c>time.Date</c>.
+    /// </summary>
     public Moment On(Int128 year, Int128 month, Int128 day, long secondOfDay)
     {
         var (cycles, months) = Floor(((year - 2000) * 12) + month - 1, 400 * 12);

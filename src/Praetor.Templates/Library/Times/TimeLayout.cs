@@ -3,7 +3,9 @@ using System.Text;
 
 namespace Praetor.Templates.Library.Times;
 
-/// <summary>Go's layouts, which show how the time <c>Mon Jan 2 15:04:05 MST 2006</c> is written: https://pkg.go.dev/time#Layout.</summary>
+/// <summary>
+/// Go's layouts, which show how the time <c>Mon Jan 2 15:04:05 MST 2006</c> is written: https://pkg.go.dev/time#Layout.
+/// </summary>
 internal static class TimeLayout
 {
     public const string Rfc3339 = "2006-01-02T15:04:05.999999999Z07:00";

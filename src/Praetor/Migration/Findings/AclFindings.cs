@@ -5,7 +5,10 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the tokens, policies and names to which Praetor's ACLs apply differently, and what the command's own token may not see.</summary>
+/// <summary>
+/// Finds the tokens, policies and names to which Praetor's ACLs apply differently, and what the command's own token may
+/// not see.
+/// </summary>
 internal static class AclFindings
 {
     public static IEnumerable<Finding> Of(ClusterInventory cluster, TokenPermissions? permissions) =>
@@ -20,8 +23,8 @@ internal static class AclFindings
             ];
 
     /// <summary>
-    /// Consul removes from a list what the token may not read. Old versions never say so, and no version says so to a client without a token.
-    /// A list therefore counts as complete only if the token's own rules prove it.
+    /// Consul removes from a list what the token may not read. Old versions never say so, and no version says so to a
+    /// client without a token. A list therefore counts as complete only if the token's own rules prove it.
     /// </summary>
     private static IEnumerable<Finding> OfOwnToken(Authorizer? own)
     {

@@ -5,7 +5,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds out whether a Praetor leader could sign certificates with the stored configuration of the certificate authority (CA).</summary>
+/// <summary>
+/// Finds out whether a Praetor leader could sign certificates with the stored configuration of the certificate
+/// authority (CA).
+/// </summary>
 internal static class CAFindings
 {
     private const string NoCertificates = "A Praetor leader would sign no certificates";

@@ -7,7 +7,10 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>What the HTTP API of one Consul agent has shown. If a request failed, its facts are empty or null, and <see cref="Unread"/> says so.</summary>
+/// <summary>
+/// What the HTTP API of one Consul agent has shown. If a request failed, its facts are empty or null, and
+/// <see cref="Unread"/> says so.
+/// </summary>
 internal sealed record ClusterInventory
 {
     /// <summary>The members of the LAN gossip pool that have not left.</summary>
@@ -60,7 +63,9 @@ internal sealed record Member(string Name, IReadOnlyDictionary<string, string> T
 /// <summary>The settings of the agent that received the requests.</summary>
 /// <param name="AllowsByDefault">Whether <c>acl.default_policy</c> is <c>allow</c>.</param>
 /// <param name="AllowsWithoutIntention">Whether proxies allow a connection that no intention matches.</param>
-/// <param name="JoinEntries">The entries of <c>retry_join</c> and <c>retry_join_wan</c>, in which Consul has hidden some values.</param>
+/// <param name="JoinEntries">
+/// The entries of <c>retry_join</c> and <c>retry_join_wan</c>, in which Consul has hidden some values.
+/// </param>
 internal sealed record AgentInventory(
     string Name,
     bool AllowsByDefault,

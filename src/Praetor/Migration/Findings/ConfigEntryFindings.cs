@@ -10,7 +10,9 @@ using Praetor.Model.Proxies;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the config entries that Praetor would reject, or from which it would configure proxies differently.</summary>
+/// <summary>
+/// Finds the config entries that Praetor would reject, or from which it would configure proxies differently.
+/// </summary>
 internal static class ConfigEntryFindings
 {
     public static IEnumerable<Finding> Of(ClusterInventory cluster) =>
@@ -137,7 +139,8 @@ internal static class ConfigEntryFindings
             return [];
         }
 
-        // The CA rejects the names of servers in every datacenter, so the real datacenter and trust domain do not matter.
+        // The CA rejects the names of servers in every datacenter, so the real datacenter and trust domain do not
+        // matter.
         var rules = new LeafRules(TrustDomain: "cluster.consul", Datacenter: "dc1", Domain: "consul");
         var identity = new ServiceSpiffeId(rules.TrustDomain, rules.Datacenter, gateway.Name);
         return from host in ServicesOf(gateway).SelectMany(static it => it.Hosts ?? [])

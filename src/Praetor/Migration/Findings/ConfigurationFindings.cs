@@ -3,7 +3,10 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the agent settings with which Praetor would not start, would not find its cluster, or would do less than Consul.</summary>
+/// <summary>
+/// Finds the agent settings with which Praetor would not start, would not find its cluster, or would do less than
+/// Consul.
+/// </summary>
 internal static partial class ConfigurationFindings
 {
     private const string Provider = "provider=";
@@ -14,7 +17,8 @@ internal static partial class ConfigurationFindings
         Func<string, string?> faultOfJoin
     )
     {
-        // The running agent also has the entries from its command line. Consul may have cut a quoted value while it hid the secrets.
+        // The running agent also has the entries from its command line. Consul may have cut a quoted value while it hid
+        // the secrets.
         var running = (agent?.JoinEntries ?? []).Select(static entry =>
             string.Join(
                 ' ',
@@ -99,7 +103,10 @@ internal static partial class ConfigurationFindings
             "Join the servers by a DNS name or by their addresses."
         );
 
-    /// <summary>The end of an error in which the loader quotes the file: a value of the wrong type, or a word without quotation marks.</summary>
+    /// <summary>
+    /// The end of an error in which the loader quotes the file: a value of the wrong type, or a word without quotation
+    /// marks.
+    /// </summary>
     [GeneratedRegex(@", value: '.*|(?<=IDENT) .*")]
     private static partial Regex QuotedValue();
 }

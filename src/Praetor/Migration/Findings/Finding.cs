@@ -16,7 +16,9 @@ internal enum Severity
 /// <summary>One thing that the operator must know before the migration. No text may contain a secret.</summary>
 /// <param name="Area">One of <see cref="Areas"/>.</param>
 /// <param name="Subject">The kind and the name of the object, such as <c>service-defaults "web"</c>.</param>
-/// <param name="Problem">It should not repeat the subject, because the report prints equal problems once, with all their subjects.</param>
+/// <param name="Problem">
+/// It should not repeat the subject, because the report prints equal problems once, with all their subjects.
+/// </param>
 internal sealed record Finding(Severity Severity, string Area, string Subject, string Problem, string Remedy);
 
 /// <summary>The values of <c>Area</c> in the JSON output. Scripts depend on them.</summary>

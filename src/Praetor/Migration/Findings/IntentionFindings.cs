@@ -7,14 +7,17 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the intentions that Praetor's proxies would enforce differently from Envoy under Consul 1.16.</summary>
+/// <summary>
+/// Finds the intentions that Praetor's proxies would enforce differently from Envoy under Consul 1.16.
+/// </summary>
 internal static class IntentionFindings
 {
     private const string Allow = "allow";
 
     public static IEnumerable<Finding> Of(ClusterInventory cluster)
     {
-        // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were not read.
+        // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were
+        // not read.
         var allowsByDefault = cluster.Agent?.AllowsWithoutIntention;
         var queriesAgent =
             cluster.Members.Count > 0
@@ -30,8 +33,8 @@ internal static class IntentionFindings
     }
 
     /// <summary>
-    /// Consul gives Envoy a rule for each source whose action is not the default. It does so for <c>eve => *</c> even if <c>* => shop</c> has
-    /// the higher precedence, and that rule then decides. Praetor follows the precedence.
+    /// Consul gives Envoy a rule for each source whose action is not the default. It does so for <c>eve => *</c> even
+    /// if <c>* => shop</c> has the higher precedence, and that rule then decides. Praetor follows the precedence.
     /// </summary>
     private static IEnumerable<Finding> OfPrecedence(IReadOnlyList<Intention> intentions, bool allowsByDefault) =>
         from cluster in intentions.GroupBy(static it => it.SourcePeer, StringComparer.Ordinal)

@@ -4,5 +4,7 @@ namespace Praetor.Migration.Findings;
 
 /// <summary>What Praetor's own loaders have made of the configuration files on this host.</summary>
 /// <param name="Paths">The files and directories from the command line, as one text.</param>
-/// <param name="TlsFault">Why the certificates or keys that the configuration names cannot be used; null if they can.</param>
+/// <param name="TlsFault">
+/// Why the certificates or keys that the configuration names cannot be used; null if they can.
+/// </param>
 internal sealed record LocalInventory(string Paths, ConfigOutcome Outcome, string? TlsFault);

@@ -1,14 +1,16 @@
 namespace Praetor.Migration.Findings;
 
 /// <summary>
-/// Decides what would break or behave differently if a Consul cluster ran Praetor. Each area calls the code that makes the decision in a
-/// running agent, so that the two cannot disagree. A difference in docs/compatibility that can hurt a migration belongs either in one of the
-/// areas or in <see cref="NotCheckable"/>.
+/// Decides what would break or behave differently if a Consul cluster ran Praetor. Each area calls the code that makes
+/// the decision in a running agent, so that the two cannot disagree. A difference in docs/compatibility that can hurt a
+/// migration belongs either in one of the areas or in <see cref="NotCheckable"/>.
 /// </summary>
 internal static class MigrationCheck
 {
     /// <param name="local">Null if the operator has named no configuration files.</param>
-    /// <param name="faultOfJoin">Says why Praetor does not support an entry of <c>retry_join</c> that names a provider.</param>
+    /// <param name="faultOfJoin">
+    /// Says why Praetor does not support an entry of <c>retry_join</c> that names a provider.
+    /// </param>
     public static List<Finding> Of(ClusterInventory cluster, LocalInventory? local, Func<string, string?> faultOfJoin)
     {
         var permissions = TokenPermissions.Of(cluster);

@@ -11,12 +11,14 @@ using Praetor.Model.Proxies;
 namespace Praetor.Migration.Findings;
 
 /// <summary>
-/// Finds the proxies and gateways whose registration needs more permissions in Praetor than in Consul. The API does not show which token has
-/// registered an instance, so the findings name the tokens that Consul accepts for the registration and Praetor does not.
+/// Finds the proxies and gateways whose registration needs more permissions in Praetor than in Consul. The API does not
+/// show which token has registered an instance, so the findings name the tokens that Consul accepts for the
+/// registration and Praetor does not.
 /// </summary>
 internal static class RegistrationFindings
 {
-    // With an auth method, each instance has a token of its own. A few of them are enough to find their common role or policy.
+    // With an auth method, each instance has a token of its own. A few of them are enough to find their common role or
+    // policy.
     private const int NamedTokensMax = 5;
 
     private const string Disappears = "The service would disappear from the catalog at the next restart of its agent.";
@@ -47,8 +49,9 @@ internal static class RegistrationFindings
     private static string SubjectOf(NodeService service) => $"{service.Kind} {GoQuote.Quote(service.Service)}";
 
     /// <summary>
-    /// The keys of the settings that need <c>mesh:write</c>. An agent merges config entries into a proxy before it writes the proxy to the
-    /// catalog, and those settings need no permission. The values are left out, because they can contain secrets.
+    /// The keys of the settings that need <c>mesh:write</c>. An agent merges config entries into a proxy before it
+    /// writes the proxy to the catalog, and those settings need no permission. The values are left out, because they
+    /// can contain secrets.
     /// </summary>
     private static string OwnCodeOf(NodeService service, EntrySet entries)
     {
@@ -115,7 +118,8 @@ internal static class RegistrationFindings
             return null;
         }
 
-        // A token that may write every service probably belongs to a tool, provided that the service has a sufficient token of its own.
+        // A token that may write every service probably belongs to a tool, provided that the service has a sufficient
+        // token of its own.
         var isUnlikely =
             denied.TrueForAll(WritesAllServices) && byOutcome[true].Any(static it => !WritesAllServices(it));
         return new(

@@ -6,7 +6,9 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Computes the permissions that Praetor would give the tokens of a Consul cluster in this datacenter.</summary>
+/// <summary>
+/// Computes the permissions that Praetor would give the tokens of a Consul cluster in this datacenter.
+/// </summary>
 internal sealed class TokenPermissions
 {
     private readonly RuleSets _ruleSets;
@@ -29,7 +31,10 @@ internal sealed class TokenPermissions
 
     public IReadOnlyList<Authorizer> All { get; }
 
-    /// <summary>Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, which hides no finding.</summary>
+    /// <summary>
+    /// Null if the ACL objects could not be read. An unknown default policy counts as <c>deny</c>, which hides no
+    /// finding.
+    /// </summary>
     public static TokenPermissions? Of(ClusterInventory cluster) =>
         cluster.Acls is { } acls
             ? new TokenPermissions(

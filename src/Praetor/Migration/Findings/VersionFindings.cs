@@ -3,10 +3,14 @@ using Praetor.Model.Membership;
 
 namespace Praetor.Migration.Findings;
 
-/// <summary>Finds the agents that do not run the free edition of Consul 1.16, whose protocols Praetor implements.</summary>
+/// <summary>
+/// Finds the agents that do not run the free edition of Consul 1.16, whose protocols Praetor implements.
+/// </summary>
 internal static class VersionFindings
 {
-    /// <summary>From this version on, intentions are config entries, and Envoy enforces them without asking the agent.</summary>
+    /// <summary>
+    /// From this version on, intentions are config entries, and Envoy enforces them without asking the agent.
+    /// </summary>
     public static readonly Version IntentionsAreEntries = new(1, 9);
 
     private static readonly Version Implemented = new(1, 16);

@@ -20,7 +20,9 @@ public sealed class AuditSinkTests
         );
     }
 
-    /// <summary>The agent itself holds the reading end of the pipe. The events are several times what a pipe takes.</summary>
+    /// <summary>
+    /// The agent itself holds the reading end of the pipe. The events are several times what a pipe takes.
+    /// </summary>
     [Fact]
     public async Task Unread_pipe_neither_ends_the_agent_nor_keeps_it_from_ending()
     {

@@ -4,9 +4,9 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Clients;
 
 /// <summary>
-/// Goal: load balancers send requests to the healthy instances, all of them and no others. Method: haproxy asks the agent's DNS, and
-/// nginx is reloaded by the handler of a watch. Neither checks the instances, nor does it repeat a request that failed: what an instance that
-/// is gone would answer is seen.
+/// Goal: load balancers send requests to the healthy instances, all of them and no others. Method: haproxy asks the
+/// agent's DNS, and nginx is reloaded by the handler of a watch. Neither checks the instances, nor does it repeat a
+/// request that failed: what an instance that is gone would answer is seen.
 /// </summary>
 public sealed class LoadBalancerTests
 {

@@ -3,8 +3,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Clients;
 
 /// <summary>
-/// A machine with Patroni and PostgreSQL. It is a process namespace: killing it ends both at once, as a loss of power does. Its user
-/// is not root, with whom PostgreSQL does not start.
+/// A machine with Patroni and PostgreSQL. It is a process namespace: killing it ends both at once, as a loss of power
+/// does. Its user is not root, with whom PostgreSQL does not start.
 /// </summary>
 internal sealed class PatroniMember : IAsyncDisposable
 {
@@ -24,7 +24,9 @@ internal sealed class PatroniMember : IAsyncDisposable
     private Program? _program;
 
     /// <param name="name">Its name in the cluster.</param>
-    /// <param name="agent">Keeps the cluster's state and elects its leader. Its folder also has the member's files.</param>
+    /// <param name="agent">
+    /// Keeps the cluster's state and elects its leader. Its folder also has the member's files.
+    /// </param>
     public PatroniMember(string name, AgentProcess agent)
     {
         _folder = Path.Combine(agent.Folder, name);

@@ -4,7 +4,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Clients;
 
-/// <summary>Goal: a PostgreSQL cluster whose state and elections are kept by the agent survives the loss of its leader.</summary>
+/// <summary>
+/// Goal: a PostgreSQL cluster whose state and elections are kept by the agent survives the loss of its leader.
+/// </summary>
 public sealed class PatroniTests
 {
     [Fact]

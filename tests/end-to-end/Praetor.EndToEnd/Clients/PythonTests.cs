@@ -23,7 +23,8 @@ public sealed class PythonTests
         await second.WritesAsync("color blue");
         Assert.DoesNotContain("leads", second.Output, StringComparison.Ordinal);
 
-        // The check of the first worker is no longer passed and becomes critical, which ends its session and releases its lock.
+        // The check of the first worker is no longer passed and becomes critical, which ends its session and releases
+        // its lock.
         await first.KillAsync();
         await second.WritesAsync("workers second");
         await second.WritesAsync("leads");

@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Clients;
 
 /// <summary>
-/// Goal: a monitoring system finds what it has to scrape in the catalog, and stops when it is gone. Method: the targets are two services whose
-/// metrics are the agent's own, since those also have to be readable for it.
+/// Goal: a monitoring system finds what it has to scrape in the catalog, and stops when it is gone. Method: the targets
+/// are two services whose metrics are the agent's own, since those also have to be readable for it.
 /// </summary>
 public sealed class VictoriaMetricsTests
 {

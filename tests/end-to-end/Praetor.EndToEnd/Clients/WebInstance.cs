@@ -2,7 +2,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Clients;
 
-/// <summary>An instance of the service <c>web</c>: a real web server whose page is its name, and which the agent checks.</summary>
+/// <summary>
+/// An instance of the service <c>web</c>: a real web server whose page is its name, and which the agent checks.
+/// </summary>
 internal sealed class WebInstance : IAsyncDisposable
 {
     private readonly AgentProcess _agent;

@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Cluster;
 
 /// <summary>
-/// Goal: the log lines that people search for and that their scripts wait for are Consul's, and appear when Consul writes them.
-/// Method: a server that waits for another one, then the second one, then a third that finds their group.
+/// Goal: the log lines that people search for and that their scripts wait for are Consul's, and appear when Consul
+/// writes them. Method: a server that waits for another one, then the second one, then a third that finds their group.
 /// </summary>
 public sealed class LogLineTests
 {
@@ -16,7 +16,8 @@ public sealed class LogLineTests
         await using var second = Server("s2", first);
         await using var third = Server("s3", first);
 
-        // 1. A server alone: it has started, and has no group to elect a leader in. The coordinate is first sent after 15 s to 30 s.
+        // 1. A server alone: it has started, and has no group to elect a leader in. The coordinate is first sent after
+        //    15 s to 30 s.
         first.Start();
         await HasAsync(
             first,

@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Configuration;
 
 /// <summary>
-/// The keys of checks and services in configuration files, by what the agent then does. What each kind of check makes of an answer is tested
-/// with the probes.
+/// The keys of checks and services in configuration files, by what the agent then does. What each kind of check makes
+/// of an answer is tested with the probes.
 /// </summary>
 public sealed class CheckKeyTests
 {

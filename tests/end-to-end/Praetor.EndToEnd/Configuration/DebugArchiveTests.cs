@@ -8,8 +8,8 @@ namespace Praetor.EndToEnd.Configuration;
 public sealed class DebugArchiveTests
 {
     /// <summary>
-    /// Interrupted as soon as the first profiles are there, because the shortest recording takes ten seconds. Started as a background job of a
-    /// shell, which ignores SIGINT.
+    /// Interrupted as soon as the first profiles are there, because the shortest recording takes ten seconds. Started
+    /// as a background job of a shell, which ignores SIGINT.
     /// </summary>
     [Fact]
     public async Task An_interrupted_recording_is_archived()

@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Dns;
 
 /// <summary>
-/// Goal: the agent works with the resolvers that people put before it, and behind it. Method: unbound and dnsmasq send questions about
-/// <c>.consul</c> to the agent, whose recursor they are, and dig asks both sides.
+/// Goal: the agent works with the resolvers that people put before it, and behind it. Method: unbound and dnsmasq send
+/// questions about <c>.consul</c> to the agent, whose recursor they are, and dig asks both sides.
 /// </summary>
 public sealed class ResolverTests
 {

@@ -2,7 +2,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Durability;
 
-/// <summary>Bug: the error text advised to remove a damaged node-id file, and the next start ended in an unhandled exception.</summary>
+/// <summary>
+/// Bug: the error text advised to remove a damaged node-id file, and the next start ended in an unhandled exception.
+/// </summary>
 public sealed class LostNodeIdTests
 {
     /// <summary>Follows the advice of each error text, until the server runs again with its data.</summary>

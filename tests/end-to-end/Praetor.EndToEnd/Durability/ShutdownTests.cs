@@ -51,7 +51,9 @@ public sealed class ShutdownTests
         return socket;
     }
 
-    /// <summary>How many established connections to the port have nothing left to be read by the agent (proc(5)).</summary>
+    /// <summary>
+    /// How many established connections to the port have nothing left to be read by the agent (proc(5)).
+    /// </summary>
     private static int ConnectionsRead(int port) =>
         File.ReadLines("/proc/net/tcp")
             .Skip(1)

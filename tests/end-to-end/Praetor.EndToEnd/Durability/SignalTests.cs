@@ -2,7 +2,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Durability;
 
-/// <summary>Signals at any moment of an agent's life, and a second agent on the data directory of a running one.</summary>
+/// <summary>
+/// Signals at any moment of an agent's life, and a second agent on the data directory of a running one.
+/// </summary>
 public sealed class SignalTests
 {
     [Theory]

@@ -8,7 +8,8 @@ namespace Praetor.EndToEnd.Durability;
 
 /// <summary>
 /// Goal: clients that ask for much and read nothing cannot take the agent's memory.
-/// Method: 20 MB of keys, many clients that never read their answer, and the agent's resident memory while others are served.
+/// Method: 20 MB of keys, many clients that never read their answer, and the agent's resident memory while others are
+/// served.
 /// </summary>
 public sealed class SlowClientTests
 {

@@ -2,7 +2,10 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>The requests that an agent makes by itself, under the default policy deny: each has the intended token and no stronger one.</summary>
+/// <summary>
+/// The requests that an agent makes by itself, under the default policy deny: each has the intended token and no
+/// stronger one.
+/// </summary>
 public sealed class AgentWorkTests(AgentWorkTests.GuardedAgent guarded) : IClassFixture<AgentWorkTests.GuardedAgent>
 {
     private const string Management = TokenRequests.Management;

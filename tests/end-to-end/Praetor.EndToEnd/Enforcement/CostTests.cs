@@ -7,13 +7,14 @@ using Usage = Praetor.EndToEnd.Enforcement.CostedAgents.Usage;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Goal: a caller without rights cannot make an agent or a server work, log or keep much, with one call or with many at once.
-/// Method: the <see cref="CostlyCalls"/> are sent, and what both processes spend is compared with bounds. None of the figures is wall time, so
-/// none depends on the machine's load.
+/// Goal: a caller without rights cannot make an agent or a server work, log or keep much, with one call or with many at
+/// once. Method: the <see cref="CostlyCalls"/> are sent, and what both processes spend is compared with bounds. None of
+/// the figures is wall time, so none depends on the machine's load.
 /// </summary>
 public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
 {
-    // For all forms of one call together, in each process. Refusing the largest filter takes half of it; most calls take far less.
+    // For all forms of one call together, in each process. Refusing the largest filter takes half of it; most calls
+    // take far less.
     private const long AllocatedMax = 24 << 20;
     private const int LoggedMax = 64 * 1024;
 
@@ -53,7 +54,10 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         await Eventually.HoldsAsync("no query or subscription is left", agents.WaitingAsync, left => left <= waiting);
     }
 
-    /// <summary>One address keeps as many large and small queries waiting as it can, and meanwhile all calls come from many connections.</summary>
+    /// <summary>
+    /// One address keeps as many large and small queries waiting as it can, and meanwhile all calls come from many
+    /// connections.
+    /// </summary>
     [Fact]
     public async Task Callers_without_rights_together_cost_little_and_keep_no_other_from_being_served()
     {
@@ -61,7 +65,8 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
 
         await using (var holder = new JsonCalls(agents.Server.ServerPort, IPAddress.Parse("127.0.0.2")))
         {
-            // The large queries exceed the memory for anonymous clients, so the last of them wait and are then rejected.
+            // The large queries exceed the memory for anonymous clients, so the last of them wait and are then
+            // rejected.
             var refusals = await HoldAsync(holder, keyLength: 700_000, rounds: 2, callsEach: 10);
             Assert.True(OverloadErrors.IsRetryable(Assert.Single(refusals.Distinct())));
             Assert.Empty(await HoldAsync(holder, keyLength: 1, rounds: 1, callsEach: 5000));
@@ -91,7 +96,10 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
         await Eventually.HoldsAsync("no query or subscription is left", agents.WaitingAsync, left => left <= waiting);
     }
 
-    /// <summary>Sends blocking queries, in each round until all wait or are refused. Returns the errors of those that were refused.</summary>
+    /// <summary>
+    /// Sends blocking queries, in each round until all wait or are refused. Returns the errors of those that were
+    /// refused.
+    /// </summary>
     private async Task<IEnumerable<string>> HoldAsync(JsonCalls holder, int keyLength, int rounds, int callsEach)
     {
         var body = $"{{'Key':'{new string('k', keyLength)}','MinQueryIndex':999999,'MaxQueryTime':600000000000}}";

@@ -5,7 +5,10 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>A server and a client agent that deny by default, with records for every row of permissions.txt, and what both have spent.</summary>
+/// <summary>
+/// A server and a client agent that deny by default, with records for every row of permissions.txt, and what both have
+/// spent.
+/// </summary>
 public sealed class CostedAgents : IAsyncLifetime
 {
     /// <summary>The memory that the server believes it has, so that its limits do not depend on the machine.</summary>

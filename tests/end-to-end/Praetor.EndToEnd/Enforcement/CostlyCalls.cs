@@ -9,8 +9,9 @@ using Praetor.TestKit.Wire;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Every row of permissions.txt, which has every HTTP route and RPC method, every gRPC call and every kind of DNS question. Each is sent without
-/// a token, as it is and with costly parameters, names and bodies, on connections of its own.
+/// Every row of permissions.txt, which has every HTTP route and RPC method, every gRPC call and every kind of DNS
+/// question. Each is sent without a token, as it is and with costly parameters, names and bodies, on connections of its
+/// own.
 /// </summary>
 internal sealed partial class CostlyCalls(CostedAgents agents)
 {
@@ -94,7 +95,9 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
         }
     }
 
-    /// <summary>The body with the operation of a transaction 128 times, or else with a long name in its last text.</summary>
+    /// <summary>
+    /// The body with the operation of a transaction 128 times, or else with a long name in its last text.
+    /// </summary>
     private static string Inflated(string body) =>
         Operation().Match(body) is { Success: true, Groups: [_, var one] }
             ? body.Replace(one.Value, string.Join(',', Enumerable.Repeat(one.Value, 128)), StringComparison.Ordinal)
@@ -153,7 +156,9 @@ internal sealed partial class CostlyCalls(CostedAgents agents)
         return paths;
     }
 
-    /// <summary>What a source file declares, so that a new call or kind of question is tested too, or fails the test.</summary>
+    /// <summary>
+    /// What a source file declares, so that a new call or kind of question is tested too, or fails the test.
+    /// </summary>
     private static List<string> Declared(string file, string pattern)
     {
         var source = File.ReadAllText(Path.Combine(Repository.Root, "src", file));

@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Answers a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply. The result is why the call failed,
-/// or null if it succeeded.
+/// Answers a call that has arrived as bytes: decodes it, calls the method and appends the encoded reply. The result is
+/// why the call failed, or null if it succeeded.
 /// </summary>
 /// <param name="link">Answers the call.</param>
 /// <param name="request">The encoded request; read before the first wait.</param>

@@ -7,7 +7,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>The API creates no token that lives less than a minute, so the expiry of one is moved into the past in a snapshot.</summary>
+/// <summary>
+/// The API creates no token that lives less than a minute, so the expiry of one is moved into the past in a snapshot.
+/// </summary>
 internal static class ExpiredToken
 {
     /// <summary>The secret of an expired management token.</summary>

@@ -2,7 +2,10 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>A server and a client agent with the default policy deny, and a server of a second datacenter. Its tests run one after another.</summary>
+/// <summary>
+/// A server and a client agent with the default policy deny, and a server of a second datacenter. Its tests run one
+/// after another.
+/// </summary>
 public sealed class GuardedEstate : IAsyncLifetime
 {
     internal const string GossipKey = "pUqJrVyVRj5jsiYEkM/tFQYfWyJIv4s3XkvDwy7Cu5s=";

@@ -132,8 +132,9 @@ public sealed class KnownHolesTests(GuardedEstate estate)
         );
 
     /// <summary>
-    /// This secondary datacenter replicates tokens. One that does not asks the primary for them and relies on a check in TokenLookup, which
-    /// TokenResolverTests.Policies_and_identities_limited_to_another_datacenter_give_no_rights covers.
+    /// This secondary datacenter replicates tokens. One that does not asks the primary for them and relies on a check
+    /// in TokenLookup, which TokenResolverTests.Policies_and_identities_limited_to_another_datacenter_give_no_rights
+    /// covers.
     /// </summary>
     [Fact]
     public async Task Consul_CVE_2020_13170_local_token_has_no_rights_in_another_datacenter()

@@ -5,8 +5,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.EndToEnd.Enforcement;
 
 /// <summary>
-/// Sends every row of permissions.txt with seven kinds of token: none, one that has everything but a needed right, an expired one, a deleted
-/// one and a local one of another datacenter, after which nothing may have changed; then one with only the needed rights, and a management token.
+/// Sends every row of permissions.txt with seven kinds of token: none, one that has everything but a needed right, an
+/// expired one, a deleted one and a local one of another datacenter, after which nothing may have changed; then one
+/// with only the needed rights, and a management token.
 /// </summary>
 [Collection(nameof(GuardedEstate))]
 public sealed partial class PermissionTableTests(GuardedEstate estate)

@@ -3,7 +3,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>HTTP requests with a token. A call is written <c>GET /path</c>; bodies have single quotes in place of double ones.</summary>
+/// <summary>
+/// HTTP requests with a token. A call is written <c>GET /path</c>; bodies have single quotes in place of double ones.
+/// </summary>
 internal static class TokenRequests
 {
     public const string Management = "5ec7e700-0000-4000-8000-000000000001";
@@ -49,7 +51,10 @@ internal static class TokenRequests
                 isWanted
             );
 
-        /// <summary>A token with one policy. Each right is <c>resource:level</c> or <c>resource:level:name</c>; <c>*</c> ends a prefix.</summary>
+        /// <summary>
+        /// A token with one policy. Each right is <c>resource:level</c> or <c>resource:level:name</c>; <c>*</c> ends a
+        /// prefix.
+        /// </summary>
         public async Task<IssuedToken> IssueAsync(params IEnumerable<string> permissions)
         {
             var policy = (await agent.ManageAsync("PUT /v1/acl/policy", PolicyOf(permissions)))["ID"];

@@ -4,8 +4,9 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Faults;
 
 /// <summary>
-/// A network namespace for each server, joined by a bridge, in which the path from one server to another can be cut in one direction.
-/// Needs no privileges: the namespaces belong to a user namespace of their own, and nothing outside of it changes.
+/// A network namespace for each server, joined by a bridge, in which the path from one server to another can be cut in
+/// one direction. Needs no privileges: the namespaces belong to a user namespace of their own, and nothing outside of
+/// it changes.
 /// </summary>
 internal sealed class ClusterNetwork : IAsyncDisposable
 {
@@ -40,7 +41,9 @@ internal sealed class ClusterNetwork : IAsyncDisposable
         return network;
     }
 
-    /// <summary>The command that starts another one in the network of a server, with all privileges over the servers' processes.</summary>
+    /// <summary>
+    /// The command that starts another one in the network of a server, with all privileges over the servers' processes.
+    /// </summary>
     public string[] Wrapper(int server) => Enter(server + 1);
 
     /// <summary>Drops what one server sends to another, from now on and on open connections too.</summary>
@@ -58,7 +61,9 @@ internal sealed class ClusterNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a process that holds a new namespace until its input ends, which it does even if the tests are killed.</summary>
+    /// <summary>
+    /// Starts a process that holds a new namespace until its input ends, which it does even if the tests are killed.
+    /// </summary>
     private async Task AddNamespaceAsync(string[] create)
     {
         var holder = Program.Start(

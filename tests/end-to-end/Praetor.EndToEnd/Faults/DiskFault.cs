@@ -2,7 +2,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Faults;
 
-/// <summary>A disk that is slow or fails: strace changes the system calls of a running process until this is disposed of.</summary>
+/// <summary>
+/// A disk that is slow or fails: strace changes the system calls of a running process until this is disposed of.
+/// </summary>
 internal sealed class DiskFault : IAsyncDisposable
 {
     private readonly Program _strace;
@@ -21,7 +23,9 @@ internal sealed class DiskFault : IAsyncDisposable
         return new DiskFault(strace);
     }
 
-    /// <summary>Detaches strace between two system calls. If the process was killed, strace ends by itself at about this moment.</summary>
+    /// <summary>
+    /// Detaches strace between two system calls. If the process was killed, strace ends by itself at about this moment.
+    /// </summary>
     public async ValueTask DisposeAsync()
     {
         await _strace.TerminateAsync();

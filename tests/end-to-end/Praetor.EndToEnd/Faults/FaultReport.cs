@@ -4,7 +4,10 @@ using Praetor.TestKit.Histories;
 
 namespace Praetor.EndToEnd.Faults;
 
-/// <summary>What a person needs after a failure, in artifacts/faults: the faults with their times, the servers' logs, the history.</summary>
+/// <summary>
+/// What a person needs after a failure, in artifacts/faults: the faults with their times, the servers' logs, the
+/// history.
+/// </summary>
 internal sealed class FaultReport(FaultyCluster cluster, History history) : IDisposable
 {
     private readonly List<string> _faults = [];

@@ -5,10 +5,10 @@ using Praetor.TestKit.Histories;
 namespace Praetor.EndToEnd.Faults;
 
 /// <summary>
-/// Goal: whatever happens to processes, disks and network, clients cannot tell three servers from one correct machine, and all
-/// servers end with the same state.
-/// Method: concurrent clients record what they see while one fault follows the other; the history must be linearizable.
-/// Each fault lasts until clients have gone on writing, so that a slow machine makes the test longer and not different.
+/// Goal: whatever happens to processes, disks and network, clients cannot tell three servers from one correct machine,
+/// and all servers end with the same state. Method: concurrent clients record what they see while one fault follows the
+/// other; the history must be linearizable. Each fault lasts until clients have gone on writing, so that a slow machine
+/// makes the test longer and not different.
 /// </summary>
 public sealed class FaultTests
 {
@@ -134,8 +134,9 @@ public sealed class FaultTests
     }
 
     /// <summary>
-    /// A killed process leaves to the kernel what it has written, so the writes are held back: what a server acknowledges without
-    /// waiting for its disk is lost. The followers come back first, and must have everything that the leader acknowledged.
+    /// A killed process leaves to the kernel what it has written, so the writes are held back: what a server
+    /// acknowledges without waiting for its disk is lost. The followers come back first, and must have everything that
+    /// the leader acknowledged.
     /// </summary>
     private static async Task KillAllAsync(FaultyCluster cluster, ClientLoad load)
     {
@@ -178,7 +179,9 @@ public sealed class FaultTests
         await GoesOnAsync(load, "while the leader's disk is slow");
     }
 
-    /// <summary>A leader whose disk is full hands over to a server that can write, and goes on when there is space again.</summary>
+    /// <summary>
+    /// A leader whose disk is full hands over to a server that can write, and goes on when there is space again.
+    /// </summary>
     private static async Task FullDiskAsync(FaultyCluster cluster, ClientLoad load)
     {
         var leader = await cluster.LeaderAsync();

@@ -13,7 +13,8 @@ internal sealed class FaultyCluster : IAsyncDisposable
     public const int Count = 3;
 
     /// <summary>
-    /// A node for the clients' sessions. Sessions of a server's own node end when the leader removes that server after a failure.
+    /// A node for the clients' sessions. Sessions of a server's own node end when the leader removes that server after
+    /// a failure.
     /// </summary>
     public const string ClientsNode = "clients";
 
@@ -48,8 +49,8 @@ internal sealed class FaultyCluster : IAsyncDisposable
         Task.WhenAll(servers.Select(server => Servers[server].StartAsync(_network.Wrapper(server))));
 
     /// <summary>
-    /// The server that leads, once all servers are voters again: the leader removes a server that failed from the group, and a
-    /// fault of a second one would then leave no majority.
+    /// The server that leads, once all servers are voters again: the leader removes a server that failed from the
+    /// group, and a fault of a second one would then leave no majority.
     /// </summary>
     public async Task<int> LeaderAsync()
     {
@@ -75,7 +76,9 @@ internal sealed class FaultyCluster : IAsyncDisposable
                 && !leader.Contains($"\"{ClusterNetwork.AddressOf(server)}:", StringComparison.Ordinal)
         );
 
-    /// <summary>Kills all servers with one command: between two, the second would have time to write what it holds.</summary>
+    /// <summary>
+    /// Kills all servers with one command: between two, the second would have time to write what it holds.
+    /// </summary>
     public async Task KillAllAsync()
     {
         await Program.RunAsync("kill", ["-KILL", .. Servers.Select(static server => $"{server.Process.Id}")]);
@@ -120,7 +123,9 @@ internal sealed class FaultyCluster : IAsyncDisposable
         await _network.DisposeAsync();
     }
 
-    /// <summary>The first leader of a loaded machine may lose its leadership at once, and then the write is repeated.</summary>
+    /// <summary>
+    /// The first leader of a loaded machine may lose its leadership at once, and then the write is repeated.
+    /// </summary>
     private async Task<bool> TryPutAsync(string path, string body)
     {
         using var response = await Servers[0].Http.PutAsync(path, new StringContent(body));

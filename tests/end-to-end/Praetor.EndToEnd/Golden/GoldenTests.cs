@@ -8,8 +8,9 @@ namespace Praetor.EndToEnd.Golden;
 /// </summary>
 public sealed class GoldenTests
 {
-    // What has to hold at every push, and what takes minutes more; all owners on demand, with `tests/recordings/golden/run.py --all`.
-    // The floor of "console" leaves out two steps that match only in the first ten seconds of a server (catalog-overview).
+    // What has to hold at every push, and what takes minutes more; all owners on demand, with
+    // `tests/recordings/golden/run.py --all`. The floor of "console" leaves out two steps that match only in the first
+    // ten seconds of a server (catalog-overview).
     private static readonly string[] Owners = Repository.IsFull
         ? ["store", "gossip", "discovery", "acl", "surface", "cluster", "console", "mesh"]
         : ["store", "gossip", "discovery", "acl"];
@@ -32,7 +33,8 @@ public sealed class GoldenTests
     [Fact]
     public async Task Recorded_answers_of_entries_and_intentions_match()
     {
-        // A floor counts all scenarios of an owner, so a slice has none: no step of it may differ unless it is meant to.
+        // A floor counts all scenarios of an owner, so a slice has none: no step of it may differ unless it is meant
+        // to.
         string output = await ReplayAsync([
             "--owner",
             "mesh",

@@ -5,8 +5,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
-/// What an operator does with agents in a pool, on the command line: three of ours, encrypted, and one of serf's that says it is
-/// a client agent of Consul.
+/// What an operator does with agents in a pool, on the command line: three of ours, encrypted, and one of serf's that
+/// says it is a client agent of Consul.
 /// </summary>
 public sealed class AgentPoolTests : IAsyncDisposable
 {

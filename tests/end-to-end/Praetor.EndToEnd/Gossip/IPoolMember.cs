@@ -18,7 +18,9 @@ internal interface IPoolMember : IAsyncDisposable
     /// <summary>Where it listens: address:port.</summary>
     string Address { get; }
 
-    /// <summary>What the reader of its events has received: <c>user NAME PAYLOAD</c> and <c>query NAME PAYLOAD</c>.</summary>
+    /// <summary>
+    /// What the reader of its events has received: <c>user NAME PAYLOAD</c> and <c>query NAME PAYLOAD</c>.
+    /// </summary>
     IReadOnlyList<string> Happened { get; }
 
     /// <summary>What it logged.</summary>

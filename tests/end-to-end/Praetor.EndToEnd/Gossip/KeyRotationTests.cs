@@ -1,6 +1,8 @@
 namespace Praetor.EndToEnd.Gossip;
 
-/// <summary>The keys of a running pool are changed, by a member of either kind, and no member is lost over it.</summary>
+/// <summary>
+/// The keys of a running pool are changed, by a member of either kind, and no member is lost over it.
+/// </summary>
 public sealed class KeyRotationTests
 {
     private static readonly string Old = Convert.ToBase64String(Enumerable.Repeat((byte)7, 32).ToArray());

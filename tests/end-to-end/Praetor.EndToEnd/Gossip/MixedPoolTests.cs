@@ -2,7 +2,8 @@ namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
 /// Goal: three of ours and three of serf's are one pool through all that happens to a pool.
-/// Method: one life of a pool, in which whatever one kind does, the other does as well, and all six must agree after each.
+/// Method: one life of a pool, in which whatever one kind does, the other does as well, and all six must agree after
+/// each.
 /// </summary>
 public sealed class MixedPoolTests
 {
@@ -105,7 +106,9 @@ public sealed class MixedPoolTests
         }
     }
 
-    /// <summary>Has all forget a member. A member that the broadcast misses by chance keeps it, so the request is repeated.</summary>
+    /// <summary>
+    /// Has all forget a member. A member that the broadcast misses by chance keeps it, so the request is repeated.
+    /// </summary>
     private static Task ForgetAsync(MixedPool pool, IPoolMember by, string name, IPoolMember[] alive) =>
         pool.HoldsAsync(
             $"all forget {name} as {by.Name} says",

@@ -3,8 +3,8 @@ using System.Globalization;
 namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
-/// Addresses of our own on the loopback, so that every member has the usual port and none meets another test's: 127.20.x.y,
-/// where x and the port come from the process, and y counts.
+/// Addresses of our own on the loopback, so that every member has the usual port and none meets another test's:
+/// 127.20.x.y, where x and the port come from the process, and y counts.
 /// </summary>
 internal static class PoolAddresses
 {

@@ -1,6 +1,8 @@
 namespace Praetor.EndToEnd.Gossip;
 
-/// <summary>A member that restarts finds the others of the other kind by its snapshot, without being told where.</summary>
+/// <summary>
+/// A member that restarts finds the others of the other kind by its snapshot, without being told where.
+/// </summary>
 public sealed class RejoinTests
 {
     [Theory]

@@ -5,8 +5,9 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Gossip;
 
 /// <summary>
-/// Debian's serf agent, asked by its own command line. It has the pace of a LAN, as ours: the local profile gives a stream one
-/// second, which a busy machine does not keep, and tells two others of a thing, so that of six one often does not hear.
+/// Debian's serf agent, asked by its own command line. It has the pace of a LAN, as ours: the local profile gives a
+/// stream one second, which a busy machine does not keep, and tells two others of a thing, so that of six one often
+/// does not hear.
 /// </summary>
 internal sealed class SerfAgent : IPoolMember
 {

@@ -6,7 +6,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Grpc;
 
 /// <summary>
-/// Goal: a client that disconnects is not an error in the server's log. Method: gRPC connections to the server port that are reset.
+/// Goal: a client that disconnects is not an error in the server's log. Method: gRPC connections to the server port
+/// that are reset.
 /// </summary>
 public sealed class DisconnectTests
 {

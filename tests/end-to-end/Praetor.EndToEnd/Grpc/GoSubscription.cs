@@ -4,7 +4,9 @@ using Praetor.EndToEnd.Processes;
 
 namespace Praetor.EndToEnd.Grpc;
 
-/// <summary>A subscription made with Google's gRPC library: the program of tests/end-to-end/peer, which PRAETOR_PEER names.</summary>
+/// <summary>
+/// A subscription made with Google's gRPC library: the program of tests/end-to-end/peer, which PRAETOR_PEER names.
+/// </summary>
 internal sealed class GoSubscription : IAsyncDisposable
 {
     private const string Method = "/subscribe.StateChangeSubscription/Subscribe";

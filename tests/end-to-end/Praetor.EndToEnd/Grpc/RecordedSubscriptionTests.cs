@@ -12,8 +12,8 @@ namespace Praetor.EndToEnd.Grpc;
 
 /// <summary>
 /// Goal: client agents cannot tell our subscriptions from those of a real Consul server.
-/// Method: the recorded HTTP requests are repeated while Google's gRPC library follows the service. Its messages must be the recorded ones;
-/// only the Raft indexes differ, and those must come in the same order.
+/// Method: the recorded HTTP requests are repeated while Google's gRPC library follows the service. Its messages must
+/// be the recorded ones; only the Raft indexes differ, and those must come in the same order.
 /// </summary>
 public sealed partial class RecordedSubscriptionTests
 {
@@ -131,7 +131,9 @@ public sealed partial class RecordedSubscriptionTests
         await ExpectAsync(stopped, row: 66, () => agent.Process.SignalAsync("INT"));
     }
 
-    /// <summary>The requests that change the catalog; the others are about rights, snapshots and configuration entries.</summary>
+    /// <summary>
+    /// The requests that change the catalog; the others are about rights, snapshots and configuration entries.
+    /// </summary>
     private static IEnumerable<string> OfCatalog(IEnumerable<string> lines) =>
         lines.Where(static line =>
             line.Contains("/v1/catalog/", StringComparison.Ordinal)
@@ -153,7 +155,10 @@ public sealed partial class RecordedSubscriptionTests
         await ExpectAsync(subscription, row, () => DoAsync(agent, recorded.During));
     }
 
-    /// <summary>Compares the messages with those of a row. The first one shows that the subscription is open; then the action runs.</summary>
+    /// <summary>
+    /// Compares the messages with those of a row. The first one shows that the subscription is open; then the action
+    /// runs.
+    /// </summary>
     private static async Task ExpectAsync(GoSubscription subscription, int row, Func<Task>? meanwhile = null)
     {
         List<string> events = [await subscription.NextAsync()];
@@ -162,7 +167,9 @@ public sealed partial class RecordedSubscriptionTests
         AssertEqual(Recorded[row].Responses, events);
     }
 
-    /// <summary>Repeats requests such as <c>s1: PUT /v1/catalog/register {...} -> 200</c>; other lines describe the cluster.</summary>
+    /// <summary>
+    /// Repeats requests such as <c>s1: PUT /v1/catalog/register {...} -> 200</c>; other lines describe the cluster.
+    /// </summary>
     private static async Task DoAsync(AgentProcess agent, IEnumerable<string> lines)
     {
         foreach (var request in lines.Select(line => HttpRequest().Match(line)).Where(static it => it.Success))
@@ -185,7 +192,9 @@ public sealed partial class RecordedSubscriptionTests
     private static void AssertEqual(IReadOnlyList<string> recorded, IReadOnlyList<string> events) =>
         Assert.Equal(Comparable(recorded), Comparable(events));
 
-    /// <summary>The messages with the rank of each Raft index among all of them in its place, and with maps in order.</summary>
+    /// <summary>
+    /// The messages with the rank of each Raft index among all of them in its place, and with maps in order.
+    /// </summary>
     private static IReadOnlyList<string> Comparable(IReadOnlyList<string> messages)
     {
         var events = messages.Where(static it => !IsStatus(it)).Select(Decode).ToList();

@@ -7,9 +7,9 @@ namespace Praetor.EndToEnd.Input;
 
 /// <summary>
 /// Goal: no route can be made to fail by what it is sent.
-/// Method: each method of each route in tests/support/routes.md gets each fault. A route that reads the faulty part answers with the
-/// status of the fault; one that does not read it answers as without the fault. What was refused is sent once more to an agent at rest,
-/// whose state must stay the same.
+/// Method: each method of each route in tests/support/routes.md gets each fault. A route that reads the faulty part
+/// answers with the status of the fault; one that does not read it answers as without the fault. What was refused is
+/// sent once more to an agent at rest, whose state must stay the same.
 /// </summary>
 public sealed partial class BadInputTests
 {
@@ -58,7 +58,9 @@ public sealed partial class BadInputTests
         Assert.InRange(Resident(agent), 1, ResidentMax);
     }
 
-    /// <summary>The routes that read a body all wait side by side, since each waits for the agent's whole grace time.</summary>
+    /// <summary>
+    /// The routes that read a body all wait side by side, since each waits for the agent's whole grace time.
+    /// </summary>
     [Fact]
     public async Task Every_route_that_reads_a_body_times_out_when_it_stops_arriving_and_changes_nothing()
     {
@@ -95,7 +97,9 @@ public sealed partial class BadInputTests
         Assert.Equal(before, await StateAsync(agent));
     }
 
-    /// <summary>Some routes refuse a request before they read its body if access control is off, or if the token lacks a right.</summary>
+    /// <summary>
+    /// Some routes refuse a request before they read its body if access control is off, or if the token lacks a right.
+    /// </summary>
     private static JsonObject WithAllPermissions() =>
         new()
         {

@@ -21,14 +21,18 @@ internal sealed record Fault(string Name, int Status)
     public static Fault Terabyte { get; } =
         new("a terabyte announced", 413) { BodyHeader = "Content-Length: 1099511627776\r\n" };
 
-    /// <summary>Finds out whether a route reads its body: only then does the agent ask for it (RFC 9110, section 10.1.1).</summary>
+    /// <summary>
+    /// Finds out whether a route reads its body: only then does the agent ask for it (RFC 9110, section 10.1.1).
+    /// </summary>
     public static Fault Withheld { get; } =
         new("a body that waits to be asked for", 100)
         {
             BodyHeader = "Content-Length: 100\r\nExpect: 100-continue\r\n",
         };
 
-    /// <summary>The agent waits ten seconds for the rest of this body, so it is not among <see cref="OfBodies"/>.</summary>
+    /// <summary>
+    /// The agent waits ten seconds for the rest of this body, so it is not among <see cref="OfBodies"/>.
+    /// </summary>
     public static Fault Slow { get; } =
         new("a body that stops arriving", 408) { BodyHeader = "Content-Length: 100\r\n", Body = [(byte[])[.. "{"u8]] };
 

@@ -10,8 +10,8 @@ namespace Praetor.EndToEnd.Input;
 internal readonly record struct RawAnswer(int Status, string Text);
 
 /// <summary>
-/// One request, byte for byte on a connection of its own: an HTTP client would refuse to send most of what is sent here, and reads no
-/// answer before it has sent its whole body.
+/// One request, byte for byte on a connection of its own: an HTTP client would refuse to send most of what is sent
+/// here, and reads no answer before it has sent its whole body.
 /// </summary>
 /// <param name="Method">The method.</param>
 /// <param name="Target">Path and parameters, as sent.</param>
@@ -58,7 +58,8 @@ internal sealed partial record RawRequest(string Method, string Target, Fault Fa
         }
         catch (Exception closed) when (closed is IOException or OperationCanceledException)
         {
-            // The agent need not read the whole body before it answers; whether it answered is seen where the answer is read.
+            // The agent need not read the whole body before it answers; whether it answered is seen where the answer is
+            // read.
         }
     }
 

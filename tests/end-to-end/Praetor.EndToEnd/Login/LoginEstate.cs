@@ -104,7 +104,9 @@ public sealed class LoginEstate : IAsyncLifetime
             environment: new Dictionary<string, string> { ["BROWSER"] = "true" }
         );
 
-    /// <summary>Waits for a login: <c>service NAME.</c> with the identity of the token in its sink, or its error.</summary>
+    /// <summary>
+    /// Waits for a login: <c>service NAME.</c> with the identity of the token in its sink, or its error.
+    /// </summary>
     internal async Task<string> OutcomeAsync(string method, Program login)
     {
         await login.ExitedAsync(TimeSpan.FromMinutes(2));

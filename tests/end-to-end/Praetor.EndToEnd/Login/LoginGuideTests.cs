@@ -4,7 +4,9 @@ using Praetor.TestKit.Login;
 
 namespace Praetor.EndToEnd.Login;
 
-/// <summary>Runs each block of commands of the guide to auth methods, with the addresses of the test's providers.</summary>
+/// <summary>
+/// Runs each block of commands of the guide to auth methods, with the addresses of the test's providers.
+/// </summary>
 public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEstate>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
@@ -109,7 +111,9 @@ public sealed class LoginGuideTests(LoginEstate estate) : IClassFixture<LoginEst
             $"praetor acl binding-rule create -method {method} -bind-type service -bind-name web\npraetor login"
         );
 
-    /// <summary>Runs the block that has the phrase, with these replacements, and returns its output. Each command must succeed.</summary>
+    /// <summary>
+    /// Runs the block that has the phrase, with these replacements, and returns its output. Each command must succeed.
+    /// </summary>
     private async Task<string> FollowAsync(string phrase, params (string Old, string New)[] changes)
     {
         var guide = await File.ReadAllTextAsync(

@@ -7,7 +7,9 @@ using Praetor.TestKit.Wire;
 
 namespace Praetor.EndToEnd.Login;
 
-/// <summary>The command <c>login</c> and the gRPC service, against a real agent, with each type of auth method.</summary>
+/// <summary>
+/// The command <c>login</c> and the gRPC service, against a real agent, with each type of auth method.
+/// </summary>
 public sealed class LoginTests(LoginEstate estate) : IClassFixture<LoginEstate>
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -12,7 +12,9 @@ internal sealed class AgentProcess : IAsyncDisposable
     private Program? _program;
 
     /// <param name="configure">Gives the configuration that the test needs beside the usual one.</param>
-    /// <param name="isOnSocket">Whether its HTTP API is on a unix socket, which also reaches an agent in a network of its own.</param>
+    /// <param name="isOnSocket">
+    /// Whether its HTTP API is on a unix socket, which also reaches an agent in a network of its own.
+    /// </param>
     public AgentProcess(Func<AgentProcess, JsonObject>? configure = null, bool isOnSocket = false)
     {
         Folder = Directory.CreateTempSubdirectory("praetor-").FullName;

@@ -4,12 +4,14 @@ using System.Net.Sockets;
 namespace Praetor.EndToEnd.Processes;
 
 /// <summary>
-/// Ports of the loopback for the programs of these tests. They are below those that the system gives to outgoing connections: one of
-/// another test could take a port between the moment when it was found free and the start of the program.
+/// Ports of the loopback for the programs of these tests. They are below those that the system gives to outgoing
+/// connections: one of another test could take a port between the moment when it was found free and the start of the
+/// program.
 /// </summary>
 internal static class Ports
 {
-    // For the same reason they are below those of tests/recordings/golden/record.py, which runs beside these tests, and the default ports of proxies.
+    // For the same reason they are below those of tests/recordings/golden/record.py, which runs beside these tests, and
+    // the default ports of proxies.
     private const int First = 10_000;
     private const int Last = 15_000;
 

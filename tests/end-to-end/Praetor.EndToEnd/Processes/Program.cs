@@ -126,7 +126,9 @@ internal sealed class Program : IAsyncDisposable
     /// <summary>Asks it to end, as an operator's SIGTERM or SIGINT does.</summary>
     public Task SignalAsync(string signal) => RunAsync("kill", $"-{signal}", $"{Id}");
 
-    /// <summary>Sends SIGTERM and waits for the end of a program that may also end by itself, in which case <c>kill</c> fails.</summary>
+    /// <summary>
+    /// Sends SIGTERM and waits for the end of a program that may also end by itself, in which case <c>kill</c> fails.
+    /// </summary>
     public async Task TerminateAsync()
     {
         if (!HasExited)

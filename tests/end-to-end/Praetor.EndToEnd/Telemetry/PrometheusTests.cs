@@ -48,7 +48,9 @@ public sealed partial class PrometheusTests : IAsyncLifetime
         }
     }
 
-    /// <summary>Names of Consul's that are listed without a measurement belong to features that this program does not have.</summary>
+    /// <summary>
+    /// Names of Consul's that are listed without a measurement belong to features that this program does not have.
+    /// </summary>
     [Fact]
     public async Task Agents_measure_all_that_they_do()
     {

@@ -5,7 +5,9 @@ using Praetor.TestKit.Wire;
 
 namespace Praetor.EndToEnd.Telemetry;
 
-/// <summary>A collector of OpenTelemetry that keeps the spans it gets over HTTP. It answers everything else with 404.</summary>
+/// <summary>
+/// A collector of OpenTelemetry that keeps the spans it gets over HTTP. It answers everything else with 404.
+/// </summary>
 internal sealed class TraceCollector : IAsyncDisposable
 {
     private readonly HttpListener _listener = new();

@@ -4,8 +4,8 @@ using Praetor.EndToEnd.Processes;
 namespace Praetor.EndToEnd.Tls;
 
 /// <summary>
-/// Goal: our servers speak TLS with servers written in Go, in both directions. Method: a Raft group of one of ours and the program of
-/// tests/end-to-end/peer, which has HashiCorp's Raft and Go's TLS; each of them leads once.
+/// Goal: our servers speak TLS with servers written in Go, in both directions. Method: a Raft group of one of ours and
+/// the program of tests/end-to-end/peer, which has HashiCorp's Raft and Go's TLS; each of them leads once.
 /// </summary>
 public sealed class MixedClusterTests
 {

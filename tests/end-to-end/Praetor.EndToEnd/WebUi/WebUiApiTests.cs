@@ -10,7 +10,10 @@ public sealed partial class WebUiApiTests
 {
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    /// <summary>The file has the requests of Consul 1.16.4's console, with the status, header names and member names of each answer.</summary>
+    /// <summary>
+    /// The file has the requests of Consul 1.16.4's console, with the status, header names and member names of each
+    /// answer.
+    /// </summary>
     [Fact]
     public async Task Requests_of_Consuls_console_are_answered_in_the_recorded_form()
     {

@@ -10,9 +10,9 @@ using Praetor.TestKit.Histories;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Reads through a client agent that shares them, by seed. Under the faults of <see cref="ServerFaults"/>, consistent reads are linearizable,
-/// also those that block. Afterwards, with streams that fall silent and an agent that is cut off, no stale answer is older than it says.
-/// While the agent reaches a server, none is older than two seconds.
+/// Reads through a client agent that shares them, by seed. Under the faults of <see cref="ServerFaults"/>, consistent
+/// reads are linearizable, also those that block. Afterwards, with streams that fall silent and an agent that is cut
+/// off, no stale answer is older than it says. While the agent reaches a server, none is older than two seconds.
 /// </summary>
 public sealed class AgentScenario : ICallTarget
 {

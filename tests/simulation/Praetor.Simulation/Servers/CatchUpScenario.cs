@@ -3,8 +3,9 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// A follower misses some megabytes of writes and comes back on a link that is slow but moves: the transfer takes several times as long
-/// as any timeout of Raft. The follower must catch up, by the log or by a snapshot, at about the speed of the link and without an election.
+/// A follower misses some megabytes of writes and comes back on a link that is slow but moves: the transfer takes
+/// several times as long as any timeout of Raft. The follower must catch up, by the log or by a snapshot, at about the
+/// speed of the link and without an election.
 /// </summary>
 public sealed class CatchUpScenario
 {

@@ -2,7 +2,10 @@ using Praetor.TestKit.Consensus;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>A lock whose holder was invalidated: no leader may give it to another session during the lock delay, and each must afterwards.</summary>
+/// <summary>
+/// A lock whose holder was invalidated: no leader may give it to another session during the lock delay, and each must
+/// afterwards.
+/// </summary>
 internal sealed class DelayedLock(ServerWorld world, Random random)
 {
     private const string Key = "delayed";

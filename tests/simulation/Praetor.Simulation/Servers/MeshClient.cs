@@ -7,7 +7,10 @@ using Praetor.TestKit.Signing;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>What an operator and agents ask of the mesh of two datacenters, of which dc1 is the primary one. Calls go to the leaders.</summary>
+/// <summary>
+/// What an operator and agents ask of the mesh of two datacenters, of which dc1 is the primary one. Calls go to the
+/// leaders.
+/// </summary>
 internal sealed class MeshClient(ServerWorld world)
 {
     public static readonly IReadOnlyList<string> Datacenters = ["dc1", "dc2"];
@@ -75,7 +78,9 @@ internal sealed class MeshClient(ServerWorld world)
         return CallAsync(datacenter, CAMethods.Sign, new CASignRequest { CSR = request });
     }
 
-    /// <summary>Whether the first of some certificates has a chain to a root through the others, as a proxy builds it.</summary>
+    /// <summary>
+    /// Whether the first of some certificates has a chain to a root through the others, as a proxy builds it.
+    /// </summary>
     public bool IsValid(string certificates, CARoot root)
     {
         var (chain, now) = (certificates.Split('\n', StringSplitOptions.RemoveEmptyEntries), world.Time.GetUtcNow());
@@ -97,7 +102,9 @@ internal sealed class MeshClient(ServerWorld world)
             ? root
             : null;
 
-    /// <summary>Waits until both datacenters sign under the same root, and answers the primary's record of it.</summary>
+    /// <summary>
+    /// Waits until both datacenters sign under the same root, and answers the primary's record of it.
+    /// </summary>
     public async Task<CARoot> AgreedRootAsync()
     {
         CARoot? root = null;

@@ -6,10 +6,11 @@ using Praetor.TestKit.Signing;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// The mesh of two datacenters by seed. Roots are rotated, providers changed and routes written under <see cref="ServerFaults"/>, while Vault and the
-/// other datacenter come and go. With an even seed the servers begin without an authority, and get it in a rolling restart.
-/// Always: the trust domain stays, no published root is lost, a new root is cross-signed, and each leaf has a serial number of its own and is valid under the
-/// roots of both datacenters. Once the faults stop: both sign under one root, have bound the primary's route, and then write no more.
+/// The mesh of two datacenters by seed. Roots are rotated, providers changed and routes written under
+/// <see cref="ServerFaults"/>, while Vault and the other datacenter come and go. With an even seed the servers begin
+/// without an authority, and get it in a rolling restart. Always: the trust domain stays, no published root is lost, a
+/// new root is cross-signed, and each leaf has a serial number of its own and is valid under the roots of both
+/// datacenters. Once the faults stop: both sign under one root, have bound the primary's route, and then write no more.
 /// </summary>
 public sealed class MeshScenario
 {
@@ -133,7 +134,10 @@ public sealed class MeshScenario
         }
     }
 
-    /// <summary>A change takes milliseconds, so a fault at a random time would hardly ever meet one: every third loses its leader.</summary>
+    /// <summary>
+    /// A change takes milliseconds, so a fault at a random time would hardly ever meet one: every third loses its
+    /// leader.
+    /// </summary>
     private async Task RotateAsync()
     {
         var datacenter = _random.Next(3) == 0 ? "dc2" : "dc1";

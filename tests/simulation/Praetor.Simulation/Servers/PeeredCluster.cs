@@ -9,7 +9,9 @@ using Praetor.Model.Snapshots;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>What the operator of one of two peered clusters does and sees. Each calls the other by its datacenter.</summary>
+/// <summary>
+/// What the operator of one of two peered clusters does and sees. Each calls the other by its datacenter.
+/// </summary>
 internal sealed class PeeredCluster(ServerWorld world, string datacenter, string peer)
 {
     /// <summary>It has instances, and only a wildcard exports it.</summary>
@@ -34,7 +36,10 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
     public async Task<PeeringDetails?> PeeringAsync() =>
         (await TryAsync(PeeringMethods.Read, new() { Name = peer }))?.Peering;
 
-    /// <summary>Changes the catalog or the entries. Few nodes and IDs, so that instances change their names and nodes are renamed.</summary>
+    /// <summary>
+    /// Changes the catalog or the entries. Few nodes and IDs, so that instances change their names and nodes are
+    /// renamed.
+    /// </summary>
     public Task ChangeAsync(Random random, bool allowsWildcard)
     {
         var (node, id, name) = ($"n{random.Next(4)}", $"i{random.Next(5)}", Names[random.Next(Names.Length)]);
@@ -73,7 +78,10 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
         };
     }
 
-    /// <summary>What the peer must have, a line for each instance and node. It is derived from the local catalog, without the server's code for exports.</summary>
+    /// <summary>
+    /// What the peer must have, a line for each instance and node. It is derived from the local catalog, without the
+    /// server's code for exports.
+    /// </summary>
     public async Task<List<string>?> ExportsAsync()
     {
         var entry = await _mesh.ReadAsync(datacenter, ConfigEntryKinds.ExportedServices, ExportedServices.Default);
@@ -114,7 +122,10 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
             : [.. lines.Distinct().Order(StringComparer.Ordinal)];
     }
 
-    /// <summary>Keeps an archive of the leader's state. It is packed from the disk: reading through the server would leave the simulated world's thread.</summary>
+    /// <summary>
+    /// Keeps an archive of the leader's state. It is packed from the disk: reading through the server would leave the
+    /// simulated world's thread.
+    /// </summary>
     public async Task SaveAsync(StateComparer states)
     {
         if (world.LeaderOf(datacenter) is not { } leader || await states.CompareAsync(leader) is not { } index)

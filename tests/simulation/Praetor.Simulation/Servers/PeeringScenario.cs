@@ -5,10 +5,10 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Two peered clusters by seed. Both change their catalogs and exports, rotate their roots and restore snapshots, under <see cref="ServerFaults"/>
-/// and while the link between them is cut, at times for minutes.
-/// Always: a cluster has nothing that its peer has never exported. Each time the faults stop: imports become equal to exports, and then nothing
-/// is written. In the end one side deletes the peering, and both lose their imports.
+/// Two peered clusters by seed. Both change their catalogs and exports, rotate their roots and restore snapshots, under
+/// <see cref="ServerFaults"/> and while the link between them is cut, at times for minutes. Always: a cluster has
+/// nothing that its peer has never exported. Each time the faults stop: imports become equal to exports, and then
+/// nothing is written. In the end one side deletes the peering, and both lose their imports.
 /// </summary>
 public sealed class PeeringScenario
 {

@@ -2,7 +2,9 @@ using Praetor.Model.Kv;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>What a seed does to whole servers: they crash, lose what was not synced, hang, stall, and are parted.</summary>
+/// <summary>
+/// What a seed does to whole servers: they crash, lose what was not synced, hang, stall, and are parted.
+/// </summary>
 internal sealed class ServerFaults(ServerWorld world, Random random, StateComparer states)
 {
     // Longer than an election, the life of a holder's session, and the time until gossip takes a server for failed.
@@ -64,7 +66,10 @@ internal sealed class ServerFaults(ServerWorld world, Random random, StateCompar
         }
     }
 
-    /// <summary>A server stops answering without closing its connections. A request at another server ends all the same, with or without an error.</summary>
+    /// <summary>
+    /// A server stops answering without closing its connections. A request at another server ends all the same, with or
+    /// without an error.
+    /// </summary>
     private async Task HangAsync(ServerSlot slot)
     {
         var other = world.Slots.FirstOrDefault(it =>

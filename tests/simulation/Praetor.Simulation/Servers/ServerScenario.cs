@@ -7,9 +7,10 @@ using Praetor.TestKit.Histories;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Whole servers by seed: clients write, lock and hold sessions while servers crash, lose what was not synced, hang, stall, and are parted.
-/// Always: no acknowledged write is lost, no lock is held twice, no session ends early, and all servers have the same state at the
-/// same index. Once the faults stop: the group goes on, and a new leader runs its tasks.
+/// Whole servers by seed: clients write, lock and hold sessions while servers crash, lose what was not synced, hang,
+/// stall, and are parted. Always: no acknowledged write is lost, no lock is held twice, no session ends early, and all
+/// servers have the same state at the same index. Once the faults stop: the group goes on, and a new leader runs its
+/// tasks.
 /// </summary>
 public sealed class ServerScenario
 {
@@ -98,7 +99,10 @@ public sealed class ServerScenario
         );
     }
 
-    /// <summary>The leader crashes once more: the next one keeps lock delays, expires sessions that it did not create, and reports all members as healthy.</summary>
+    /// <summary>
+    /// The leader crashes once more: the next one keeps lock delays, expires sessions that it did not create, and
+    /// reports all members as healthy.
+    /// </summary>
     private async Task ChangeLeaderAsync()
     {
         var delayed = new DelayedLock(_world, _random);

@@ -10,7 +10,10 @@ using Praetor.TestKit.Simulation;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>Three whole servers for each datacenter on one thread, with one clock, simulated disks and a simulated network: a run follows from its seed.</summary>
+/// <summary>
+/// Three whole servers for each datacenter on one thread, with one clock, simulated disks and a simulated network: a
+/// run follows from its seed.
+/// </summary>
 internal sealed class ServerWorld
 {
     public const int Count = 3;
@@ -35,7 +38,10 @@ internal sealed class ServerWorld
     /// <summary>Where the servers create their instruments; null if no test reads them.</summary>
     public Measurements? Measurements { get; init; }
 
-    /// <summary>Sees each call that a server makes to another. An <see cref="RpcError"/> or a reply that it returns replaces the answer.</summary>
+    /// <summary>
+    /// Sees each call that a server makes to another. An <see cref="RpcError"/> or a reply that it returns replaces the
+    /// answer.
+    /// </summary>
     public Func<RpcMethod, object?> Intercept { get; set; } = static _ => null;
 
     /// <summary>How fast each connection of Raft takes requests; null for no limit.</summary>
@@ -72,7 +78,9 @@ internal sealed class ServerWorld
         Pools.Network.SideOf(from.Address) == Pools.Network.SideOf(to.Address);
 
     /// <summary>Runs a scenario to its end.</summary>
-    /// <exception cref="SimulationException">It failed; names the seed, the time and what the servers logged last.</exception>
+    /// <exception cref="SimulationException">
+    /// It failed; names the seed, the time and what the servers logged last.
+    /// </exception>
     public void Run(Func<Task> scenario)
     {
         try

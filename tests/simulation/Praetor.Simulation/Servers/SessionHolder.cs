@@ -4,8 +4,9 @@ using Praetor.TestKit.Histories;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// A client that locks a key with a session that has a time to live, renews it for a while, and lets it expire. Its history says
-/// that the lock may end from the time to live after the last renewal on, so that a session which ends earlier is a violation.
+/// A client that locks a key with a session that has a time to live, renews it for a while, and lets it expire. Its
+/// history says that the lock may end from the time to live after the last renewal on, so that a session which ends
+/// earlier is a violation.
 /// </summary>
 internal sealed class SessionHolder(ServerWorld world, History history, int number, Random random)
 {

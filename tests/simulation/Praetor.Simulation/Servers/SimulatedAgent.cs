@@ -65,7 +65,9 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
 
     public StaleReads Link { get; }
 
-    /// <summary>Whether its subscriptions deliver nothing and stay open, as when a firewall has forgotten their connection.</summary>
+    /// <summary>
+    /// Whether its subscriptions deliver nothing and stay open, as when a firewall has forgotten their connection.
+    /// </summary>
     public bool AreStreamsSilent { get; set; }
 
     public async ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
@@ -84,7 +86,10 @@ internal sealed class SimulatedAgent : IRemoteServers, IRemoteSubscriptions, IDi
         return result;
     }
 
-    /// <summary>Made of blocking queries at the server, because its feeds continue on the thread pool. No instance is ever removed.</summary>
+    /// <summary>
+    /// Made of blocking queries at the server, because its feeds continue on the thread pool. No instance is ever
+    /// removed.
+    /// </summary>
     public async IAsyncEnumerable<SubscriptionEvent> SubscribeAsync(
         ServerAddress server,
         SubscribeRequest request,

@@ -9,7 +9,10 @@ using Praetor.TestKit.Network;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>Raft's connections over the simulated network. Archives of snapshots and subscriptions do not pass between servers here.</summary>
+/// <summary>
+/// Raft's connections over the simulated network. Archives of snapshots and subscriptions do not pass between servers
+/// here.
+/// </summary>
 internal sealed class SimulatedDialer(MemoryTransport port, ServerWorld world)
     : IRaftDialer,
         ISnapshotDialer,

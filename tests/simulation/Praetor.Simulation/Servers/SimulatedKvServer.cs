@@ -15,7 +15,9 @@ namespace Praetor.Simulation.Servers;
 internal sealed class SimulatedKvServer(ServerWorld world, ICallTarget target, Random random, int pauseMax = 200)
     : IKvServer
 {
-    /// <summary>A node of its own for the sessions: those of a server's node end when the leader removes a failed server.</summary>
+    /// <summary>
+    /// A node of its own for the sessions: those of a server's node end when the leader removes a failed server.
+    /// </summary>
     public const string ClientsNode = "clients";
 
     public async Task<SeenKey?> ReadAsync(string key)
@@ -50,7 +52,9 @@ internal sealed class SimulatedKvServer(ServerWorld world, ICallTarget target, R
 
     public Task<string?> CreateSessionAsync() => CreateSessionAsync(ttl: "");
 
-    /// <param name="ttl">The time to live as Consul writes it; empty for a session that lives until it is destroyed.</param>
+    /// <param name="ttl">
+    /// The time to live as Consul writes it; empty for a session that lives until it is destroyed.
+    /// </param>
     /// <param name="lockDelay">For how long its keys cannot be locked after its end.</param>
     public async Task<string?> CreateSessionAsync(string ttl, TimeSpan lockDelay = default) =>
         await CallAsync(

@@ -9,8 +9,8 @@ using Praetor.TestKit.Peers;
 namespace Praetor.Simulation.Servers;
 
 /// <summary>
-/// Calls from a server to the servers of a peer: objects instead of bytes, and no TLS. A stream over a link that is cut stays open and carries
-/// nothing, until the link is back or the pings of gRPC would have ended it.
+/// Calls from a server to the servers of a peer: objects instead of bytes, and no TLS. A stream over a link that is cut
+/// stays open and carries nothing, until the link is back or the pings of gRPC would have ended it.
 /// </summary>
 internal sealed class SimulatedPeers(ServerWorld world, SimulatedServer caller) : IPeerDialer
 {

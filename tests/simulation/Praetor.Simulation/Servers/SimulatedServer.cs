@@ -15,7 +15,9 @@ using Praetor.TestKit.Simulation;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>One start of a whole server: gossip, Raft, state machine, methods and the leader's tasks, until it crashes.</summary>
+/// <summary>
+/// One start of a whole server: gossip, Raft, state machine, methods and the leader's tasks, until it crashes.
+/// </summary>
 #pragma warning disable CA1001 // CrashAsync disposes everything, and every server crashes in the end.
 internal sealed class SimulatedServer
 #pragma warning restore CA1001
@@ -150,7 +152,9 @@ internal sealed class SimulatedServer
         await _server.DisposeAsync();
     }
 
-    /// <summary>A loop that ended by an exception would have ended the process: that is a defect, unless the server has crashed.</summary>
+    /// <summary>
+    /// A loop that ended by an exception would have ended the process: that is a defect, unless the server has crashed.
+    /// </summary>
     public void ThrowIfFailed()
     {
         if (_failure is not null && !HasCrashed)

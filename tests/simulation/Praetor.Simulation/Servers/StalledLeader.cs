@@ -4,7 +4,9 @@ using Praetor.TestKit.Consensus;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>One stall in a healthy group, chosen by the seed, and what clients are promised during and after it.</summary>
+/// <summary>
+/// One stall in a healthy group, chosen by the seed, and what clients are promised during and after it.
+/// </summary>
 internal sealed class StalledLeader(ServerWorld world, Random random)
 {
     // Longer than the leader's lease, shorter than any election timeout.
@@ -44,7 +46,10 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
         }
     }
 
-    /// <summary>Two renewals wait at the stalled leader: of a session that the next leader lets expire, and of one that it has created.</summary>
+    /// <summary>
+    /// Two renewals wait at the stalled leader: of a session that the next leader lets expire, and of one that it has
+    /// created.
+    /// </summary>
     private async Task AnswersNoRenewalAfterItsTermAsync(ServerSlot leader)
     {
         var old = await CreateSessionAsync(leader, $"{Ttl.TotalSeconds}s");
@@ -67,7 +72,9 @@ internal sealed class StalledLeader(ServerWorld world, Random random)
             stalled.CallAsync(SessionMethods.Renew, new() { SessionID = session }, CancellationToken.None);
     }
 
-    /// <summary>A client sends a renewal to every server twice in a time to live, whether or not the last one was answered.</summary>
+    /// <summary>
+    /// A client sends a renewal to every server twice in a time to live, whether or not the last one was answered.
+    /// </summary>
     private async Task KeepsRenewedSessionAsync(IReadOnlyList<ServerSlot> stalled)
     {
         var session = await CreateSessionAsync(stalled[0], $"{Ttl.TotalSeconds}s");

@@ -4,7 +4,9 @@ using Praetor.Model.Snapshots;
 
 namespace Praetor.Simulation.Servers;
 
-/// <summary>Compares the whole state of the servers: at the same index it must be the same, at any time and after any crash.</summary>
+/// <summary>
+/// Compares the whole state of the servers: at the same index it must be the same, at any time and after any crash.
+/// </summary>
 internal sealed class StateComparer(ServerWorld world)
 {
     private const string SnapshotsFolder = "raft/snapshots";
@@ -14,7 +16,9 @@ internal sealed class StateComparer(ServerWorld world)
     /// <summary>How many states were compared with that of another server.</summary>
     public int Compared { get; private set; }
 
-    /// <summary>Has a server take a snapshot, which also compacts its log, and compares it with those of the others.</summary>
+    /// <summary>
+    /// Has a server take a snapshot, which also compacts its log, and compares it with those of the others.
+    /// </summary>
     /// <returns>The index of the state; null if the server is down or crashed meanwhile.</returns>
     public async Task<ulong?> CompareAsync(ServerSlot slot)
     {
@@ -73,7 +77,9 @@ internal sealed class StateComparer(ServerWorld world)
             }
         );
 
-    /// <summary>A file of the snapshot on the disk. Its archive is not written: that would leave the simulated world's thread.</summary>
+    /// <summary>
+    /// A file of the snapshot on the disk. Its archive is not written: that would leave the simulated world's thread.
+    /// </summary>
     public static byte[] FileOf(ServerSlot slot, ulong index, string file)
     {
         var snapshot = slot

@@ -1,6 +1,8 @@
 namespace Praetor.TestKit.Clocks;
 
-/// <summary>A clock that stands still until a test moves it. It runs no timers: for code that only asks what time it is.</summary>
+/// <summary>
+/// A clock that stands still until a test moves it. It runs no timers: for code that only asks what time it is.
+/// </summary>
 public sealed class ManualClock : TimeProvider
 {
     private TimeSpan _now;

@@ -1,6 +1,8 @@
 namespace Praetor.TestKit.Clocks;
 
-/// <summary>A clock that stands still until a test moves it, and then calls the timers that are due, on the test's thread.</summary>
+/// <summary>
+/// A clock that stands still until a test moves it, and then calls the timers that are due, on the test's thread.
+/// </summary>
 public sealed class TimerClock : TimeProvider
 {
     // Guards the fields below.

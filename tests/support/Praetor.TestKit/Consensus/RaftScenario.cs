@@ -66,7 +66,8 @@ internal sealed class RaftScenario
         }
         catch (Exception failure)
         {
-            // Whatever it is, it is what the run has found: a broken property or invariant, a damaged disk, an unexpected exception.
+            // Whatever it is, it is what the run has found: a broken property or invariant, a damaged disk, an
+            // unexpected exception.
             throw new SimulationException(
                 $"seed {seed}, step {cluster.Steps}: {failure.Message}{Environment.NewLine}{cluster.Describe()}",
                 failure
@@ -131,8 +132,8 @@ internal sealed class RaftScenario
     }
 
     /// <summary>
-    /// The faults stop: a leader is found and takes writes, also where a minority stays away for good; and when that comes
-    /// back too, everybody learns of everything.
+    /// The faults stop: a leader is found and takes writes, also where a minority stays away for good; and when that
+    /// comes back too, everybody learns of everything.
     /// </summary>
     private void Recover()
     {
@@ -147,7 +148,8 @@ internal sealed class RaftScenario
         var acknowledged = _cluster.Checker.Acknowledged;
         bool TakesWrites() => _cluster.Checker.Acknowledged >= acknowledged + 3;
 
-        // A server with a restore that the group never committed counts as one that is away, until the others have committed an entry.
+        // A server with a restore that the group never committed counts as one that is away, until the others have
+        // committed an entry.
         if (!_cluster.RunUntil(TakesWrites, HealedWithin) && !_cluster.Servers.Any(HoldsUncommittedRestore))
         {
             throw new NoProgressException("the faults have stopped, and the group takes no writes");
@@ -164,7 +166,9 @@ internal sealed class RaftScenario
         }
     }
 
-    /// <summary>The leader stands still for longer than its lease and shorter than an election timeout, and goes on leading.</summary>
+    /// <summary>
+    /// The leader stands still for longer than its lease and shorter than an election timeout, and goes on leading.
+    /// </summary>
     private void SurviveShortStall()
     {
         _cluster.RunUntil(() => _cluster.Servers.All(server => server.StallsUntil < _cluster.Now), HealedWithin);
@@ -190,7 +194,9 @@ internal sealed class RaftScenario
     private bool HoldsUncommittedRestore(SimServer server) =>
         server.IsUp && _cluster.Checker.IsJustRestored(server.Machine);
 
-    /// <summary>Starts a majority of the founders, and lets the others be away; all, where the members have changed.</summary>
+    /// <summary>
+    /// Starts a majority of the founders, and lets the others be away; all, where the members have changed.
+    /// </summary>
     private void StopMinority()
     {
         var away = _changesMembership ? 0 : (_cluster.Founders - 1) / 2;
@@ -266,8 +272,8 @@ internal sealed class RaftScenario
     }
 
     /// <summary>
-    /// Puts a log record into a command, as a client can make one that knows the format: it claims to come after everything
-    /// else, and that everything before it was durable.
+    /// Puts a log record into a command, as a client can make one that knows the format: it claims to come after
+    /// everything else, and that everything before it was durable.
     /// </summary>
     private static ReadOnlyMemory<byte> WithForgedRecord(ReadOnlyMemory<byte> command)
     {
@@ -366,8 +372,9 @@ internal sealed class RaftScenario
     }
 
     /// <summary>
-    /// An operator restores an archive, older than the log or far ahead of it. Most restores are interrupted, at a moment within the few
-    /// writes and messages that their steps take: counted from the request, or from when the leader has adopted the state.
+    /// An operator restores an archive, older than the log or far ahead of it. Most restores are interrupted, at a
+    /// moment within the few writes and messages that their steps take: counted from the request, or from when the
+    /// leader has adopted the state.
     /// </summary>
     private void Restore(SimServer leader)
     {

@@ -11,8 +11,8 @@ namespace Praetor.TestKit.Consensus;
 internal sealed class SafetyChecker
 {
     /// <summary>
-    /// How long an old leader may take itself for one: half a second without answers of a majority, an answer that was under way,
-    /// and some ticks.
+    /// How long an old leader may take itself for one: half a second without answers of a majority, an answer that was
+    /// under way, and some ticks.
     /// </summary>
     private static readonly TimeSpan OldLeaderMax = TimeSpan.FromSeconds(1);
 
@@ -24,7 +24,8 @@ internal sealed class SafetyChecker
     private readonly SortedDictionary<ulong, (Term Term, ulong Chain)> _applied = [];
     private readonly SortedDictionary<ulong, Term> _committed = [];
 
-    // The snapshots that leaders made of an operator's archives. Each is as uncommitted as an entry until one behind it is committed.
+    // The snapshots that leaders made of an operator's archives. Each is as uncommitted as an entry until one behind it
+    // is committed.
     private readonly HashSet<(LogIndex, Term)> _restores = [];
 
     /// <summary>The highest index that a client was told to be done.</summary>
@@ -34,7 +35,9 @@ internal sealed class SafetyChecker
 
     public int Elections => _leaders.Count;
 
-    /// <summary>How often a server had to give up a restored state, because the group had continued without it.</summary>
+    /// <summary>
+    /// How often a server had to give up a restored state, because the group had continued without it.
+    /// </summary>
     public int RestoresUndone { get; private set; }
 
     public ulong LastCommitted => _committed.Count == 0 ? 0 : _committed.Keys.Last();
@@ -164,7 +167,9 @@ internal sealed class SafetyChecker
         LastAcknowledged = LogIndex.Max(LastAcknowledged, index);
     }
 
-    /// <summary>A read sees every write that was acknowledged before it was asked, and no restore that may still be lost.</summary>
+    /// <summary>
+    /// A read sees every write that was acknowledged before it was asked, and no restore that may still be lost.
+    /// </summary>
     public void ReadConfirmed(ServerId id, (LogIndex Index, Term Term) at, LogIndex acknowledgedBefore)
     {
         Check(

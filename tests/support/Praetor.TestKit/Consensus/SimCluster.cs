@@ -125,7 +125,9 @@ internal sealed class SimCluster
         }
     }
 
-    /// <summary>A process stands still, as under SIGSTOP. Then it gets a tick before all that has waited, as from the driver.</summary>
+    /// <summary>
+    /// A process stands still, as under SIGSTOP. Then it gets a tick before all that has waited, as from the driver.
+    /// </summary>
     public void Stall(SimServer server, TimeSpan time)
     {
         Trace($"{server.Id} stands still for {time.TotalSeconds:F2} s");

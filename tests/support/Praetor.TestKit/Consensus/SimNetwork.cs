@@ -7,7 +7,8 @@ using Praetor.Consensus.Transport.Messages;
 namespace Praetor.TestKit.Consensus;
 
 /// <summary>
-/// A network that loses, delays, doubles and reorders, and falls into parts. Messages travel as the bytes of the real transport.
+/// A network that loses, delays, doubles and reorders, and falls into parts. Messages travel as the bytes of the real
+/// transport.
 /// </summary>
 internal sealed class SimNetwork(SimCluster cluster)
 {
@@ -113,8 +114,8 @@ internal sealed class SimNetwork(SimCluster cluster)
     }
 
     /// <summary>
-    /// A process has ended: the others that can reach its machine notice it, some of them, some time later, as they find that no process
-    /// listens there.
+    /// A process has ended: the others that can reach its machine notice it, some of them, some time later, as they
+    /// find that no process listens there.
     /// </summary>
     public void Ended(SimServer server, Term term)
     {

@@ -127,8 +127,8 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
     }
 
     /// <summary>
-    /// Takes the newest segment away from a server that is down. If it holds entries that the durable index speaks of, and no
-    /// snapshot covers, the start must be refused. Then the segment is put back.
+    /// Takes the newest segment away from a server that is down. If it holds entries that the durable index speaks of,
+    /// and no snapshot covers, the start must be refused. Then the segment is put back.
     /// </summary>
     /// <returns>Whether there was something to refuse.</returns>
     public bool CheckLossIsRefused()
@@ -225,7 +225,10 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         return true;
     }
 
-    /// <summary>Whether an entry is on this server's disk, by itself or in a snapshot. No snapshot holds an entry of a later term.</summary>
+    /// <summary>
+    /// Whether an entry is on this server's disk, by itself or in a snapshot. No snapshot holds an entry of a later
+    /// term.
+    /// </summary>
     public bool HasOnDisk(LogIndex index, Term term) =>
         (index <= _snapshotOnDisk.Index && term <= _snapshotOnDisk.Term)
         || (OnDisk.TryGetValue(index.Value, out var known) && known == term);
@@ -291,7 +294,9 @@ internal sealed class SimServer(SimCluster cluster, ServerId id, SimDisk disk, S
         Feed();
     }
 
-    /// <summary>Makes an operator's archive a snapshot, as the caller of a restore does beside the core's loop.</summary>
+    /// <summary>
+    /// Makes an operator's archive a snapshot, as the caller of a restore does beside the core's loop.
+    /// </summary>
     private void StoreArchive(RestoreRequest request, SnapshotMark mark)
     {
         using var writer = _open!.Snapshots.Create(mark, cluster.WallClock);

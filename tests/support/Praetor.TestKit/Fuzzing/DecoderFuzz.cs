@@ -6,8 +6,9 @@ using System.Text;
 namespace Praetor.TestKit.Fuzzing;
 
 /// <summary>
-/// Feeds a decoder <see cref="Rounds"/> broken messages and those that once broke it. Each is decoded, or refused by the exception that the decoder's
-/// callers catch; anything else fails with the bytes, and so does memory out of proportion.
+/// Feeds a decoder <see cref="Rounds"/> broken messages and those that once broke it. Each is decoded, or refused by
+/// the exception that the decoder's callers catch; anything else fails with the bytes, and so does memory out of
+/// proportion.
 /// </summary>
 /// <remarks>
 /// What failed goes into <c>Kept/NAME.txt</c>, where NAME is the test's: a line of hexadecimal digits for each message.
@@ -21,7 +22,8 @@ public static class DecoderFuzz
     /// </summary>
     private const int BytesPerByteMax = 2048;
 
-    // A decoder needs microseconds. Three rounds of the watch, since a process that was stopped for a while sees at most one.
+    // A decoder needs microseconds. Three rounds of the watch, since a process that was stopped for a while sees at
+    // most one.
     private static readonly TimeSpan WatchInterval = TimeSpan.FromSeconds(20);
     private const int WatchesMax = 3;
 
@@ -39,7 +41,9 @@ public static class DecoderFuzz
     /// <typeparam name="TRefusal">The one exception that refuses a message.</typeparam>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message.</param>
-    /// <param name="bytesAllowed">Memory that a message may take whatever its size, such as a buffer of fixed size.</param>
+    /// <param name="bytesAllowed">
+    /// Memory that a message may take whatever its size, such as a buffer of fixed size.
+    /// </param>
     /// <param name="test">The test's name, which the compiler fills in.</param>
     public static void Run<TRefusal>(
         IReadOnlyList<byte[]> corpus,
@@ -69,7 +73,9 @@ public static class DecoderFuzz
     /// <summary>Runs a decoder that says whether it could read a message.</summary>
     /// <param name="corpus">Good messages.</param>
     /// <param name="decode">Decodes one message, and says whether that was possible.</param>
-    /// <param name="bytesAllowed">Memory that a message may take whatever its size, such as a buffer of fixed size.</param>
+    /// <param name="bytesAllowed">
+    /// Memory that a message may take whatever its size, such as a buffer of fixed size.
+    /// </param>
     /// <param name="test">The test's name, which the compiler fills in.</param>
     public static void Run(
         IReadOnlyList<byte[]> corpus,

@@ -102,7 +102,9 @@ internal sealed class GossipFuzz
     private static IEnumerable<byte[]> AllStreamMessages() =>
         Capture.AllFrames().Where(frame => frame.Kind != FrameKind.Packet).SelectMany(frame => frame.Messages);
 
-    /// <summary>Members made up are forgotten after minutes, not days, so that a run comes to what it stays at.</summary>
+    /// <summary>
+    /// Members made up are forgotten after minutes, not days, so that a run comes to what it stays at.
+    /// </summary>
     private static SerfOptions ForgetsSoon(SerfOptions options) =>
         options with
         {

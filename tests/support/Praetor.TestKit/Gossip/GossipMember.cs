@@ -53,8 +53,8 @@ internal sealed class GossipMember
     public bool IsDown { get; set; }
 
     /// <summary>
-    /// Until when it is blocked before it sends and after it receives, while its timers go on: the way Lifeguard's authors
-    /// (section 5) make a member slow that lacks processor or network.
+    /// Until when it is blocked before it sends and after it receives, while its timers go on: the way Lifeguard's
+    /// authors (section 5) make a member slow that lacks processor or network.
     /// </summary>
     public TimeSpan PausedUntil { get; private set; }
 
@@ -87,7 +87,10 @@ internal sealed class GossipMember
         BufferedPackets = 0;
     }
 
-    /// <summary>Stops its process for a while, as SIGSTOP does: no timer runs either. Then its timers and the waiting packets race.</summary>
+    /// <summary>
+    /// Stops its process for a while, as SIGSTOP does: no timer runs either. Then its timers and the waiting packets
+    /// race.
+    /// </summary>
     public void Stall(TimeSpan time)
     {
         Pause(time);

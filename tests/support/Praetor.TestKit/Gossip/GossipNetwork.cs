@@ -4,12 +4,14 @@ using Praetor.Gossip.Wire;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// A network of members under one clock and one queue. Everything that members say goes through the real codec; packets are
-/// delayed, lost and cut off as the test wants. The same seed gives the same run.
+/// A network of members under one clock and one queue. Everything that members say goes through the real codec; packets
+/// are delayed, lost and cut off as the test wants. The same seed gives the same run.
 /// </summary>
 internal sealed class GossipNetwork
 {
-    /// <summary>What a socket holds of packets for a member that does not read: the usual 208 KiB of full ones.</summary>
+    /// <summary>
+    /// What a socket holds of packets for a member that does not read: the usual 208 KiB of full ones.
+    /// </summary>
     private const int BufferedPacketsMax = 150;
 
     private readonly PriorityQueue<Action, (TimeSpan At, long Number)> _queue = new();

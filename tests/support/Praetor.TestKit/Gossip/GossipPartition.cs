@@ -43,7 +43,9 @@ internal sealed class GossipPartition
     /// <summary>Until all held all alive again; null if that did not happen.</summary>
     public TimeSpan? UntilHealed { get; private set; }
 
-    /// <summary>What part of the members found again came with packets: gossip, some of it to those held dead.</summary>
+    /// <summary>
+    /// What part of the members found again came with packets: gossip, some of it to those held dead.
+    /// </summary>
     public double ByGossip => Part(Way.Gossip);
 
     /// <summary>What part came with the exchange after a failed member was tried over a stream.</summary>

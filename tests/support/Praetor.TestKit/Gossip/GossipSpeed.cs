@@ -4,8 +4,8 @@ using Praetor.Gossip.Swim;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// What a step of the shipping core costs in processor time, with its packets through the codec: compare before and after a
-/// change to it, on the same machine.
+/// What a step of the shipping core costs in processor time, with its packets through the codec: compare before and
+/// after a change to it, on the same machine.
 /// </summary>
 internal static class GossipSpeed
 {

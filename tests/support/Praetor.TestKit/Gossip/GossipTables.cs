@@ -3,7 +3,9 @@ using Praetor.Gossip.Swim;
 
 namespace Praetor.TestKit.Gossip;
 
-/// <summary>Prints measurements of gossip as tables for docs/gossip.md: virtual time, the shipping core and codec.</summary>
+/// <summary>
+/// Prints measurements of gossip as tables for docs/gossip.md: virtual time, the shipping core and codec.
+/// </summary>
 /// <param name="output">Where.</param>
 /// <param name="seeds">How many runs a figure is of.</param>
 internal sealed class GossipTables(TextWriter output, int seeds)
@@ -79,8 +81,8 @@ internal sealed class GossipTables(TextWriter output, int seeds)
     }
 
     /// <summary>
-    /// Of so many runs together that one member in 10,000 makes a difference: what gossip misses in a small pool, it misses
-    /// in one run of many.
+    /// Of so many runs together that one member in 10,000 makes a difference: what gossip misses in a small pool, it
+    /// misses in one run of many.
     /// </summary>
     private void PrintConvergence(int size, double loss)
     {

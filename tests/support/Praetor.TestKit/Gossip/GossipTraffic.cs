@@ -1,6 +1,8 @@
 namespace Praetor.TestKit.Gossip;
 
-/// <summary>What went over a simulated network. Bytes are a packet's or a stream's own, without the headers below them.</summary>
+/// <summary>
+/// What went over a simulated network. Bytes are a packet's or a stream's own, without the headers below them.
+/// </summary>
 internal sealed class GossipTraffic
 {
     public long Sent { get; private set; }

@@ -2,7 +2,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.TestKit.Gossip;
 
-/// <summary>The real network around a simulated one. Called on the simulated network's one thread, and answers on it.</summary>
+/// <summary>
+/// The real network around a simulated one. Called on the simulated network's one thread, and answers on it.
+/// </summary>
 internal interface IGossipOutside
 {
     /// <summary>Sends a packet from a member's own address.</summary>

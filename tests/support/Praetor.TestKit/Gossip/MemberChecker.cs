@@ -5,12 +5,15 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// What holds always in a <see cref="MemberScenario"/>: 1. a member accuses no other at the end of a long stall, before it has read its packets;
-/// 2. no founder reports a steady member as failed or left, or admits a copy of it; 3. the founder that such a copy joins reports the conflict.
+/// What holds always in a <see cref="MemberScenario"/>: 1. a member accuses no other at the end of a long stall, before
+/// it has read its packets;
+/// 2. no founder reports a steady member as failed or left, or admits a copy of it; 3. the founder that such a copy
+///    joins reports the conflict.
 /// </summary>
 /// <remarks>
-/// Founders are the members that have not restarted. A steady member is a founder without faults, in a network without faults. It stops being
-/// steady when a machine that started later admits its copy first: messages carry only names, so that machine's claims are about both.
+/// Founders are the members that have not restarted. A steady member is a founder without faults, in a network without
+/// faults. It stops being steady when a machine that started later admits its copy first: messages carry only names, so
+/// that machine's claims are about both.
 /// </remarks>
 internal sealed class MemberChecker(GossipNetwork network)
 {
@@ -25,7 +28,9 @@ internal sealed class MemberChecker(GossipNetwork network)
 
     public static string IdOf(GossipMember member) => member.Core.Options.Tags[IdTag];
 
-    /// <summary>Says which member does not have another as alive at its address, or has a stranger as alive; null if all agree.</summary>
+    /// <summary>
+    /// Says which member does not have another as alive at its address, or has a stranger as alive; null if all agree.
+    /// </summary>
     public static string? Disagreement(List<GossipMember> members)
     {
         foreach (var member in members)
@@ -57,7 +62,8 @@ internal sealed class MemberChecker(GossipNetwork network)
     {
         _copies.Add((copy, original, through));
 
-        // Seed 1595: a second copy with the original's ID rejects the original, so it cannot tell this copy that the name is taken.
+        // Seed 1595: a second copy with the original's ID rejects the original, so it cannot tell this copy that the
+        // name is taken.
         if (copy.Name == original.Name && through.Name != original.Name && IdOf(through) == IdOf(original))
         {
             _steady.Remove(original);

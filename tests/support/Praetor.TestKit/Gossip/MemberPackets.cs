@@ -4,7 +4,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.TestKit.Gossip;
 
-/// <summary>What another member says of a member who is not there: packets for <see cref="SilentTransport.Deliver"/>.</summary>
+/// <summary>
+/// What another member says of a member who is not there: packets for <see cref="SilentTransport.Deliver"/>.
+/// </summary>
 public static class MemberPackets
 {
     /// <summary>It is there, and such.</summary>

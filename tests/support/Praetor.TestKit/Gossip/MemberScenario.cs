@@ -5,15 +5,18 @@ using Praetor.TestKit.Consensus;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// A LAN pool by seed. Members stall, crash and restart; copies of them, with their name, their ID or both, join at other addresses, and leave or
-/// crash. Even seeds also have loss and partitions. <see cref="MemberChecker"/> says what holds always. Once the faults stop, all members agree.
+/// A LAN pool by seed. Members stall, crash and restart; copies of them, with their name, their ID or both, join at
+/// other addresses, and leave or crash. Even seeds also have loss and partitions. <see cref="MemberChecker"/> says what
+/// holds always. Once the faults stop, all members agree.
 /// </summary>
 public sealed class MemberScenario
 {
     private const int Faults = 40;
     private const int CopiesMax = 2;
 
-    /// <summary>So many members are never stalled or restarted. All others retry to join the first one, as with retry_join.</summary>
+    /// <summary>
+    /// So many members are never stalled or restarted. All others retry to join the first one, as with retry_join.
+    /// </summary>
     private const int SteadyCount = 2;
 
     private static readonly TimeSpan AgreesWithin = TimeSpan.FromMinutes(10);
@@ -118,7 +121,10 @@ public sealed class MemberScenario
         }
     }
 
-    /// <summary>Half of the stalls are shorter than a suspicion; the longest outlast the time after which a name may be taken over.</summary>
+    /// <summary>
+    /// Half of the stalls are shorter than a suspicion; the longest outlast the time after which a name may be taken
+    /// over.
+    /// </summary>
     private void Stall(GossipMember member)
     {
         if (member.PausedUntil < _network.Now)

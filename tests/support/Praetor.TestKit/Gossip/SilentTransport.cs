@@ -5,8 +5,8 @@ using Praetor.Foundation.Network;
 namespace Praetor.TestKit.Gossip;
 
 /// <summary>
-/// A network without other members, for tests of what is on top of a pool: packets arrive that the member sends to itself,
-/// and those that a test delivers.
+/// A network without other members, for tests of what is on top of a pool: packets arrive that the member sends to
+/// itself, and those that a test delivers.
 /// </summary>
 public sealed class SilentTransport(IPEndPoint address) : ITransport
 {

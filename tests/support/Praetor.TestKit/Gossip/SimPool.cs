@@ -31,7 +31,9 @@ internal static class SimPool
         return network;
     }
 
-    /// <summary>How long each member waited for an event; those it did not reach within a minute are not among them.</summary>
+    /// <summary>
+    /// How long each member waited for an event; those it did not reach within a minute are not among them.
+    /// </summary>
     public static List<TimeSpan> Converge(GossipNetwork network)
     {
         var began = network.Now;
@@ -76,8 +78,8 @@ internal static class SimPool
     }
 
     /// <summary>
-    /// How often members that are well are declared dead while others are blocked in bursts: for 5 to 15 s, then well for
-    /// 0.1 to 1 s.
+    /// How often members that are well are declared dead while others are blocked in bursts: for 5 to 15 s, then well
+    /// for 0.1 to 1 s.
     /// </summary>
     public static int FalseDeaths(GossipNetwork network, double pausedPart, TimeSpan time)
     {
@@ -112,8 +114,8 @@ internal static class SimPool
     }
 
     /// <summary>
-    /// How often a member of such a pool begins an exchange in a second, and how many bytes it sends for those it begins
-    /// and those it answers, told from two members that exchange all they know.
+    /// How often a member of such a pool begins an exchange in a second, and how many bytes it sends for those it
+    /// begins and those it answers, told from two members that exchange all they know.
     /// </summary>
     public static (double Exchanges, double Bytes) Exchange(GossipNetwork network, SwimProfile profile)
     {

@@ -1,6 +1,8 @@
 namespace Praetor.TestKit.Histories;
 
-/// <summary>Clients that read, write and lock the same few keys at the same time, each through any of the servers.</summary>
+/// <summary>
+/// Clients that read, write and lock the same few keys at the same time, each through any of the servers.
+/// </summary>
 /// <param name="servers">The servers.</param>
 /// <param name="clients">How many clients there are.</param>
 /// <param name="seed">What the clients choose follows from it.</param>
@@ -9,7 +11,9 @@ public sealed class ClientLoad(IReadOnlyList<IKvServer> servers, int clients, in
     /// <summary>How often the last reader asks for a key while nothing is wrong any more.</summary>
     private const int AttemptsMax = 100;
 
-    /// <summary>After so many operations the clients go on to fresh keys, which bounds what is checked together.</summary>
+    /// <summary>
+    /// After so many operations the clients go on to fresh keys, which bounds what is checked together.
+    /// </summary>
     private const int OperationsOfKeys = 1000;
 
     private int _begun;

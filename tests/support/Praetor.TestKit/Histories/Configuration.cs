@@ -18,8 +18,9 @@ internal sealed class SeenConfigurations
     public int Count { get; private set; }
 
     /// <summary>
-    /// Adds a configuration. False if an equal one was tried, or one that had used fewer of the unanswered operations: whatever can
-    /// follow this one could follow that one too. Without this rule each write that was lost would double the search.
+    /// Adds a configuration. False if an equal one was tried, or one that had used fewer of the unanswered operations:
+    /// whatever can follow this one could follow that one too. Without this rule each write that was lost would double
+    /// the search.
     /// </summary>
     public bool TryAdd(Configuration configuration)
     {

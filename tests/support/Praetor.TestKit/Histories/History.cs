@@ -7,8 +7,8 @@ namespace Praetor.TestKit.Histories;
 /// <param name="Client">Who asked whom, for the reader of a report.</param>
 /// <param name="Called">When the client sent the request, in the order of <see cref="History"/>.</param>
 /// <param name="Returned">
-/// When the client had the answer. Null if none came or it left open what happened: such an operation takes effect at any time after
-/// <paramref name="Called"/>, or never.
+/// When the client had the answer. Null if none came or it left open what happened: such an operation takes effect at
+/// any time after <paramref name="Called"/>, or never.
 /// </param>
 /// <param name="Action">What was asked and answered.</param>
 public sealed record Operation(string Key, string Client, long Called, long? Returned, KeyAction Action)
@@ -17,8 +17,8 @@ public sealed record Operation(string Key, string Client, long Called, long? Ret
 }
 
 /// <summary>
-/// Records what concurrent clients do, from any thread. Its clock is a counter: events at the same instant of a simulated world, or
-/// within the resolution of a real clock, are still in order.
+/// Records what concurrent clients do, from any thread. Its clock is a counter: events at the same instant of a
+/// simulated world, or within the resolution of a real clock, are still in order.
 /// </summary>
 public sealed class History
 {

@@ -1,8 +1,8 @@
 namespace Praetor.TestKit.Histories;
 
 /// <summary>
-/// A server as clients of the key/value store see it. Null stands for no answer, or for an error that leaves open whether the
-/// operation took effect.
+/// A server as clients of the key/value store see it. Null stands for no answer, or for an error that leaves open
+/// whether the operation took effect.
 /// </summary>
 public interface IKvServer
 {
@@ -26,5 +26,8 @@ public interface IKvServer
     Task<bool?> DestroySessionAsync(string session);
 }
 
-/// <summary>What a client saw of a key: its value, the session that holds its lock, and its version. All empty if it does not exist.</summary>
+/// <summary>
+/// What a client saw of a key: its value, the session that holds its lock, and its version. All empty if it does not
+/// exist.
+/// </summary>
 public sealed record SeenKey(string? Value, string? Holder, ulong Version);

@@ -1,11 +1,15 @@
 namespace Praetor.TestKit.Histories;
 
 /// <summary>What the model knows of a key. Both are null for a key that does not exist.</summary>
-/// <param name="Value">Its value. Clients write each value once, so that a value also names the version of the key.</param>
+/// <param name="Value">
+/// Its value. Clients write each value once, so that a value also names the version of the key.
+/// </param>
 /// <param name="Holder">The session that holds its lock.</param>
 public readonly record struct KeyState(string? Value, string? Holder);
 
-/// <summary>What a client did to a key, with the answer it received: the sequential model that histories are compared with.</summary>
+/// <summary>
+/// What a client did to a key, with the answer it received: the sequential model that histories are compared with.
+/// </summary>
 public abstract record KeyAction
 {
     private KeyAction() { }
@@ -43,8 +47,8 @@ public abstract record KeyAction
     }
 
     /// <summary>
-    /// A write of a key that still has the version which the client read before. Not for keys that are locked: the end of a session
-    /// changes their version and not their value.
+    /// A write of a key that still has the version which the client read before. Not for keys that are locked: the end
+    /// of a session changes their version and not their value.
     /// </summary>
     /// <param name="Expected">The value of that version; null for a key that must not exist.</param>
     /// <param name="Value">The new value.</param>
@@ -69,7 +73,9 @@ public abstract record KeyAction
             Choose(state.Holder == Session, Succeeded, state, new KeyState(Value, null));
     }
 
-    /// <summary>The end of a session, which releases its locks. Belongs in the history of each key it may have locked.</summary>
+    /// <summary>
+    /// The end of a session, which releases its locks. Belongs in the history of each key it may have locked.
+    /// </summary>
     public sealed record EndSession(string Session) : KeyAction
     {
         public override KeyState? Apply(KeyState state) =>

@@ -22,7 +22,9 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
             .OrderBy(static operation => operation.Called),
     ];
 
-    /// <summary>Whether all answers are explained. Unanswered operations that are not in order never took effect.</summary>
+    /// <summary>
+    /// Whether all answers are explained. Unanswered operations that are not in order never took effect.
+    /// </summary>
     public bool IsComplete(Configuration configuration) => configuration.First == _responded.Length;
 
     /// <summary>The configurations one operation further, the most promising last.</summary>
@@ -47,14 +49,16 @@ internal sealed class KeySearch(IEnumerable<Operation> operations)
             var next = PutInOrder(configuration, at) with { State = after };
             if (_responded[at].Action is KeyAction.Read)
             {
-                // A read never changes the key, so any order that explains the history still does with the read moved here.
+                // A read never changes the key, so any order that explains the history still does with the read moved
+                // here.
                 return [next];
             }
 
             successors.Add(next);
         }
 
-        // Most unanswered operations either took effect at once or never: they are tried when nothing else explains the answers.
+        // Most unanswered operations either took effect at once or never: they are tried when nothing else explains the
+        // answers.
         successors.Reverse();
         successors.InsertRange(0, Pending(configuration, firstReturn));
         return successors;

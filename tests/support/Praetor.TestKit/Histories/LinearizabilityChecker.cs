@@ -1,18 +1,19 @@
 namespace Praetor.TestKit.Histories;
 
 /// <summary>
-/// Decides whether a history is linearizable: whether each operation can be given one instant between its call and its answer, so that
-/// the answers are those of a single machine that does one operation after the other.
+/// Decides whether a history is linearizable: whether each operation can be given one instant between its call and its
+/// answer, so that the answers are those of a single machine that does one operation after the other.
 /// </summary>
 /// <remarks>
-/// The search is that of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with the memory of Lowe ("Testing for
-/// Linearizability", 2017). Keys are checked one by one, which is enough because linearizability is local (Herlihy and Wing, 1990).
+/// The search is that of Wing and Gong ("Testing and Verifying Concurrent Objects", 1993) with the memory of Lowe
+/// ("Testing for Linearizability", 2017). Keys are checked one by one, which is enough because linearizability is local
+/// (Herlihy and Wing, 1990).
 /// </remarks>
 public static class LinearizabilityChecker
 {
     /// <summary>
-    /// How many configurations are tried for a key: about a gigabyte of memory. A history of ten clients needs about one for each
-    /// operation. When the limit is reached the check fails, and its message says why.
+    /// How many configurations are tried for a key: about a gigabyte of memory. A history of ten clients needs about
+    /// one for each operation. When the limit is reached the check fails, and its message says why.
     /// </summary>
     private const int ConfigurationsMax = 5_000_000;
 
@@ -27,8 +28,8 @@ public static class LinearizabilityChecker
         ];
 
     /// <summary>
-    /// The first search lets an unanswered operation take effect more than once. It misses some violations, but finds most without trying
-    /// each set of unanswered operations, of which there are exponentially many.
+    /// The first search lets an unanswered operation take effect more than once. It misses some violations, but finds
+    /// most without trying each set of unanswered operations, of which there are exponentially many.
     /// </summary>
     private static Violation? CheckKey(string key, IEnumerable<Operation> operations)
     {
@@ -76,7 +77,9 @@ public static class LinearizabilityChecker
 
 /// <summary>A key whose operations are not linearizable.</summary>
 /// <param name="Key">The key.</param>
-/// <param name="State">The last state of the key that explains all answers before <paramref name="Unexplained"/>.</param>
+/// <param name="State">
+/// The last state of the key that explains all answers before <paramref name="Unexplained"/>.
+/// </param>
 /// <param name="Unexplained">The first operation that no order explains.</param>
 /// <param name="Around">The operations of the key up to it, the latest last.</param>
 public sealed record Violation(string Key, KeyState State, Operation Unexplained, IReadOnlyList<Operation> Around)

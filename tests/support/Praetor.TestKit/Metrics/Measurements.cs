@@ -3,7 +3,9 @@ using System.Diagnostics.Metrics;
 
 namespace Praetor.TestKit.Metrics;
 
-/// <summary>A factory of meters that adds up what they count, for one component under test and no other. From any thread.</summary>
+/// <summary>
+/// A factory of meters that adds up what they count, for one component under test and no other. From any thread.
+/// </summary>
 public sealed class Measurements : IMeterFactory
 {
     private readonly ConcurrentBag<Meter> _meters = [];
@@ -28,7 +30,9 @@ public sealed class Measurements : IMeterFactory
         _listener.Start();
     }
 
-    /// <summary>What an instrument counted so far; of one with fractions, such as durations, how many there were.</summary>
+    /// <summary>
+    /// What an instrument counted so far; of one with fractions, such as durations, how many there were.
+    /// </summary>
     public long this[string instrument] => _counts.GetValueOrDefault(instrument);
 
     /// <summary>Whether an instrument with this name exists.</summary>

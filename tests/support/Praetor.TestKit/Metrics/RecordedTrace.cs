@@ -5,7 +5,10 @@ using Praetor.Foundation.Diagnostics;
 
 namespace Praetor.TestKit.Metrics;
 
-/// <summary>A traced request, for which the test's code works until it is disposed, and the spans that were added to it. From any thread.</summary>
+/// <summary>
+/// A traced request, for which the test's code works until it is disposed, and the spans that were added to it. From
+/// any thread.
+/// </summary>
 public sealed class RecordedTrace : IDisposable
 {
     private readonly ConcurrentQueue<Activity> _ended = [];
@@ -26,7 +29,10 @@ public sealed class RecordedTrace : IDisposable
         _request = request;
     }
 
-    /// <summary>The spans that have ended, each with the names of those around it: <c>outer/inner</c>. In the order of their ends.</summary>
+    /// <summary>
+    /// The spans that have ended, each with the names of those around it: <c>outer/inner</c>. In the order of their
+    /// ends.
+    /// </summary>
     public IReadOnlyList<string> Paths => [.. _ended.Where(span => span.TraceId == _request.TraceId).Select(PathOf)];
 
     public void Dispose()

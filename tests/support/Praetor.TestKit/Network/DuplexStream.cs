@@ -11,7 +11,9 @@ public sealed class DuplexStream : Stream
     private DuplexStream(Pipe reads, Pipe writes) =>
         (_reads, _writes) = (reads.Reader.AsStream(), writes.Writer.AsStream());
 
-    /// <summary>Makes a connection. What one end writes the other reads; when one is disposed of, the other reads to the end.</summary>
+    /// <summary>
+    /// Makes a connection. What one end writes the other reads; when one is disposed of, the other reads to the end.
+    /// </summary>
     public static (DuplexStream One, DuplexStream Other) Connect()
     {
         var (there, back) = (new Pipe(), new Pipe());

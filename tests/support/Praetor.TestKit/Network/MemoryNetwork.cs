@@ -4,8 +4,9 @@ using Praetor.Foundation.Network;
 namespace Praetor.TestKit.Network;
 
 /// <summary>
-/// A network in memory: packets that are late, lost and garbled as a test wants, streams that are refused, cut or stall.
-/// Everything happens by the timers of one clock, so that in a simulated world the same seed gives the same run. One thread.
+/// A network in memory: packets that are late, lost and garbled as a test wants, streams that are refused, cut or
+/// stall. Everything happens by the timers of one clock, so that in a simulated world the same seed gives the same run.
+/// One thread.
 /// </summary>
 public sealed class MemoryNetwork(TimeProvider time, Random random)
 {
@@ -24,7 +25,9 @@ public sealed class MemoryNetwork(TimeProvider time, Random random)
     /// <summary>Which side of a partition an address is on. Between sides packets are lost and streams stall.</summary>
     public Func<IPAddress, int> SideOf { get; set; } = static _ => 0;
 
-    /// <summary>Whether a dial from the first address to the second is refused whatever is there, as by a firewall.</summary>
+    /// <summary>
+    /// Whether a dial from the first address to the second is refused whatever is there, as by a firewall.
+    /// </summary>
     public Func<IPAddress, IPAddress, bool> Rejects { get; set; } = static (_, _) => false;
 
     /// <summary>Opens an address; port 0 takes a free one.</summary>

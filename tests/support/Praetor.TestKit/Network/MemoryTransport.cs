@@ -7,7 +7,9 @@ namespace Praetor.TestKit.Network;
 /// <summary>A node's way into a <see cref="MemoryNetwork"/>; passes the same contract suite as the real one.</summary>
 public sealed class MemoryTransport : ITransport
 {
-    /// <summary>What a socket holds for a node that does not read: the usual 208 KiB of full packets. More are lost.</summary>
+    /// <summary>
+    /// What a socket holds for a node that does not read: the usual 208 KiB of full packets. More are lost.
+    /// </summary>
     private const int PacketsMax = 150;
 
     private readonly MemoryNetwork _network;

@@ -2,7 +2,9 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.TestKit.Network;
 
-/// <summary>Answers the requests that a server sends to identity providers, and keeps them. By default nothing can be reached.</summary>
+/// <summary>
+/// Answers the requests that a server sends to identity providers, and keeps them. By default nothing can be reached.
+/// </summary>
 public sealed class SimulatedWeb : IWebClient
 {
     public Func<WebCall, WebReply> Answer { get; set; } = static _ => throw new IOException("Connection refused");

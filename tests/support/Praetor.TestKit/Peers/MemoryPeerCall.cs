@@ -5,7 +5,10 @@ using Praetor.Model.Subscriptions;
 
 namespace Praetor.TestKit.Peers;
 
-/// <summary>One end of the stream between two peers, in memory. A sender waits while the other end has <see cref="Window"/> unread messages.</summary>
+/// <summary>
+/// One end of the stream between two peers, in memory. A sender waits while the other end has <see cref="Window"/>
+/// unread messages.
+/// </summary>
 public class MemoryPeerCall : IPeerCall
 {
     /// <summary>Small, so that a first import fills it in both directions.</summary>

@@ -6,7 +6,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.TestKit.Pools;
 
 /// <summary>
-/// Members named <c>node.datacenter</c> that reach each other only by name: all advertise one address, at which none listens.
+/// Members named <c>node.datacenter</c> that reach each other only by name: all advertise one address, at which none
+/// listens.
 /// </summary>
 public sealed class MemoryTunnels(PoolWorld world) : IPoolTunnels
 {

@@ -4,7 +4,9 @@ using Praetor.Foundation.Signing;
 
 namespace Praetor.TestKit.Signing;
 
-/// <summary>Keys, requests and certificates as JSON of what they say, without cryptography. The same seed gives the same keys.</summary>
+/// <summary>
+/// Keys, requests and certificates as JSON of what they say, without cryptography. The same seed gives the same keys.
+/// </summary>
 public sealed class SimulatedIssuer(int seed = 1) : ICertificateIssuer
 {
     private int _keys;

@@ -3,8 +3,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.TestKit.Simulation;
 
 /// <summary>
-/// A process in a <see cref="SimWorld"/>, which can be stalled as by SIGSTOP. It owns the continuations and timers of all code that was started
-/// by <see cref="CallAsync"/>.
+/// A process in a <see cref="SimWorld"/>, which can be stalled as by SIGSTOP. It owns the continuations and timers of
+/// all code that was started by <see cref="CallAsync"/>.
 /// </summary>
 public sealed class SimProcess(SimWorld world) : SynchronizationContext
 {
@@ -14,7 +14,9 @@ public sealed class SimProcess(SimWorld world) : SynchronizationContext
     // What came due during the stall; null while the process runs.
     private List<Item>? _held;
 
-    /// <summary>Runs code in this process. The caller's wait can be cancelled during a stall; the code still runs afterwards.</summary>
+    /// <summary>
+    /// Runs code in this process. The caller's wait can be cancelled during a stall; the code still runs afterwards.
+    /// </summary>
     public async Task<T> CallAsync<T>(Func<Task<T>> work, CancellationToken cancellationToken)
     {
         var done = new TaskCompletionSource<Task<T>>();
@@ -29,7 +31,9 @@ public sealed class SimProcess(SimWorld world) : SynchronizationContext
         return await await CancellableWait.WaitAsync(done, cancellationToken);
     }
 
-    /// <summary>Runs nothing for a while, though the clock goes on and sockets fill. No effect during a stall.</summary>
+    /// <summary>
+    /// Runs nothing for a while, though the clock goes on and sockets fill. No effect during a stall.
+    /// </summary>
     public void Stall(TimeSpan time)
     {
         if (_held is not null)

@@ -26,13 +26,17 @@ public sealed class SimWorld(int seed) : TimeProvider
 
     public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch.AddTicks(_now);
 
-    /// <summary>The same clock for the network: its timers belong to no <see cref="SimProcess"/>, and fire during stalls.</summary>
+    /// <summary>
+    /// The same clock for the network: its timers belong to no <see cref="SimProcess"/>, and fire during stalls.
+    /// </summary>
     public TimeProvider Unstalled => new UnstalledTimers(this);
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
         new SimTimer(this, SynchronizationContext.Current as SimProcess, callback, state).Started(dueTime, period);
 
-    /// <summary>Runs until <paramref name="main"/> completes. Fails when nothing can run, or virtual time runs out.</summary>
+    /// <summary>
+    /// Runs until <paramref name="main"/> completes. Fails when nothing can run, or virtual time runs out.
+    /// </summary>
     public void Run(Func<Task> main, TimeSpan limit)
     {
         var previous = SynchronizationContext.Current;

@@ -8,7 +8,9 @@ public static class LogTampering
 {
     /// <summary>Changes one byte of the entry's data.</summary>
     /// <param name="disk">The server's disk.</param>
-    /// <param name="staysValid">Whether the record gets a matching checksum, as if the entry had been changed before it was written.</param>
+    /// <param name="staysValid">
+    /// Whether the record gets a matching checksum, as if the entry had been changed before it was written.
+    /// </param>
     public static void ChangeLastEntry(SimDisk disk, bool staysValid)
     {
         using var file = disk.OpenAppend($"raft/log/{disk.List("raft/log")[^1]}");

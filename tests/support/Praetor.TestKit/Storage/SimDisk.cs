@@ -38,8 +38,8 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     public TimeSpan SyncTakes { get; set; }
 
     /// <summary>
-    /// After how many more changes (appends, syncs, names) the power fails, in the midst of one; null for never. Then every
-    /// call throws <see cref="PowerFailedException"/> until <see cref="Crash"/>.
+    /// After how many more changes (appends, syncs, names) the power fails, in the midst of one; null for never. Then
+    /// every call throws <see cref="PowerFailedException"/> until <see cref="Crash"/>.
     /// </summary>
     public int? ChangesUntilPowerFails { get; set; }
 
@@ -49,10 +49,15 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     /// <summary>How many files are open.</summary>
     public int OpenFiles { get; private set; }
 
-    /// <summary>Whether it refuses, as Windows does, to replace an open file and to rename a folder in which a file is open.</summary>
+    /// <summary>
+    /// Whether it refuses, as Windows does, to replace an open file and to rename a folder in which a file is open.
+    /// </summary>
     public bool RenamesAsWindows { get; init; }
 
-    /// <summary>Whether reserved zeros count as content once their file is closed, as on a real disk. Otherwise only a crash leaves them.</summary>
+    /// <summary>
+    /// Whether reserved zeros count as content once their file is closed, as on a real disk. Otherwise only a crash
+    /// leaves them.
+    /// </summary>
     public bool KeepsReservedSpace { get; init; }
 
     /// <summary>The power fails and comes back: files opened before are useless, and locks are free.</summary>
@@ -73,8 +78,8 @@ public sealed class SimDisk(Random random, TimeProvider? time = null) : IDisk
     }
 
     /// <summary>
-    /// The process is killed and the machine lives on: everything written is still to be read, and what was not synced may
-    /// still be lost when the power fails later.
+    /// The process is killed and the machine lives on: everything written is still to be read, and what was not synced
+    /// may still be lost when the power fails later.
     /// </summary>
     public void Kill()
     {

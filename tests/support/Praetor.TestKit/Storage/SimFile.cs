@@ -71,8 +71,8 @@ internal sealed class SimFile
     }
 
     /// <summary>
-    /// The power fails: of what was not synced, nothing, all, or a part reaches the platters, and where a part does, any
-    /// stretch of it may have been left out.
+    /// The power fails: of what was not synced, nothing, all, or a part reaches the platters, and where a part does,
+    /// any stretch of it may have been left out.
     /// </summary>
     public void Crash(Random random)
     {

@@ -2,7 +2,10 @@ using Google.Protobuf;
 
 namespace Praetor.TestKit.Wire;
 
-/// <summary>Reads and makes protobuf messages by field number, so that a test does not depend on the <c>.proto</c> file that it checks.</summary>
+/// <summary>
+/// Reads and makes protobuf messages by field number, so that a test does not depend on the <c>.proto</c> file that it
+/// checks.
+/// </summary>
 public sealed class ProtobufMessage
 {
     private readonly List<(int Field, ulong Number, ByteString Bytes)> _fields = [];

@@ -13,7 +13,8 @@ public sealed class AuthorizerTests
     private static readonly string[] WeakestFirst = ["read", "list", "write", "deny"];
     private static readonly AclAccess[] Accesses = Enum.GetValues<AclAccess>();
 
-    // Rules have names of up to three letters from "aé". With a third letter and a fourth place, these are names of every kind that rules can tell apart.
+    // Rules have names of up to three letters from "aé". With a third letter and a fourth place, these are names of
+    // every kind that rules can tell apart.
     private static readonly string[] Names = [.. NamesUpTo(4)];
 
     private static readonly Gen<Written[]> Policies = Gen.Select(

@@ -57,7 +57,9 @@ public sealed class PolicyParserTests
         Assert.True(PolicyParser.TryParse(text, out _, out _));
     }
 
-    /// <summary>Bug: Consul's Helm chart could not be installed with ACLs, because it writes <c>acl = "write"</c> twice.</summary>
+    /// <summary>
+    /// Bug: Consul's Helm chart could not be installed with ACLs, because it writes <c>acl = "write"</c> twice.
+    /// </summary>
     [Theory]
     [InlineData("acl = 'write' node_prefix '' { policy = 'read' } acl = 'write'")]
     [InlineData("acl = 'write' ACL = 'write'")]

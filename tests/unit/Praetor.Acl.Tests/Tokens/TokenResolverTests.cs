@@ -9,7 +9,9 @@ using Xunit;
 
 namespace Praetor.Acl.Tests.Tokens;
 
-/// <summary>A client agent's resolver in simulated time. Rights are shown as those of the keys a, b and c that may be read.</summary>
+/// <summary>
+/// A client agent's resolver in simulated time. Rights are shown as those of the keys a, b and c that may be read.
+/// </summary>
 public sealed class TokenResolverTests
 {
     private readonly SimWorld _world = new(1);
@@ -231,7 +233,9 @@ public sealed class TokenResolverTests
             Assert.Equal("Permission denied: This is a local token in datacenter \"dc2\"", await ReadableAsync(tokens));
         });
 
-    /// <summary>No change alters the rules here, but a stream that shares the answers of other datacenters must end.</summary>
+    /// <summary>
+    /// No change alters the rules here, but a stream that shares the answers of other datacenters must end.
+    /// </summary>
     [Theory]
     [InlineData("local")]
     [InlineData("policy")]

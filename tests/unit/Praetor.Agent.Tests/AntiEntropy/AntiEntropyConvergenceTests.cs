@@ -6,8 +6,9 @@ using Xunit;
 namespace Praetor.Agent.Tests.AntiEntropy;
 
 /// <summary>
-/// Goal: whatever happens to the local state, the catalog and the link between them, once the faults stop the catalog says
-/// what the agent says. Method: random edits on both sides under random failures, then time for two full comparisons.
+/// Goal: whatever happens to the local state, the catalog and the link between them, once the faults stop the catalog
+/// says what the agent says. Method: random edits on both sides under random failures, then time for two full
+/// comparisons.
 /// </summary>
 public sealed class AntiEntropyConvergenceTests
 {

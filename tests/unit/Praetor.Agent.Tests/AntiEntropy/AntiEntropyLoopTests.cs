@@ -22,7 +22,9 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
-    /// <summary>Bug: an agent with a service in its configuration never logged the line that scripts wait for.</summary>
+    /// <summary>
+    /// Bug: an agent with a service in its configuration never logged the line that scripts wait for.
+    /// </summary>
     [Fact]
     public void A_node_that_is_registered_together_with_a_service_is_logged_too()
     {
@@ -309,7 +311,9 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
-    /// <summary>An agent and its server start together: the server's catalog seemed empty, and the tags were overwritten.</summary>
+    /// <summary>
+    /// An agent and its server start together: the server's catalog seemed empty, and the tags were overwritten.
+    /// </summary>
     [Fact]
     public void Starting_server_does_not_make_the_agent_overwrite_the_tags_in_the_catalog()
     {
@@ -379,7 +383,10 @@ public sealed class AntiEntropyLoopTests
             view.WithResult("c", null, status, output, _simulation.World.Now, TimeSpan.FromSeconds(30))
         );
 
-    /// <summary>Bug: the second machine's node was refused, and it deleted the services and checks of the first, with their sessions.</summary>
+    /// <summary>
+    /// Bug: the second machine's node was refused, and it deleted the services and checks of the first, with their
+    /// sessions.
+    /// </summary>
     [Theory]
     [InlineData(RpcErrorKind.Invalid)]
     [InlineData(RpcErrorKind.PermissionDenied)]

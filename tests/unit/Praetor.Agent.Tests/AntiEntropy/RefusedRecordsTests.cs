@@ -7,7 +7,9 @@ namespace Praetor.Agent.Tests.AntiEntropy;
 
 public sealed class RefusedRecordsTests
 {
-    /// <summary>Bug: all were sent again every 15 to 30 seconds in one round, for whose end other changes waited.</summary>
+    /// <summary>
+    /// Bug: all were sent again every 15 to 30 seconds in one round, for whose end other changes waited.
+    /// </summary>
     [Fact]
     public void Refused_services_are_sent_again_seldom_and_behind_other_changes()
     {

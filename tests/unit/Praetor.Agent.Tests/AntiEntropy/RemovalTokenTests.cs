@@ -6,7 +6,9 @@ namespace Praetor.Agent.Tests.AntiEntropy;
 
 public sealed class RemovalTokenTests
 {
-    /// <summary>Bug: a token for one service had the agent remove another one, whose ID the catalog takes for the same.</summary>
+    /// <summary>
+    /// Bug: a token for one service had the agent remove another one, whose ID the catalog takes for the same.
+    /// </summary>
     [Theory]
     [InlineData("other", "client", "client", "agent")]
     [InlineData("other", "", "agent", "agent")]

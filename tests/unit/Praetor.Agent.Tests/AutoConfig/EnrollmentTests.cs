@@ -19,7 +19,10 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.AutoConfig;
 
-/// <summary>When a client agent asks for its certificate, in simulated time. The test is the servers, whose leaves live for 100 minutes.</summary>
+/// <summary>
+/// When a client agent asks for its certificate, in simulated time. The test is the servers, whose leaves live for 100
+/// minutes.
+/// </summary>
 public sealed class EnrollmentTests : IServerLink
 {
     private const string Encrypts = "auto_encrypt { tls = true, dns_san = [\"a.example\"] }";

@@ -70,7 +70,10 @@ public sealed class AgentCacheTests : IAsyncDisposable
         Assert.Equal((6UL, TimeSpan.Zero), IndexAndAge(await RequestAsync("web")));
     }
 
-    /// <summary>Bug: a server that stops answers waiting queries at once, and the cache asked it without a pause until it was gone.</summary>
+    /// <summary>
+    /// Bug: a server that stops answers waiting queries at once, and the cache asked it without a pause until it was
+    /// gone.
+    /// </summary>
     [Fact]
     public async Task An_answer_without_news_is_followed_by_a_pause()
     {

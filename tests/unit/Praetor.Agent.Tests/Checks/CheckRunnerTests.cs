@@ -251,7 +251,9 @@ public sealed class CheckRunnerTests : IDisposable
             Assert.Equal(25, _probe.UnderWayMax);
         });
 
-    /// <summary>Bug: the expiry was published after the report, and the check was critical until the next one.</summary>
+    /// <summary>
+    /// Bug: the expiry was published after the report, and the check was critical until the next one.
+    /// </summary>
     [Fact]
     public void A_report_that_arrives_while_the_expiry_is_logged_is_kept() =>
         Run(async () =>

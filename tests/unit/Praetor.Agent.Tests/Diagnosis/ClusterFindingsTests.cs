@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Diagnosis;
 
-/// <summary>The limits of the findings. tests/end-to-end/walkthroughs/status.sh plants the faults in a real cluster.</summary>
+/// <summary>
+/// The limits of the findings. tests/end-to-end/walkthroughs/status.sh plants the faults in a real cluster.
+/// </summary>
 public sealed class ClusterFindingsTests
 {
     private static readonly DateTimeOffset Now = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);

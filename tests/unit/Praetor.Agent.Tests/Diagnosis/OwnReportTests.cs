@@ -9,7 +9,9 @@ namespace Praetor.Agent.Tests.Diagnosis;
 
 public sealed class OwnReportTests
 {
-    /// <summary>After a split brain, each side may have removed the other's servers. Then only gossip sees both copies.</summary>
+    /// <summary>
+    /// After a split brain, each side may have removed the other's servers. Then only gossip sees both copies.
+    /// </summary>
     [Fact]
     public void Copy_of_a_server_is_reported_for_as_long_as_it_runs() =>
         new PoolWorld().Run(static async pools =>

@@ -15,7 +15,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Leaves;
 
-/// <summary>When the agent has a leaf signed, in simulated time. The test is the servers, whose leaves live for 100 minutes.</summary>
+/// <summary>
+/// When the agent has a leaf signed, in simulated time. The test is the servers, whose leaves live for 100 minutes.
+/// </summary>
 public sealed class LeafCacheTests : IServerLink, IDisposable
 {
     private readonly SimWorld _world = new(1);
@@ -98,7 +100,10 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             Assert.InRange(_world.Now.TotalSeconds, 0, 32);
         });
 
-    /// <summary>Bug: after the restore of a snapshot from before two rotations, sidecars kept leaves that no peer trusted for up to 30 s.</summary>
+    /// <summary>
+    /// Bug: after the restore of a snapshot from before two rotations, sidecars kept leaves that no peer trusted for up
+    /// to 30 s.
+    /// </summary>
     [Theory]
     [InlineData("restored", true)]
     [InlineData("second first", false)]
@@ -212,7 +217,9 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             }
         });
 
-    /// <summary>Bug: a leaf that was signed while the leader's clock was an hour ahead was served until its renewal.</summary>
+    /// <summary>
+    /// Bug: a leaf that was signed while the leader's clock was an hour ahead was served until its renewal.
+    /// </summary>
     [Fact]
     public void Leaf_that_is_not_valid_yet_is_replaced_after_30_seconds() =>
         Run(async () =>

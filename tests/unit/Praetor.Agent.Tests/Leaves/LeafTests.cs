@@ -9,7 +9,10 @@ public sealed class LeafTests
 {
     private static readonly DateTimeOffset Signed = new(2030, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Bug: a server whose clock had been an hour ahead showed peers a certificate that was not yet valid, until it was restarted.</summary>
+    /// <summary>
+    /// Bug: a server whose clock had been an hour ahead showed peers a certificate that was not yet valid, until it was
+    /// restarted.
+    /// </summary>
     [Theory]
     [InlineData(1, -60, true)]
     [InlineData(1, 2, false)]

@@ -9,8 +9,8 @@ namespace Praetor.Agent.Tests.Loops;
 public sealed class QueryWatchTests
 {
     /// <summary>
-    /// Bug: a server that stops answers waiting queries at once. The watch asked again without a pause, and since such a call completes without
-    /// waiting where the server is in the process, the agent did not end.
+    /// Bug: a server that stops answers waiting queries at once. The watch asked again without a pause, and since such
+    /// a call completes without waiting where the server is in the process, the agent did not end.
     /// </summary>
     [Fact]
     public async Task An_answer_without_news_is_followed_by_a_pause()

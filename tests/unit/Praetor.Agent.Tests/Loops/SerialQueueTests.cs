@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Loops;
 
-/// <summary>Bug: a reload by SIGHUP just before SIGTERM waited for a queue that had stopped, and the agent never ended.</summary>
+/// <summary>
+/// Bug: a reload by SIGHUP just before SIGTERM waited for a queue that had stopped, and the agent never ended.
+/// </summary>
 public sealed class SerialQueueTests
 {
     // Only so that a test fails and does not hang.

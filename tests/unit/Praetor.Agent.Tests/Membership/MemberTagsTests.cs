@@ -6,8 +6,8 @@ using Xunit;
 namespace Praetor.Agent.Tests.Membership;
 
 /// <summary>
-/// Goal: agents of Consul take us for one of theirs. Method: our tags beside those that servers of Consul 1.16.4 told each
-/// other, where the ports of gRPC, which we do not open yet, are left out.
+/// Goal: agents of Consul take us for one of theirs. Method: our tags beside those that servers of Consul 1.16.4 told
+/// each other, where the ports of gRPC, which we do not open yet, are left out.
 /// </summary>
 public sealed class MemberTagsTests
 {

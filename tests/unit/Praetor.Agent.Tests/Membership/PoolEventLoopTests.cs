@@ -10,8 +10,8 @@ public sealed class PoolEventLoopTests
     private readonly PoolWorld _world = new(seed: 7);
 
     /// <summary>
-    /// Bug: servers that had lost their data, and came back after they had failed, got the services of client agents only with the next
-    /// periodic comparison, up to two minutes later.
+    /// Bug: servers that had lost their data, and came back after they had failed, got the services of client agents
+    /// only with the next periodic comparison, up to two minutes later.
     /// </summary>
     [Fact]
     public void Server_that_joins_is_reported_and_a_client_agent_is_not() =>

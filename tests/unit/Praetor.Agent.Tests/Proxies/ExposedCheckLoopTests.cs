@@ -6,7 +6,10 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Proxies;
 
-/// <summary>The check of a service has a port of its sidecar. If it lost that for a moment, it could get the one that another sidecar listens on.</summary>
+/// <summary>
+/// The check of a service has a port of its sidecar. If it lost that for a moment, it could get the one that another
+/// sidecar listens on.
+/// </summary>
 public sealed class ExposedCheckLoopTests
 {
     private const string Check = "service:web";

@@ -77,7 +77,10 @@ public sealed class ProxyConfigLoopTests : IServerLink
             Assert.Empty(_waiting);
         });
 
-    /// <summary>Bug: each registration merged all proxies again. The first one is changed in place here, which only a merge would show.</summary>
+    /// <summary>
+    /// Bug: each registration merged all proxies again. The first one is changed in place here, which only a merge
+    /// would show.
+    /// </summary>
     [Fact]
     public void A_new_proxy_does_not_have_the_others_merged_again() =>
         Run(async () =>

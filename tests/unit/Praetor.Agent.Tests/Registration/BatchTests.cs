@@ -8,7 +8,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Registration;
 
-/// <summary>Requests that are made without an await between them wait together: the simulated world has one thread.</summary>
+/// <summary>
+/// Requests that are made without an await between them wait together: the simulated world has one thread.
+/// </summary>
 public sealed class BatchTests
 {
     private readonly SimDisk _disk = new(new Random(1));
@@ -103,7 +105,9 @@ public sealed class BatchTests
         Assert.Equal(Describe(world.Local.View), Describe(Restart(_disk)));
     }
 
-    /// <summary>The answers to random requests that compete for IDs and ports, and the state before and after a restart.</summary>
+    /// <summary>
+    /// The answers to random requests that compete for IDs and ports, and the state before and after a restart.
+    /// </summary>
     private static List<string?> OutcomeOf(int seed, bool isAtOnce)
     {
         var random = new Random(seed);

@@ -88,8 +88,8 @@ public sealed class RegistrarTests
         });
 
     /// <summary>
-    /// The time counted from the registration, and went on after another one: live services were deregistered before their
-    /// first result.
+    /// The time counted from the registration, and went on after another one: live services were deregistered before
+    /// their first result.
     /// </summary>
     [Fact]
     public void Time_until_a_critical_service_is_deregistered_counts_from_a_result() =>

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Registration;
 
-/// <summary>Bug: the agent accepted registrations that the leader then rejected, so the client never saw an error.</summary>
+/// <summary>
+/// Bug: the agent accepted registrations that the leader then rejected, so the client never saw an error.
+/// </summary>
 public sealed class SizeLimitTests
 {
     private const string Client = "secret";

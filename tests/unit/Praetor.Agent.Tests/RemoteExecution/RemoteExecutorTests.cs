@@ -12,7 +12,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.RemoteExecution;
 
-/// <summary>Goal: an agent reports to <c>consul exec</c> as Consul's agents do. Method: a key/value store in memory.</summary>
+/// <summary>
+/// Goal: an agent reports to <c>consul exec</c> as Consul's agents do. Method: a key/value store in memory.
+/// </summary>
 public sealed class RemoteExecutorTests : IServerLink
 {
     private static readonly UserEvent Event = new()

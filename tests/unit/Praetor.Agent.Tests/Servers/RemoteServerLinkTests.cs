@@ -45,7 +45,9 @@ public sealed class RemoteServerLinkTests
         });
     }
 
-    /// <summary>A server that refuses for its rate limit has done nothing, and another one may have less to do.</summary>
+    /// <summary>
+    /// A server that refuses for its rate limit has done nothing, and another one may have less to do.
+    /// </summary>
     [Fact]
     public void A_request_above_the_limit_of_a_server_is_sent_again()
     {
@@ -83,7 +85,9 @@ public sealed class RemoteServerLinkTests
         });
     }
 
-    /// <summary>Bug: an agent that had not joined yet answered DNS and HTTP after seven seconds; resolvers give up before.</summary>
+    /// <summary>
+    /// Bug: an agent that had not joined yet answered DNS and HTTP after seven seconds; resolvers give up before.
+    /// </summary>
     [Fact]
     public void A_call_without_any_known_server_fails_at_once()
     {

@@ -11,13 +11,18 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Servers;
 
-/// <summary>What the users of a client agent see while its three servers, which are all alive in gossip, lose their leader or restart.</summary>
+/// <summary>
+/// What the users of a client agent see while its three servers, which are all alive in gossip, lose their leader or
+/// restart.
+/// </summary>
 public sealed class ServerFailoverTests
 {
     private static readonly TimeSpan Hold = TimeSpan.FromSeconds(7);
     private static readonly KvsRequest Write = new() { Entry = new DirEntry { Key = "a" } };
 
-    /// <summary>Bug: the agent stayed with a server that was partitioned from the others, and all its writes failed.</summary>
+    /// <summary>
+    /// Bug: the agent stayed with a server that was partitioned from the others, and all its writes failed.
+    /// </summary>
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -67,7 +72,10 @@ public sealed class ServerFailoverTests
             }
         );
 
-    /// <summary>Bug: a call that its caller gave up never counted, so the agent kept the server until it next chose one at random.</summary>
+    /// <summary>
+    /// Bug: a call that its caller gave up never counted, so the agent kept the server until it next chose one at
+    /// random.
+    /// </summary>
     [Theory]
     [InlineData(false, 3000)]
     [InlineData(false, 300)]
@@ -101,7 +109,9 @@ public sealed class ServerFailoverTests
             }
         );
 
-    /// <summary>Bug: the error said "leadership lost", and operators searched for an election that never took place.</summary>
+    /// <summary>
+    /// Bug: the error said "leadership lost", and operators searched for an election that never took place.
+    /// </summary>
     [Fact]
     public void Write_whose_server_fails_in_gossip_names_that_server() =>
         Run(

@@ -12,7 +12,9 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Streaming;
 
-/// <summary>What clients of a client agent get that wait for a service, against subscriptions that the test writes.</summary>
+/// <summary>
+/// What clients of a client agent get that wait for a service, against subscriptions that the test writes.
+/// </summary>
 public sealed class ServiceViewsTests : IAsyncDisposable
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
@@ -43,7 +45,9 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         _running = _views.RunAsync(_stop.Token);
     }
 
-    /// <summary>Bug: the view waited until its connection broke, a minute after gossip had given the server up.</summary>
+    /// <summary>
+    /// Bug: the view waited until its connection broke, a minute after gossip had given the server up.
+    /// </summary>
     [Fact]
     public async Task Subscription_moves_when_its_silent_server_is_no_longer_alive()
     {
@@ -84,7 +88,9 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(0, _servers.Calls);
     }
 
-    /// <summary>Bug: a hundred callers of one large service, each with its own token, exhausted the memory of their agent.</summary>
+    /// <summary>
+    /// Bug: a hundred callers of one large service, each with its own token, exhausted the memory of their agent.
+    /// </summary>
     [Theory]
     [InlineData(HealthStatus.Passing, true)]
     [InlineData(HealthStatus.Critical, false)]

@@ -13,7 +13,10 @@ using Xunit;
 
 namespace Praetor.Agent.Tests.Streaming;
 
-/// <summary>When stale reads are answered from a view, in simulated time. The server's subscriptions are silent after their snapshot.</summary>
+/// <summary>
+/// When stale reads are answered from a view, in simulated time. The server's subscriptions are silent after their
+/// snapshot.
+/// </summary>
 public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
 {
     private static readonly ServiceSpecificRequest Web = new() { ServiceName = "web", AllowStale = true };
@@ -81,7 +84,9 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             }
         );
 
-    /// <summary>Bug: after a stall of the server, all reads went to that server, and kept it too busy to confirm the view again.</summary>
+    /// <summary>
+    /// Bug: after a stall of the server, all reads went to that server, and kept it too busy to confirm the view again.
+    /// </summary>
     [Fact]
     public void View_keeps_responding_with_its_true_age_while_confirmations_fail() =>
         Run(async link =>

@@ -223,7 +223,9 @@ public sealed class AgentTelemetryTests
             }
         );
 
-    /// <summary>Consul has this metric only where a rule asks for it. It would cost more than all others of a request.</summary>
+    /// <summary>
+    /// Consul has this metric only where a rule asks for it. It would cost more than all others of a request.
+    /// </summary>
     [Fact]
     public void Samples_that_are_not_reported_are_not_measured() =>
         Run(

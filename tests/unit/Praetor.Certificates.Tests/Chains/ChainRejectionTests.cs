@@ -7,8 +7,8 @@ using Xunit;
 namespace Praetor.Certificates.Tests.Chains;
 
 /// <summary>
-/// The certificate chains that an attacker would present. The comparison with Go covers many more chains, but it runs only where Go is
-/// installed.
+/// The certificate chains that an attacker would present. The comparison with Go covers many more chains, but it runs
+/// only where Go is installed.
 /// </summary>
 public sealed class ChainRejectionTests : IDisposable
 {
@@ -61,7 +61,9 @@ public sealed class ChainRejectionTests : IDisposable
         Assert.Equal(UnknownCA, FaultOf([forged.Issue(Host).Certificate, forged.Pem]));
     }
 
-    /// <summary>Every service in the mesh has a leaf certificate with its key, and could otherwise issue any identity to itself.</summary>
+    /// <summary>
+    /// Every service in the mesh has a leaf certificate with its key, and could otherwise issue any identity to itself.
+    /// </summary>
     [Theory]
     [InlineData(true, X509KeyUsageFlags.KeyCertSign, null)]
     [InlineData(true, X509KeyUsageFlags.DigitalSignature, NotACA)]
@@ -130,7 +132,9 @@ public sealed class ChainRejectionTests : IDisposable
         return trust.FaultOf(sent[0], sent.Skip(1), CertificatePurpose.Server, Host, Now);
     }
 
-    /// <summary>Signs with a generator, because the simpler overload of .NET rejects an issuer that is not a CA.</summary>
+    /// <summary>
+    /// Signs with a generator, because the simpler overload of .NET rejects an issuer that is not a CA.
+    /// </summary>
     private static string LeafSignedBy((string Certificate, string Key) issuer)
     {
         using var certificate = X509Certificate2.CreateFromPem(issuer.Certificate);

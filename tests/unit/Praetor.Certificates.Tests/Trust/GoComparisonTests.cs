@@ -11,8 +11,8 @@ using Xunit;
 namespace Praetor.Certificates.Tests.Trust;
 
 /// <summary>
-/// Goal: we accept the chains that Go's crypto/x509 accepts, and refuse the others. Method: Go generates chains with look-alikes, expired
-/// and cross-signed issuers, constraints, key usages and odd names, and gives its verdict on each.
+/// Goal: we accept the chains that Go's crypto/x509 accepts, and refuse the others. Method: Go generates chains with
+/// look-alikes, expired and cross-signed issuers, constraints, key usages and odd names, and gives its verdict on each.
 /// </summary>
 [Trait("Needs", "Go")]
 public sealed class GoComparisonTests
@@ -64,7 +64,8 @@ public sealed class GoComparisonTests
         {
             if (await FaultsOfHandshakesAsync(chain) is [var first, var second])
             {
-                // The known difference of docs/internals/certificates.md: OpenSSL has met a wrong signature in a chain of its own.
+                // The known difference of docs/internals/certificates.md: OpenSSL has met a wrong signature in a chain
+                // of its own.
                 if (
                     chain is { IsServer: false, Error: "" }
                     && first?.EndsWith("EVP lib", StringComparison.Ordinal) == true

@@ -208,7 +208,9 @@ public sealed class AclCommandTests
         return await CliRun.OfAsync(line.Split(' '), network: agent);
     }
 
-    /// <summary>Answers a read with the stored object and a write with its body, so that the output shows what was sent.</summary>
+    /// <summary>
+    /// Answers a read with the stored object and a write with its body, so that the output shows what was sent.
+    /// </summary>
     private sealed class EchoingAgent(string stored) : HttpMessageHandler
     {
         protected override async Task<HttpResponseMessage> SendAsync(

@@ -5,7 +5,10 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Connect;
 
-/// <summary>What the recordings in tests/recordings/bootstraps do not show: keys together, wrong values, and values that try to change the structure.</summary>
+/// <summary>
+/// What the recordings in tests/recordings/bootstraps do not show: keys together, wrong values, and values that try to
+/// change the structure.
+/// </summary>
 public sealed class EnvoyCommandTests
 {
     private const string Token = "secret-of-the-proxy";
@@ -143,7 +146,9 @@ public sealed class EnvoyCommandTests
         Assert.Contains(expected, run.Error, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: Envoy exited with "DataSource cannot be empty" beside a development agent, which has both ports.</summary>
+    /// <summary>
+    /// Bug: Envoy exited with "DataSource cannot be empty" beside a development agent, which has both ports.
+    /// </summary>
     [Theory]
     [InlineData(8502, false, 8502, null)]
     [InlineData(8502, true, 8503, "validation_context")]

@@ -8,8 +8,9 @@ using Xunit;
 namespace Praetor.Cli.Tests.Connecting;
 
 /// <summary>
-/// Bug: <c>kv delete -recurse x/..</c> emptied the whole store, because the client repeated the DELETE at the cleaned path
-/// that the server redirected it to. The framework can follow redirects below the handler that other tests replace, so a socket answers.
+/// Bug: <c>kv delete -recurse x/..</c> emptied the whole store, because the client repeated the DELETE at the cleaned
+/// path that the server redirected it to. The framework can follow redirects below the handler that other tests
+/// replace, so a socket answers.
 /// </summary>
 public sealed class RedirectTests : IDisposable
 {

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Connecting;
 
-/// <summary>The one way to an agent that a handler in the test's place cannot show: a real socket of the system.</summary>
+/// <summary>
+/// The one way to an agent that a handler in the test's place cannot show: a real socket of the system.
+/// </summary>
 public sealed class UnixSocketTests : IDisposable
 {
     private readonly string _path = Path.Combine(Path.GetTempPath(), $"praetor-{Path.GetRandomFileName()}");

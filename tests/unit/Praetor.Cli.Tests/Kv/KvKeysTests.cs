@@ -6,7 +6,9 @@ namespace Praetor.Cli.Tests.Kv;
 
 public sealed class KvKeysTests
 {
-    /// <summary>Bug: -recurse was ignored beside -keys, and scripts that copy a subtree missed all but its first level.</summary>
+    /// <summary>
+    /// Bug: -recurse was ignored beside -keys, and scripts that copy a subtree missed all but its first level.
+    /// </summary>
     [Theory]
     [InlineData("-keys", "GET /v1/kv/foo/?keys=&separator=%2F")]
     [InlineData("-keys -recurse", "GET /v1/kv/foo/?keys=")]

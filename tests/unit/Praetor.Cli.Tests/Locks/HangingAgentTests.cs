@@ -37,7 +37,9 @@ public sealed class HangingAgentTests
         Assert.Equal((1, "Shutdown triggered or timeout during lock acquisition\n"), (run.Exit, run.Error));
     }
 
-    /// <summary>Bug: a process that stopped waited for the session's whole TTL, and for ever during an acquiring write.</summary>
+    /// <summary>
+    /// Bug: a process that stopped waited for the session's whole TTL, and for ever during an acquiring write.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

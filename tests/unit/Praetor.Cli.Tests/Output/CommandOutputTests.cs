@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Output;
 
-/// <summary>Bug: <c>catalog services -tags</c> passed the escape sequences in a service's tags to the operator's terminal.</summary>
+/// <summary>
+/// Bug: <c>catalog services -tags</c> passed the escape sequences in a service's tags to the operator's terminal.
+/// </summary>
 public sealed class CommandOutputTests
 {
     [Theory]

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Running;
 
-/// <summary>The lines that only a terminal gets. tests/end-to-end/walkthroughs/status.sh has those about tokens.</summary>
+/// <summary>
+/// The lines that only a terminal gets. tests/end-to-end/walkthroughs/status.sh has those about tokens.
+/// </summary>
 public sealed class AdviceTests
 {
     [Theory]

@@ -4,8 +4,8 @@ using System.Text.Json;
 namespace Praetor.Cli.Tests.Running;
 
 /// <summary>
-/// A command line that Consul 1.16 was given and what it did, copied from tests/recordings/golden. The exchanges with the agent
-/// are not part of those recordings; they are what the agent was asked and said then.
+/// A command line that Consul 1.16 was given and what it did, copied from tests/recordings/golden. The exchanges with
+/// the agent are not part of those recordings; they are what the agent was asked and said then.
 /// </summary>
 internal sealed record RecordedCase(
     string Name,

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Troubleshooting;
 
-/// <summary>Recordings/envoy-admin.json has resources that Consul 1.16.4 sent, put into the form of Envoy's admin interface.</summary>
+/// <summary>
+/// Recordings/envoy-admin.json has resources that Consul 1.16.4 sent, put into the form of Envoy's admin interface.
+/// </summary>
 public sealed class TroubleshootTests
 {
     private const string Domain = "default.dc1.internal.11111111-2222-3333-4444-555555555555.consul";

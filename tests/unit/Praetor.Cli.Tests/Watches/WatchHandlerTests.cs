@@ -26,7 +26,9 @@ public sealed class WatchHandlerTests
         Assert.Equal(output ?? new string('x', 4096), outcome.Output);
     }
 
-    /// <summary>Bug: it threw. An agent's watch ended without a log line, and the next reload ended the agent.</summary>
+    /// <summary>
+    /// Bug: it threw. An agent's watch ended without a log line, and the next reload ended the agent.
+    /// </summary>
     [Fact]
     public async Task A_command_without_a_name_is_a_failure_of_the_handler()
     {

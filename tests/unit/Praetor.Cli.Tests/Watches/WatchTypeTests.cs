@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Cli.Tests.Watches;
 
-/// <summary>The types of <c>watch</c>: what they ask for, and the JSON of Consul's Go client, which handlers parse.</summary>
+/// <summary>
+/// The types of <c>watch</c>: what they ask for, and the JSON of Consul's Go client, which handlers parse.
+/// </summary>
 public sealed class WatchTypeTests
 {
     private const string Check = """

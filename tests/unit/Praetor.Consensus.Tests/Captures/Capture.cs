@@ -3,8 +3,8 @@ using System.Text.Json;
 namespace Praetor.Consensus.Tests.Captures;
 
 /// <summary>
-/// Bytes of real Consul 1.16.4 servers: entries of a log store (at most two of each kind), a whole snapshot archive, and
-/// the meta.json of a snapshot on disk.
+/// Bytes of real Consul 1.16.4 servers: entries of a log store (at most two of each kind), a whole snapshot archive,
+/// and the meta.json of a snapshot on disk.
 /// </summary>
 internal static class Capture
 {

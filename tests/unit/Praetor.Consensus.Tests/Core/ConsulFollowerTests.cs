@@ -4,14 +4,16 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Core;
 
 /// <summary>
-/// A follower of HashiCorp Raft refuses a previous entry that conflicts, and also one that it has only in its snapshot. Its hint is its last
-/// index in both cases. <c>GoPeerTests</c> shows that with a real one.
+/// A follower of HashiCorp Raft refuses a previous entry that conflicts, and also one that it has only in its snapshot.
+/// Its hint is its last index in both cases. <c>GoPeerTests</c> shows that with a real one.
 /// </summary>
 public sealed class ConsulFollowerTests
 {
     private static readonly RaftInput.SnapshotSent Delivered = new(new ServerId("b"), new LogIndex(10), true);
 
-    /// <summary>Bug: steps that doubled skipped the entries that matched, into the follower's snapshot, and it never caught up.</summary>
+    /// <summary>
+    /// Bug: steps that doubled skipped the entries that matched, into the follower's snapshot, and it never caught up.
+    /// </summary>
     [Fact]
     public void Leader_goes_back_one_entry_for_each_refusal_without_waiting_for_a_tick()
     {
@@ -23,7 +25,10 @@ public sealed class ConsulFollowerTests
         }
     }
 
-    /// <summary>Bug: when the reply to the first batch after a snapshot was lost, the leader sent that snapshot again without end.</summary>
+    /// <summary>
+    /// Bug: when the reply to the first batch after a snapshot was lost, the leader sent that snapshot again without
+    /// end.
+    /// </summary>
     [Fact]
     public void Leader_probes_at_the_last_entry_of_a_follower_that_refuses_the_end_of_its_snapshot()
     {
@@ -33,7 +38,9 @@ public sealed class ConsulFollowerTests
         Assert.Equal(ProgressMode.Pipeline, bench.Match("b", 12).Follower("b").Mode);
     }
 
-    /// <summary>A follower that keeps conflicting entries behind the snapshot takes nothing until a snapshot covers them.</summary>
+    /// <summary>
+    /// A follower that keeps conflicting entries behind the snapshot takes nothing until a snapshot covers them.
+    /// </summary>
     [Fact]
     public void Leader_pauses_after_it_has_delivered_the_same_snapshot_twice()
     {

@@ -13,7 +13,9 @@ internal sealed class CoreBench
 
     /// <param name="voters">The group; the core is "a", if it is among them.</param>
     /// <param name="term">The term on disk.</param>
-    /// <param name="entryTerms">The terms of the log's entries on disk, of which the first is the configuration.</param>
+    /// <param name="entryTerms">
+    /// The terms of the log's entries on disk, of which the first is the configuration.
+    /// </param>
     /// <param name="vote">The vote on disk.</param>
     /// <param name="trailing">How many entries stay behind a snapshot.</param>
     public CoreBench(

@@ -5,7 +5,9 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 
 namespace Praetor.Consensus.Tests.Core;
 
-/// <summary>Elections, a test for each sentence: sections 5.1, 5.2 and 5.4.1 of the paper, 4.2.3, 6.4 and 9.6 of the thesis.</summary>
+/// <summary>
+/// Elections, a test for each sentence: sections 5.1, 5.2 and 5.4.1 of the paper, 4.2.3, 6.4 and 9.6 of the thesis.
+/// </summary>
 public sealed class ElectionPaperTests
 {
     [Fact] // 5.1: If a server receives a request with a stale term number, it rejects the request.
@@ -303,8 +305,8 @@ public sealed class ElectionPaperTests
     }
 
     /// <summary>
-    /// Servers a and b had confirmed entries that c lacks. Then b lost its data, and a was down: c was elected with the vote of b, and the
-    /// entries were gone everywhere.
+    /// Servers a and b had confirmed entries that c lacks. Then b lost its data, and a was down: c was elected with the
+    /// vote of b, and the entries were gone everywhere.
     /// </summary>
     [Fact]
     public void Vote_of_a_server_without_a_log_counts_only_when_all_voters_have_voted()

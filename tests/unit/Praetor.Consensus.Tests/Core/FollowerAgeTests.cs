@@ -4,7 +4,9 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 
 namespace Praetor.Consensus.Tests.Core;
 
-/// <summary>Bug: a follower that could not store entries reported its state as fresh, because it still received heartbeats.</summary>
+/// <summary>
+/// Bug: a follower that could not store entries reported its state as fresh, because it still received heartbeats.
+/// </summary>
 public sealed class FollowerAgeTests
 {
     private static readonly RaftMessage.Heartbeat Heartbeat = new(new ServerId("b"), Me, new Term(1)) { Round = 1 };

@@ -10,7 +10,9 @@ public sealed class LostRestoreTests
 {
     private static readonly ServerId B = new("b");
 
-    /// <summary>Bug: the server confirmed entries below its snapshot without keeping them, and acknowledged writes were lost.</summary>
+    /// <summary>
+    /// Bug: the server confirmed entries below its snapshot without keeping them, and acknowledged writes were lost.
+    /// </summary>
     [Theory]
     [InlineData(2, 2, new ulong[] { 3, 3 })]
     [InlineData(1, 1, new ulong[] { 2, 3 })]
@@ -104,7 +106,10 @@ public sealed class LostRestoreTests
     public void Consistent_read_waits_for_the_entry_behind_the_restored_state() =>
         Assert.Equal(new LogIndex(502), Assert.Single(Restored().Step(new ReadRequest()).Beat("b", 1).Ended).Index);
 
-    /// <summary>The leader of term 2 has entries 1 and 2 committed, and has adopted an archive as snapshot 501. No other server has it.</summary>
+    /// <summary>
+    /// The leader of term 2 has entries 1 and 2 committed, and has adopted an archive as snapshot 501. No other server
+    /// has it.
+    /// </summary>
     private static CoreBench Restored()
     {
         var request = new RestoreRequest(new LogIndex(500));

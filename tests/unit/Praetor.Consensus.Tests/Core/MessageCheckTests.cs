@@ -5,7 +5,9 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 
 namespace Praetor.Consensus.Tests.Core;
 
-/// <summary>The server port may be open to anyone: no message ends a server, or takes a group from its leader.</summary>
+/// <summary>
+/// The server port may be open to anyone: no message ends a server, or takes a group from its leader.
+/// </summary>
 public sealed class MessageCheckTests
 {
     [Theory]
@@ -71,7 +73,10 @@ public sealed class MessageCheckTests
         Assert.Equal(new LogIndex(0), bench.Core.Commit);
     }
 
-    /// <summary>Goal: no sequence of messages breaks an invariant. Method: random ones, of members and others, to a server in any role.</summary>
+    /// <summary>
+    /// Goal: no sequence of messages breaks an invariant. Method: random ones, of members and others, to a server in
+    /// any role.
+    /// </summary>
     [Fact]
     public void Random_messages_break_no_invariant()
     {

@@ -10,9 +10,9 @@ namespace Praetor.Consensus.Tests.Core;
 public sealed class RegressionTests
 {
     /// <summary>
-    /// Raft seed 49. A follower lost everything in flight, and the leader compacted its log beyond what was next for it.
-    /// The heartbeat's place was not in the log any more, so it went out for the log's beginning, matched there, and the
-    /// gap was never found: the pipeline stayed full for ever.
+    /// Raft seed 49. A follower lost everything in flight, and the leader compacted its log beyond what was next for
+    /// it. The heartbeat's place was not in the log any more, so it went out for the log's beginning, matched there,
+    /// and the gap was never found: the pipeline stayed full for ever.
     /// </summary>
     [Fact]
     public void Follower_whose_flight_was_lost_before_a_compaction_gets_a_snapshot()
@@ -33,8 +33,8 @@ public sealed class RegressionTests
     }
 
     /// <summary>
-    /// Raft seed 311. A leader appended its own demotion and no other server had it: the demoted one did not campaign, being no
-    /// voter by its own log, and gave no votes, its log being the longest. No server was elected.
+    /// Raft seed 311. A leader appended its own demotion and no other server had it: the demoted one did not campaign,
+    /// being no voter by its own log, and gave no votes, its log being the longest. No server was elected.
     /// </summary>
     [Fact]
     public void Server_whose_demotion_is_not_committed_campaigns()
@@ -83,8 +83,8 @@ public sealed class RegressionTests
     }
 
     /// <summary>
-    /// Raft seed 2. A follower lacked the entry just before the leader's log, which is the last that the leader can ask about. Its
-    /// refusal was ignored, and it got neither entries nor a snapshot.
+    /// Raft seed 2. A follower lacked the entry just before the leader's log, which is the last that the leader can ask
+    /// about. Its refusal was ignored, and it got neither entries nor a snapshot.
     /// </summary>
     [Fact]
     public void Follower_that_lacks_the_last_compacted_entry_gets_a_snapshot()
@@ -106,7 +106,10 @@ public sealed class RegressionTests
         Assert.Equal(ProgressMode.Snapshot, follower.Mode);
     }
 
-    /// <summary>A server that is down needs a snapshot: it was dialled ten times a second, with a warning each time, for as long as it was down.</summary>
+    /// <summary>
+    /// A server that is down needs a snapshot: it was dialled ten times a second, with a warning each time, for as long
+    /// as it was down.
+    /// </summary>
     [Fact]
     public void Snapshot_that_cannot_be_delivered_is_retried_later_each_time()
     {
@@ -138,8 +141,8 @@ public sealed class RegressionTests
     }
 
     /// <summary>
-    /// An operator deleted the data of a follower with a broken disk and started it again. The leader remembered what it had confirmed before,
-    /// and ignored that it had nothing.
+    /// An operator deleted the data of a follower with a broken disk and started it again. The leader remembered what
+    /// it had confirmed before, and ignored that it had nothing.
     /// </summary>
     [Fact]
     public void Follower_that_lost_its_log_gets_it_again()
@@ -153,8 +156,8 @@ public sealed class RegressionTests
     }
 
     /// <summary>
-    /// Catch-up seed 1. Each retry of an unanswered probe sent its batch again, ten times a second. On a slow link the copies took minutes, and
-    /// the entries behind them waited.
+    /// Catch-up seed 1. Each retry of an unanswered probe sent its batch again, ten times a second. On a slow link the
+    /// copies took minutes, and the entries behind them waited.
     /// </summary>
     [Fact]
     public void Retry_of_a_probe_has_no_entries_until_the_follower_answers()
@@ -168,7 +171,10 @@ public sealed class RegressionTests
         Assert.Single(bench.Match("b", 1).Only<RaftMessage.AppendEntries>("b").Entries);
     }
 
-    /// <summary>A retry without entries cannot commit the batch before it, so the leader must not count the commit index as sent.</summary>
+    /// <summary>
+    /// A retry without entries cannot commit the batch before it, so the leader must not count the commit index as
+    /// sent.
+    /// </summary>
     [Fact]
     public void Follower_that_answers_its_first_batch_late_is_sent_the_commit_index()
     {
@@ -179,7 +185,10 @@ public sealed class RegressionTests
         Assert.Equal((new LogIndex(2), new LogIndex(2)), (probe.Previous, probe.LeaderCommit));
     }
 
-    /// <summary>Heartbeats have no commit index: a follower that restarted applied nothing until the next write, and one without its data got none.</summary>
+    /// <summary>
+    /// Heartbeats have no commit index: a follower that restarted applied nothing until the next write, and one without
+    /// its data got none.
+    /// </summary>
     [Fact]
     public void Followers_of_an_idle_group_are_sent_the_commit_index_once_a_second()
     {
@@ -193,7 +202,9 @@ public sealed class RegressionTests
         Assert.Equal(3, probes.Count(static probe => probe is { To.Value: "b", LeaderCommit.Value: 2 }));
     }
 
-    /// <summary>The process of a removed leader lives on: the others waited for an election timeout until they elected another.</summary>
+    /// <summary>
+    /// The process of a removed leader lives on: the others waited for an election timeout until they elected another.
+    /// </summary>
     [Fact]
     public void Leader_that_was_removed_has_another_server_campaign()
     {

@@ -6,7 +6,9 @@ using static Praetor.Consensus.Tests.Core.CoreBench;
 
 namespace Praetor.Consensus.Tests.Core;
 
-/// <summary>Replication and commitment, a test for each sentence: sections 5.3 and 5.4.2 of the paper, and raft.md's rules.</summary>
+/// <summary>
+/// Replication and commitment, a test for each sentence: sections 5.3 and 5.4.2 of the paper, and raft.md's rules.
+/// </summary>
 public sealed class ReplicationPaperTests
 {
     [Fact] // An idle leader must cost nothing between heartbeats, and a follower must not wait for one to learn what is committed.
@@ -278,8 +280,9 @@ public sealed class ReplicationPaperTests
     }
 
     /// <summary>
-    /// A leader that died before a majority had the state it restored meets its successor: entries 5 and 6 of term 3 where its own snapshot
-    /// ends with entry 5 of term 1. The first of them is covered by the snapshot, and must still be compared with it.
+    /// A leader that died before a majority had the state it restored meets its successor: entries 5 and 6 of term 3
+    /// where its own snapshot ends with entry 5 of term 1. The first of them is covered by the snapshot, and must still
+    /// be compared with it.
     /// </summary>
     [Fact]
     public void Entries_that_contradict_the_last_entry_of_the_snapshot_are_refused()

@@ -62,8 +62,8 @@ public sealed class RaftNodeFaultTests
     }
 
     /// <summary>
-    /// Issue 13.18. Goal: while the disk of a single server stalls, reads are served and the log says what is wrong. Method: a
-    /// disk that takes 12 s for a sync, and more writes than the loops can queue for it.
+    /// Issue 13.18. Goal: while the disk of a single server stalls, reads are served and the log says what is wrong.
+    /// Method: a disk that takes 12 s for a sync, and more writes than the loops can queue for it.
     /// </summary>
     [Fact]
     public void A_stalled_disk_of_a_single_server_stops_no_reads_and_is_logged()
@@ -175,8 +175,9 @@ public sealed class RaftNodeFaultTests
     }
 
     /// <summary>
-    /// Goal: with the real loops too, a power failure loses nothing that a caller was told. Method: eight callers write,
-    /// snapshots are taken, the power fails at a random change of the disk; then the node starts again and is asked.
+    /// Goal: with the real loops too, a power failure loses nothing that a caller was told. Method: eight callers
+    /// write, snapshots are taken, the power fails at a random change of the disk; then the node starts again and is
+    /// asked.
     /// </summary>
     [Fact]
     public void A_power_failure_under_load_loses_nothing_acknowledged()

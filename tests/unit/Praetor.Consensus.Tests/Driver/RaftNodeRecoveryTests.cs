@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Driver;
 
-/// <summary>What a server does at start with a data directory that a crash, a broken disk or a person has changed.</summary>
+/// <summary>
+/// What a server does at start with a data directory that a crash, a broken disk or a person has changed.
+/// </summary>
 public sealed class RaftNodeRecoveryTests : IDisposable
 {
     private const string Acceptance = "raft/accept-data-loss";
@@ -23,7 +25,9 @@ public sealed class RaftNodeRecoveryTests : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    /// <summary>Issue 13.6: a kill during the first start left a term without a log, and no server was ever elected.</summary>
+    /// <summary>
+    /// Issue 13.6: a kill during the first start left a term without a log, and no server was ever elected.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -190,7 +194,10 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Live([]);
     }
 
-    /// <summary>The other servers have what is lost here. With the vote of a server whose log was cut, it would be lost there too.</summary>
+    /// <summary>
+    /// The other servers have what is lost here. With the vote of a server whose log was cut, it would be lost there
+    /// too.
+    /// </summary>
     [Fact]
     public void Member_of_a_group_does_not_start_with_a_shortened_log_unless_no_other_server_is_left()
     {
@@ -313,7 +320,9 @@ public sealed class RaftNodeRecoveryTests : IDisposable
         Assert.Equal(["a", "b", "c"], Live(["c"]).Commands);
     }
 
-    /// <summary>Where the log does not reach back, the damaged snapshot is named: putting it back is the repair.</summary>
+    /// <summary>
+    /// Where the log does not reach back, the damaged snapshot is named: putting it back is the repair.
+    /// </summary>
     [Fact]
     public void Damaged_newest_snapshot_is_refused_by_name_where_the_log_begins_behind_it()
     {

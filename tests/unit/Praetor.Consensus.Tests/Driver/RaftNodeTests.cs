@@ -175,7 +175,10 @@ public sealed class RaftNodeTests
         );
     }
 
-    /// <summary>Bug: only the number of entries counted, so a writer of large ones could fill the disk with a state that stayed small.</summary>
+    /// <summary>
+    /// Bug: only the number of entries counted, so a writer of large ones could fill the disk with a state that stayed
+    /// small.
+    /// </summary>
     [Fact]
     public void Few_large_entries_cause_a_snapshot_and_stay_only_until_the_next()
     {
@@ -224,8 +227,8 @@ public sealed class RaftNodeTests
     }
 
     /// <summary>
-    /// Bug: the text named the restore of a snapshot only. In a cluster that was moved server by server, that discarded everything
-    /// written since.
+    /// Bug: the text named the restore of a snapshot only. In a cluster that was moved server by server, that discarded
+    /// everything written since.
     /// </summary>
     [Fact]
     public void Folder_with_the_store_of_Consul_is_refused_with_advice_for_migration()
@@ -350,7 +353,8 @@ public sealed class RaftNodeTests
                 }
             },
         };
-        // The listener also sees the nodes of tests that run at the same time. They report other ages, or NaN as followers.
+        // The listener also sees the nodes of tests that run at the same time. They report other ages, or NaN as
+        // followers.
         listener.SetMeasurementEventCallback<double>((_, value, _, _) => ages.Add(value));
         listener.Start();
         Run(async node =>

@@ -31,7 +31,10 @@ public sealed class RequestReceiverTests
         ConfigurationIndex = default,
     };
 
-    /// <summary>Bug: the end of the connection cancelled the reply, and the receiver deleted the snapshot that the core was adopting.</summary>
+    /// <summary>
+    /// Bug: the end of the connection cancelled the reply, and the receiver deleted the snapshot that the core was
+    /// adopting.
+    /// </summary>
     [Fact]
     public void Staged_snapshot_outlasts_its_connection_until_the_core_has_decided()
     {

@@ -18,8 +18,8 @@ public sealed class LogRecoveryTests
     private const int RecordBytes = LogRecord.HeadBytes + 4;
 
     /// <summary>
-    /// Raft seed 86. The first message that a new server got was its leader's snapshot, which is stored before the core sees its term. After a
-    /// crash in between, the server took the missing term for lost data and did not start.
+    /// Raft seed 86. The first message that a new server got was its leader's snapshot, which is stored before the core
+    /// sees its term. After a crash in between, the server took the missing term for lost data and did not start.
     /// </summary>
     [Fact]
     public async Task New_server_that_has_stored_nothing_but_a_snapshot_starts_again()
@@ -44,7 +44,10 @@ public sealed class LogRecoveryTests
         Assert.Equal(mark.Index, second.Recovered.Tail.Last);
     }
 
-    /// <summary>Bug: entry 2 was written behind the zeros reserved after the bootstrap entry, and the next start found the log corrupt.</summary>
+    /// <summary>
+    /// Bug: entry 2 was written behind the zeros reserved after the bootstrap entry, and the next start found the log
+    /// corrupt.
+    /// </summary>
     [Fact]
     public async Task Entries_that_follow_the_bootstrap_entry_are_found_at_the_next_start()
     {
@@ -199,7 +202,9 @@ public sealed class LogRecoveryTests
         }
     }
 
-    /// <summary>Segments of the format's first version have no salt; they are read, and never searched for records.</summary>
+    /// <summary>
+    /// Segments of the format's first version have no salt; they are read, and never searched for records.
+    /// </summary>
     [Fact]
     public async Task A_segment_without_a_salt_is_read()
     {
@@ -236,8 +241,8 @@ public sealed class LogRecoveryTests
     }
 
     /// <summary>
-    /// Disk seed 6. A killed process had written and not synced; its successor read that back, counted it as durable and
-    /// acknowledged it. A power failure then took it away.
+    /// Disk seed 6. A killed process had written and not synced; its successor read that back, counted it as durable
+    /// and acknowledged it. A power failure then took it away.
     /// </summary>
     [Fact]
     public async Task What_a_killed_process_left_unsynced_is_made_durable_before_it_counts()

@@ -7,10 +7,16 @@ using static Praetor.Consensus.Tests.Log.LogTesting;
 
 namespace Praetor.Consensus.Tests.Log;
 
-/// <summary>A leader's snapshot of term 3 replaces a restore at index 500 of term 2 that was never committed, with the entries behind it.</summary>
+/// <summary>
+/// A leader's snapshot of term 3 replaces a restore at index 500 of term 2 that was never committed, with the entries
+/// behind it.
+/// </summary>
 public sealed class ReplacedRestoreTests
 {
-    /// <summary>Goal: the server starts from the leader's snapshot wherever the power fails. Method: it fails at each change of the disk in turn.</summary>
+    /// <summary>
+    /// Goal: the server starts from the leader's snapshot wherever the power fails. Method: it fails at each change of
+    /// the disk in turn.
+    /// </summary>
     [Theory]
     [InlineData(7)]
     [InlineData(500)]

@@ -5,7 +5,8 @@ namespace Praetor.Consensus.Tests.Simulation;
 
 /// <summary>
 /// Groups of one, three and five under faults. Goal: no safety property breaks at any step, and the group works again
-/// when the faults stop. Method: seeded runs of the real core, log and recovery. Long hunts: tests/simulation/Praetor.Simulation.
+/// when the faults stop. Method: seeded runs of the real core, log and recovery. Long hunts:
+/// tests/simulation/Praetor.Simulation.
 /// </summary>
 public sealed class RaftSimulationTests
 {
@@ -36,8 +37,9 @@ public sealed class RaftSimulationTests
     }
 
     /// <summary>
-    /// Raft seed 848. The power failed while a follower was truncating entries that were not committed, and a later leader committed them from
-    /// its own log. The simulator still counted the entries as being on the follower's disk, and reported their loss.
+    /// Raft seed 848. The power failed while a follower was truncating entries that were not committed, and a later
+    /// leader committed them from its own log. The simulator still counted the entries as being on the follower's disk,
+    /// and reported their loss.
     /// </summary>
     [Fact]
     public void Power_failure_during_a_truncation_is_not_a_loss() =>

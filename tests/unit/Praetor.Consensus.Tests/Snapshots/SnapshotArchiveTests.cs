@@ -114,7 +114,9 @@ public sealed class SnapshotArchiveTests
         await RefusedAsync(Gzip(unpacked.ToArray()), "unexpected data after the end of the archive");
     }
 
-    /// <summary>Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.</summary>
+    /// <summary>
+    /// Bug: the leader adopted such an archive, followers refused its snapshot, and no write was committed any more.
+    /// </summary>
     [Fact]
     public async Task An_index_behind_which_no_log_can_continue_is_refused()
     {
@@ -123,7 +125,9 @@ public sealed class SnapshotArchiveTests
         await Assert.ThrowsAsync<SnapshotArchiveException>(() => ReadAsync(archive));
     }
 
-    /// <summary>The last eight bytes are the checksum and the length, without which all members can still be unpacked.</summary>
+    /// <summary>
+    /// The last eight bytes are the checksum and the length, without which all members can still be unpacked.
+    /// </summary>
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
@@ -171,7 +175,9 @@ public sealed class SnapshotArchiveTests
     [FuzzTarget(typeof(SnapshotArchive))]
     public async Task Broken_archive_is_read_whole_or_refused() => Fuzz([await ShortTarAsync()], Gzip);
 
-    /// <summary>Consul's archive with only the beginning of its state: 100,000 rounds over the whole one take minutes.</summary>
+    /// <summary>
+    /// Consul's archive with only the beginning of its state: 100,000 rounds over the whole one take minutes.
+    /// </summary>
     private static async Task<byte[]> ShortTarAsync()
     {
         var members = await MembersAsync(Real);

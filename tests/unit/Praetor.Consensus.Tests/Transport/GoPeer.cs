@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>A server with a real HashiCorp Raft node: the program of tests/end-to-end/peer, which PRAETOR_PEER names.</summary>
+/// <summary>
+/// A server with a real HashiCorp Raft node: the program of tests/end-to-end/peer, which PRAETOR_PEER names.
+/// </summary>
 internal sealed class GoPeer : IAsyncDisposable
 {
     private readonly Process _process;

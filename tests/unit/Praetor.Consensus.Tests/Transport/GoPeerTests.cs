@@ -21,7 +21,8 @@ public sealed class GoPeerTests
     private static readonly MessageCodec OldLeader = new(new ServerId("old"), "127.0.13.18:8300");
 
     /// <summary>
-    /// 1. The Go server founds a group alone and adds two of ours; its entries arrive. 2. It hands over the leadership; ours replicate
+    /// 1. The Go server founds a group alone and adds two of ours; its entries arrive. 2. It hands over the leadership;
+    ///    ours replicate
     /// to it. 3. Ours hand it back. 4. It restores a snapshot, which ours must install.
     /// </summary>
     [Fact]
@@ -67,7 +68,10 @@ public sealed class GoPeerTests
         }
     }
 
-    /// <summary>Our leader founds a group alone, compacts its log, and adds a Go server, which needs the snapshot and the log behind it.</summary>
+    /// <summary>
+    /// Our leader founds a group alone, compacts its log, and adds a Go server, which needs the snapshot and the log
+    /// behind it.
+    /// </summary>
     [Fact]
     public async Task Go_server_installs_our_snapshot_and_follows()
     {
@@ -101,8 +105,8 @@ public sealed class GoPeerTests
     }
 
     /// <summary>
-    /// Bug: HashiCorp Raft commits its own entries up to the leader's commit index, also behind those that the message has compared. After a
-    /// probe of ours, it applied the entry of a deposed leader in place of the committed one.
+    /// Bug: HashiCorp Raft commits its own entries up to the leader's commit index, also behind those that the message
+    /// has compared. After a probe of ours, it applied the entry of a deposed leader in place of the committed one.
     /// </summary>
     [Fact]
     public async Task Go_server_applies_no_entry_of_a_deposed_leader_after_a_probe()
@@ -118,8 +122,8 @@ public sealed class GoPeerTests
     }
 
     /// <summary>
-    /// Bug: the Go server has a snapshot at 100, and its log matches ours up to 105. Our leader's search skipped these five entries, and the
-    /// server refuses every probe below them.
+    /// Bug: the Go server has a snapshot at 100, and its log matches ours up to 105. Our leader's search skipped these
+    /// five entries, and the server refuses every probe below them.
     /// </summary>
     [Fact]
     public async Task Go_server_whose_log_conflicts_soon_after_its_snapshot_catches_up()

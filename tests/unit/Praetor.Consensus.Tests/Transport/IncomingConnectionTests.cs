@@ -6,8 +6,8 @@ using Xunit;
 namespace Praetor.Consensus.Tests.Transport;
 
 /// <summary>
-/// Bug: when a firewall reset and refused the connections of a running leader, its followers elected another leader at once. The old leader
-/// served outdated values to default reads for the rest of its lease.
+/// Bug: when a firewall reset and refused the connections of a running leader, its followers elected another leader at
+/// once. The old leader served outdated values to default reads for the rest of its lease.
 /// </summary>
 public sealed class IncomingConnectionTests : IRequestTarget
 {

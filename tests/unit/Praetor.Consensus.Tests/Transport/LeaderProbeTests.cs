@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>When a follower may take the leader's process for ended, and elect another before the election timeout.</summary>
+/// <summary>
+/// When a follower may take the leader's process for ended, and elect another before the election timeout.
+/// </summary>
 public sealed class LeaderProbeTests : IRaftDialer
 {
     private readonly SimWorld _world = new(seed: 1);
@@ -21,7 +23,9 @@ public sealed class LeaderProbeTests : IRaftDialer
         Assert.Equal([new RaftInput.LeaderEnded(new ServerId("b"), new Term(3))], Run());
     }
 
-    /// <summary>Bug: with TLS the first broken handshake ended the probe, and each stop of a leader cost an election timeout.</summary>
+    /// <summary>
+    /// Bug: with TLS the first broken handshake ended the probe, and each stop of a leader cost an election timeout.
+    /// </summary>
     [Fact]
     public void Process_that_breaks_off_handshakes_while_it_stops_is_asked_until_it_has_ended()
     {

@@ -24,8 +24,8 @@ public sealed class OutgoingConnectionTests : IRaftDialer
     private readonly (DuplexStream Leader, DuplexStream Follower) _ends = DuplexStream.Connect();
 
     /// <summary>
-    /// Bug: after a pause of the follower, the connection counted a full window of requests as sent while they were still in its buffer, and
-    /// waited for their replies. The follower then got nothing for ten seconds.
+    /// Bug: after a pause of the follower, the connection counted a full window of requests as sent while they were
+    /// still in its buffer, and waited for their replies. The follower then got nothing for ten seconds.
     /// </summary>
     [Fact]
     public async Task Requests_that_waited_during_a_pause_of_the_other_server_are_all_written()

@@ -12,7 +12,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>What fails in one connection either costs that connection, or ends the node: it never runs on half connected.</summary>
+/// <summary>
+/// What fails in one connection either costs that connection, or ends the node: it never runs on half connected.
+/// </summary>
 public sealed class RaftTransportTests
 {
     private static readonly ServerId Me = new("a");
@@ -83,7 +85,10 @@ public sealed class RaftTransportTests
         );
     }
 
-    /// <summary>The kernel of a killed leader closes an idle connection without a reset, which lets the follower start an early election.</summary>
+    /// <summary>
+    /// The kernel of a killed leader closes an idle connection without a reset, which lets the follower start an early
+    /// election.
+    /// </summary>
     [Fact]
     public void Leader_keeps_an_idle_connection_that_carries_one_heartbeat_in_each_term()
     {

@@ -6,7 +6,10 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>Bug: a reply counted for the server that was asked, whichever server had answered, so one follower could make a majority.</summary>
+/// <summary>
+/// Bug: a reply counted for the server that was asked, whichever server had answered, so one follower could make a
+/// majority.
+/// </summary>
 public sealed class ReplySenderTests
 {
     private static readonly ServerId Leader = new("a");

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>An operator restores an archive: every server of the group gets its state, and writes go on behind it.</summary>
+/// <summary>
+/// An operator restores an archive: every server of the group gets its state, and writes go on behind it.
+/// </summary>
 public sealed class RestoreTests
 {
     [Theory]

@@ -19,8 +19,8 @@ public sealed class SnapshotSenderTests : IRaftDialer
     private readonly CoreInbox _inbox = new();
 
     /// <summary>
-    /// F8 (docs: the defects our Raft must not have). Each piece takes less than the time without progress that is allowed, and all together take
-    /// several times as long.
+    /// F8 (docs: the defects our Raft must not have). Each piece takes less than the time without progress that is
+    /// allowed, and all together take several times as long.
     /// </summary>
     [Fact]
     public void Snapshot_reaches_a_follower_on_a_slow_link()

@@ -36,7 +36,9 @@ public sealed class TcpGroupTests
         }
     }
 
-    /// <summary>The leader lives and may rely on its lease: its followers connect to it, find that out, and wait.</summary>
+    /// <summary>
+    /// The leader lives and may rely on its lease: its followers connect to it, find that out, and wait.
+    /// </summary>
     [Fact]
     public async Task Broken_connections_alone_start_no_election()
     {

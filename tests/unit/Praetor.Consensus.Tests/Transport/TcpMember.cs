@@ -11,7 +11,9 @@ using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
 
-/// <summary>A node of a real group: threads of its own, and TCP on loopback with the type byte that the server port expects.</summary>
+/// <summary>
+/// A node of a real group: threads of its own, and TCP on loopback with the type byte that the server port expects.
+/// </summary>
 internal sealed class TcpMember : IAsyncDisposable
 {
     private const byte RaftConnection = 1;
@@ -38,7 +40,8 @@ internal sealed class TcpMember : IAsyncDisposable
         {
             LocalId = Server.Id,
             LocalAddress = address,
-            // Simulations that run beside these tests take both cores: a leader must not step down because a process had to wait for one.
+            // Simulations that run beside these tests take both cores: a leader must not step down because a process
+            // had to wait for one.
             ElectionTimeout = TimeSpan.FromSeconds(4),
             LeaderLease = TimeSpan.FromSeconds(3),
         };

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Dns.Tests.Answers;
 
-/// <summary>Goal: the same bytes as a real Consul, where the same is in the catalog. Method: questions it was asked.</summary>
+/// <summary>
+/// Goal: the same bytes as a real Consul, where the same is in the catalog. Method: questions it was asked.
+/// </summary>
 public sealed class CapturedAnswerTests
 {
     public static TheoryData<string, long> Captured =>

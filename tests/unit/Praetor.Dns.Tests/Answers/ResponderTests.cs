@@ -193,7 +193,9 @@ public sealed class ResponderTests
         );
     }
 
-    /// <summary>Bug: one question became 3,600 queries of the catalog; later 33 queries, however long their replies were.</summary>
+    /// <summary>
+    /// Bug: one question became 3,600 queries of the catalog; later 33 queries, however long their replies were.
+    /// </summary>
     [Theory]
     [InlineData(0, 17, 34)]
     [InlineData(20_000, 2, 2)]

@@ -185,7 +185,9 @@ public sealed class TrimmingTests
         );
     }
 
-    /// <summary>RFC 6891 section 6.1.1: a server that understands EDNS answers it with an OPT record. Consul leaves it out here.</summary>
+    /// <summary>
+    /// RFC 6891 section 6.1.1: a server that understands EDNS answers it with an OPT record. Consul leaves it out here.
+    /// </summary>
     [Fact]
     public void Trimmed_answer_keeps_its_OPT_record()
     {

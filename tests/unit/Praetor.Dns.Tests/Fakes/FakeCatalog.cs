@@ -5,7 +5,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Dns.Tests.Fakes;
 
-/// <summary>A server with a catalog in memory. It answers at once, as the one in the process does, or when told to.</summary>
+/// <summary>
+/// A server with a catalog in memory. It answers at once, as the one in the process does, or when told to.
+/// </summary>
 public sealed class FakeCatalog : IServerLink
 {
     private readonly List<CheckServiceNode> _instances = [];
@@ -17,7 +19,9 @@ public sealed class FakeCatalog : IServerLink
     /// <summary>Calls wait for it, as those to a server elsewhere do.</summary>
     public TaskCompletionSource? Delay { get; set; }
 
-    /// <summary>Whether it is one of Consul's servers, which do not know Praetor's own methods and do not filter by health.</summary>
+    /// <summary>
+    /// Whether it is one of Consul's servers, which do not know Praetor's own methods and do not filter by health.
+    /// </summary>
     public bool IsConsul { get; set; }
 
     /// <summary>How old stale answers are.</summary>

@@ -16,7 +16,10 @@ internal static class Reply
         return reply;
     }
 
-    /// <summary>An answer that the name is an alias of host.example.org, which has an IPv4 and an IPv6 address. Names are compressed.</summary>
+    /// <summary>
+    /// An answer that the name is an alias of host.example.org, which has an IPv4 and an IPv6 address. Names are
+    /// compressed.
+    /// </summary>
     /// <param name="question">Asks without EDNS for a name of two or more labels below example.org.</param>
     public static byte[] ToHosts(ReadOnlySpan<byte> question)
     {

@@ -3,8 +3,8 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Dns.Tests.Fakes;
 
 /// <summary>
-/// A thread for each loop, with a synchronization context as the real threads have it. The loops of DNS block the thread, so what is
-/// posted there never runs.
+/// A thread for each loop, with a synchronization context as the real threads have it. The loops of DNS block the
+/// thread, so what is posted there never runs.
 /// </summary>
 public sealed class ThreadPerLoop : ILoopThreads
 {

@@ -52,7 +52,9 @@ public sealed class DnsServerTests : IAsyncDisposable
         }
     }
 
-    /// <summary>Bug: the RPC of a UDP query stayed queued at a slow server for a minute, long after the resolver had given up.</summary>
+    /// <summary>
+    /// Bug: the RPC of a UDP query stayed queued at a slow server for a minute, long after the resolver had given up.
+    /// </summary>
     [Fact]
     public async Task RPC_of_a_UDP_query_is_cancelled_when_the_client_has_given_up()
     {
@@ -81,7 +83,9 @@ public sealed class DnsServerTests : IAsyncDisposable
         Assert.True(call.IsCanceled);
     }
 
-    /// <summary>Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the answer.</summary>
+    /// <summary>
+    /// Bug: the kernel chose the source, and a connected client, as resolvers are, dropped the answer.
+    /// </summary>
     [Theory]
     [InlineData("0.0.0.0")]
     [InlineData("::")]
@@ -203,7 +207,8 @@ public sealed class DnsServerTests : IAsyncDisposable
         {
             await using var server = Create(new IPEndPoint(IPAddress.Loopback, 0));
             server.Start(_background);
-            // The stop comes a little later each time, so that some come between the loop's look at its token and its call.
+            // The stop comes a little later each time, so that some come between the loop's look at its token and its
+            // call.
             Thread.SpinWait(round * 20);
         }
     }

@@ -8,7 +8,9 @@ using Xunit;
 
 namespace Praetor.Dns.Tests.Messages;
 
-/// <summary>Packets of clients and of recursors, broken. They are refused with a value, never with an exception.</summary>
+/// <summary>
+/// Packets of clients and of recursors, broken. They are refused with a value, never with an exception.
+/// </summary>
 public sealed class DnsFuzzTests
 {
     private static readonly Zones Zones = new(new DnsSettings { Datacenter = "dc1", Domain = "consul." });

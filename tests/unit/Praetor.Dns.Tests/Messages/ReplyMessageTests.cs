@@ -73,7 +73,9 @@ public sealed class ReplyMessageTests
         Assert.Equal(127, ReplyMessage.AnswerSection([.. reply]).Count);
     }
 
-    /// <summary>Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.</summary>
+    /// <summary>
+    /// Goal: no recursor can make the reader fail or run without end. Method: change and cut a good answer.
+    /// </summary>
     [Fact]
     public void Damaged_answers_are_read_as_far_as_they_go()
     {

@@ -10,7 +10,9 @@ namespace Praetor.Dns.Tests.Multicast;
 
 public sealed class MulticastLookupTests
 {
-    /// <summary>Two instances on hosts of their own; a message that cannot be read, and one about another question.</summary>
+    /// <summary>
+    /// Two instances on hosts of their own; a message that cannot be read, and one about another question.
+    /// </summary>
     [Fact]
     public async Task Each_instance_that_answers_is_found_once()
     {

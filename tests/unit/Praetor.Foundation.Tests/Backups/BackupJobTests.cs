@@ -7,7 +7,10 @@ using Xunit;
 
 namespace Praetor.Foundation.Tests.Backups;
 
-/// <summary>Goal: no good backup is removed for a bad one, and none is missed or taken twice. Method: a store in memory, in simulated time.</summary>
+/// <summary>
+/// Goal: no good backup is removed for a bad one, and none is missed or taken twice. Method: a store in memory, in
+/// simulated time.
+/// </summary>
 public sealed class BackupJobTests : IBackupStore, IBackupSource
 {
     private static readonly BackupPlan Plan = new(

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Foundation.Tests.Filters;
 
-/// <summary>The bounds of filters, and the types that few records have. Praetor.Model.Tests compares the language with Consul's.</summary>
+/// <summary>
+/// The bounds of filters, and the types that few records have. Praetor.Model.Tests compares the language with Consul's.
+/// </summary>
 public sealed class RecordFilterTests
 {
     private sealed record Box(int Size, ulong Count) : IFilterRecord<Box>
@@ -111,7 +113,9 @@ public sealed class RecordFilterTests
         Assert.Throws<OperationCanceledException>(() => pattern.IsMatch("a", new StepBudget(100, cancelled)));
     }
 
-    /// <summary>A caller that found the yield completed would apply the filter on the thread of its connection.</summary>
+    /// <summary>
+    /// A caller that found the yield completed would apply the filter on the thread of its connection.
+    /// </summary>
     [Fact]
     public async Task Yield_to_the_connection_suspends_its_caller_however_late_it_is_awaited()
     {

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Foundation.Tests.Limits;
 
-/// <summary>A request that is admitted but not yet run holds its seat, so these tests fill the seats without any threads.</summary>
+/// <summary>
+/// A request that is admitted but not yet run holds its seat, so these tests fill the seats without any threads.
+/// </summary>
 public sealed class FairQueueTests
 {
     private const int Processors = 2;

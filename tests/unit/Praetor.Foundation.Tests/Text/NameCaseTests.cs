@@ -7,7 +7,9 @@ namespace Praetor.Foundation.Tests.Text;
 
 public sealed class NameCaseTests
 {
-    /// <summary>The hash is that of <c>strings.ToLower</c> of the same text in Go 1.19, which has Unicode 13 as Go 1.20 does.</summary>
+    /// <summary>
+    /// The hash is that of <c>strings.ToLower</c> of the same text in Go 1.19, which has Unicode 13 as Go 1.20 does.
+    /// </summary>
     [Fact]
     public void Every_character_has_the_lower_case_that_Go_gives_it()
     {

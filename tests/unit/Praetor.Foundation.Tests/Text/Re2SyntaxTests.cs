@@ -6,9 +6,9 @@ using Xunit;
 namespace Praetor.Foundation.Tests.Text;
 
 /// <summary>
-/// What RE2's syntax means where others differ: https://github.com/google/re2/wiki/Syntax. Each line here was also put to Go's
-/// own regexp package (1.19, but for names in <c>(?&lt;x></c>, which came with 1.22), as were 60,000 random expressions over 41
-/// texts each when this was written.
+/// What RE2's syntax means where others differ: https://github.com/google/re2/wiki/Syntax. Each line here was also put
+/// to Go's own regexp package (1.19, but for names in <c>(?&lt;x></c>, which came with 1.22), as were 60,000 random
+/// expressions over 41 texts each when this was written.
 /// </summary>
 public sealed class Re2SyntaxTests
 {
@@ -158,8 +158,8 @@ public sealed class Re2SyntaxTests
     }
 
     /// <summary>
-    /// Goal: what all engines agree about is found as .NET's engine finds it. Method: random expressions of literals, classes,
-    /// choices, groups and repetitions, and random texts of the same few letters.
+    /// Goal: what all engines agree about is found as .NET's engine finds it. Method: random expressions of literals,
+    /// classes, choices, groups and repetitions, and random texts of the same few letters.
     /// </summary>
     [Fact]
     public void Random_simple_expressions_match_as_in_the_engine_of_dotnet()
@@ -182,8 +182,8 @@ public sealed class Re2SyntaxTests
     }
 
     /// <summary>
-    /// Goal: no text makes the reader throw, nor a pattern that was read. Method: random sequences of what has a meaning or
-    /// nearly has one; the test's own time limit stands for "without end".
+    /// Goal: no text makes the reader throw, nor a pattern that was read. Method: random sequences of what has a
+    /// meaning or nearly has one; the test's own time limit stands for "without end".
     /// </summary>
     [Fact(Timeout = 60_000)]
     public async Task Any_text_is_either_read_or_refused()

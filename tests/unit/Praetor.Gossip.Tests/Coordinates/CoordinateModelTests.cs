@@ -5,7 +5,8 @@ namespace Praetor.Gossip.Tests.Coordinates;
 
 /// <summary>
 /// Compares the client's coordinate with a model written from the formulas in Dabek et al., "Vivaldi" (SIGCOMM 2004),
-/// and Ledlie et al., "Network Coordinates in the Wild" (NSDI 2007). This finds errors in height and gravity, which a simulated network hides.
+/// and Ledlie et al., "Network Coordinates in the Wild" (NSDI 2007). This finds errors in height and gravity, which a
+/// simulated network hides.
 /// </summary>
 public sealed class CoordinateModelTests
 {

@@ -8,7 +8,10 @@ using Xunit;
 
 namespace Praetor.Gossip.Tests.Pool;
 
-/// <summary>Members at 10.0.0.1 and up start again at 10.0.0.101 and up with their snapshots: after a crash, or as copies beside the originals.</summary>
+/// <summary>
+/// Members at 10.0.0.1 and up start again at 10.0.0.101 and up with their snapshots: after a crash, or as copies beside
+/// the originals.
+/// </summary>
 public sealed class NewAddressTests
 {
     private const int FirstNew = 101;
@@ -69,8 +72,9 @@ public sealed class NewAddressTests
         });
 
     /// <summary>
-    /// A copy starts while the original is stalled: its port accepts connections, and nothing answers. Then the original is down for a restart.
-    /// A firewall makes the copy believe that the original is gone from the start, so that only the check by the others protects it.
+    /// A copy starts while the original is stalled: its port accepts connections, and nothing answers. Then the
+    /// original is down for a restart. A firewall makes the copy believe that the original is gone from the start, so
+    /// that only the check by the others protects it.
     /// </summary>
     [Theory]
     [InlineData(false)]

@@ -120,7 +120,9 @@ public sealed class PoolKeysTests
             Assert.Contains("ncrypt", Assert.Single(joined.Errors), StringComparison.Ordinal);
         });
 
-    /// <summary>0: no key. 1: with a key, and nothing else. 2: what is sent is sealed. 3: what is not sealed is refused.</summary>
+    /// <summary>
+    /// 0: no key. 1: with a key, and nothing else. 2: what is sent is sealed. 3: what is not sealed is refused.
+    /// </summary>
     private static LayerOptions Step(int step) =>
         new()
         {

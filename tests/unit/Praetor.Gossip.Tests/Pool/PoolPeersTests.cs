@@ -15,7 +15,9 @@ using Xunit;
 
 namespace Praetor.Gossip.Tests.Pool;
 
-/// <summary>What peers may do to a member over packets and streams, and that it costs them and not the member.</summary>
+/// <summary>
+/// What peers may do to a member over packets and streams, and that it costs them and not the member.
+/// </summary>
 public sealed class PoolPeersTests
 {
     private readonly PoolWorld _world = new();

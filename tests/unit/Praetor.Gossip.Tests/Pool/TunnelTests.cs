@@ -7,7 +7,9 @@ using Xunit;
 
 namespace Praetor.Gossip.Tests.Pool;
 
-/// <summary>Goal: the whole protocol works by names. Method: all members advertise the same address, at which none listens.</summary>
+/// <summary>
+/// Goal: the whole protocol works by names. Method: all members advertise the same address, at which none listens.
+/// </summary>
 public sealed class TunnelTests
 {
     private readonly PoolWorld _world = new();

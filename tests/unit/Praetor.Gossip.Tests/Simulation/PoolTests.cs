@@ -44,8 +44,8 @@ public sealed class PoolTests
     }
 
     /// <summary>
-    /// Bug: after a partition, a push/pull with a member that had it as left made a running member "leaving" for ever. Push/pulls bring that member
-    /// the intent's time as if it were that of a join, so it never refuted it.
+    /// Bug: after a partition, a push/pull with a member that had it as left made a running member "leaving" for ever.
+    /// Push/pulls bring that member the intent's time as if it were that of a join, so it never refuted it.
     /// </summary>
     [Theory]
     [InlineData(0)]
@@ -65,7 +65,9 @@ public sealed class PoolTests
         Assert.True(aheadOfItsOwn == 0 || believer.Core.Members.Find(runner.Name)!.StatusTime > 100 + aheadOfItsOwn);
     }
 
-    /// <summary>Bug: its leave made the pool take the first member for gone, and the leader deleted that node with its sessions.</summary>
+    /// <summary>
+    /// Bug: its leave made the pool take the first member for gone, and the leader deleted that node with its sessions.
+    /// </summary>
     [Fact]
     public void Leave_of_a_duplicate_member_does_not_mark_the_original_as_left()
     {
@@ -93,7 +95,10 @@ public sealed class PoolTests
         Assert.Equal(MemberStatus.Left, members[0].StatusOf(first));
     }
 
-    /// <summary>Bug: the copy of a machine was admitted, took over the original's node, and made the joins of all other agents fail.</summary>
+    /// <summary>
+    /// Bug: the copy of a machine was admitted, took over the original's node, and made the joins of all other agents
+    /// fail.
+    /// </summary>
     [Fact]
     public void A_second_member_with_the_ID_of_a_living_one_is_admitted_only_when_that_has_failed()
     {
@@ -129,7 +134,10 @@ public sealed class PoolTests
         Assert.All(members[..3], member => Assert.Equal(status, member.StatusOf(members[3]).ToString()));
     }
 
-    /// <summary>Each push/pull raises the time of a member that has left by one, so the clock of the member that prunes can be behind it.</summary>
+    /// <summary>
+    /// Each push/pull raises the time of a member that has left by one, so the clock of the member that prunes can be
+    /// behind it.
+    /// </summary>
     [Theory]
     [MemberData(nameof(PausesInSeconds))]
     public void A_member_that_has_left_is_pruned_also_after_others_have_exchanged_their_states(int pause)

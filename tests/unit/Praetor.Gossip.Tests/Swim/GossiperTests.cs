@@ -36,7 +36,8 @@ public class GossiperTests
     }
 
     /// <summary>
-    /// Nodes that have paused must not all rebroadcast an event at the moment they receive it: each continues in its own phase.
+    /// Nodes that have paused must not all rebroadcast an event at the moment they receive it: each continues in its
+    /// own phase.
     /// </summary>
     [Fact]
     public void Broadcast_after_an_idle_time_keeps_the_earlier_phase_of_the_gossip_timer()

@@ -116,7 +116,9 @@ public sealed class MemberClaimsTests
         Assert.Contains(bench.Told(), message => message is SwimMessage.Dead { Node: "n2", From: "n1" });
     }
 
-    /// <summary>Bug: after a stall of its own process a node declared a suspect dead whose refutation waited in its socket.</summary>
+    /// <summary>
+    /// Bug: after a stall of its own process a node declared a suspect dead whose refutation waited in its socket.
+    /// </summary>
     [Fact]
     public void After_a_stall_a_suspicion_times_out_only_when_the_waiting_packets_are_read()
     {

@@ -21,7 +21,9 @@ public sealed class ProberTests
         Assert.Equal(["ping n2 20"], bench.Events);
     }
 
-    /// <summary>Bug: after a stall of its own process a node suspected the one whose ack waited in its socket.</summary>
+    /// <summary>
+    /// Bug: after a stall of its own process a node suspected the one whose ack waited in its socket.
+    /// </summary>
     [Fact]
     public void A_probe_that_a_stall_interrupts_suspects_no_node()
     {

@@ -4,7 +4,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Tests.Swim;
 
-/// <summary>One core, named n1, whose peers are the test: it says what they say, and reads what they are told.</summary>
+/// <summary>
+/// One core, named n1, whose peers are the test: it says what they say, and reads what they are told.
+/// </summary>
 internal sealed class SwimBench : ISwimDelegate
 {
     private readonly SwimEffects _effects = new();

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Gossip.Tests.Wire;
 
-/// <summary>Goal: what real nodes sent is understood, and we would send the same. Method: their frames, byte by byte.</summary>
+/// <summary>
+/// Goal: what real nodes sent is understood, and we would send the same. Method: their frames, byte by byte.
+/// </summary>
 public sealed class CapturedFrameTests
 {
     public static TheoryData<string> Pools => [.. Capture.Pools];

@@ -10,7 +10,10 @@ using Xunit;
 
 namespace Praetor.Grpc.Tests.Calling;
 
-/// <summary>Our gRPC client against a server of Google's library for Go, which Consul's servers use: the program of tests/end-to-end/peer.</summary>
+/// <summary>
+/// Our gRPC client against a server of Google's library for Go, which Consul's servers use: the program of
+/// tests/end-to-end/peer.
+/// </summary>
 [Trait("Needs", "Go")]
 public sealed class GoServerTests
 {

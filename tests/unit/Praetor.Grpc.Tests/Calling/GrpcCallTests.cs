@@ -79,7 +79,9 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
         Assert.Equal(new SubscriptionEnd(CallStatus.MustReset), events[2]);
     }
 
-    /// <summary>Bug: the message was made before the budget refused it, so a transaction of 11 KB cost a gigabyte.</summary>
+    /// <summary>
+    /// Bug: the message was made before the budget refused it, so a transaction of 11 KB cost a gigabyte.
+    /// </summary>
     [Fact]
     public async Task Batch_that_no_agent_would_read_is_not_encoded()
     {

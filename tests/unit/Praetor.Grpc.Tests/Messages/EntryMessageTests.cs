@@ -10,7 +10,10 @@ using Xunit;
 
 namespace Praetor.Grpc.Tests.Messages;
 
-/// <summary>The events of a real Consul 1.16.4, each beside the entry that a client had written, with the status and the hash that it then had.</summary>
+/// <summary>
+/// The events of a real Consul 1.16.4, each beside the entry that a client had written, with the status and the hash
+/// that it then had.
+/// </summary>
 public sealed class EntryMessageTests
 {
     [Fact]
@@ -68,7 +71,10 @@ public sealed class EntryMessageTests
         );
     }
 
-    /// <summary>The fields of a message in sorted order, since writers choose theirs; the hexadecimal form of bytes that are no message.</summary>
+    /// <summary>
+    /// The fields of a message in sorted order, since writers choose theirs; the hexadecimal form of bytes that are no
+    /// message.
+    /// </summary>
     private static string Describe(byte[] bytes)
     {
         try

@@ -21,7 +21,9 @@ public sealed class ConnectionCallsTests : IAsyncDisposable
 
     private int OpenCount => _server.Queue.Clients.Sum(static it => it.OpenCount);
 
-    /// <summary>Bug: calls whose replies waited for the window were not counted, and held 87 MiB for each connection.</summary>
+    /// <summary>
+    /// Bug: calls whose replies waited for the window were not counted, and held 87 MiB for each connection.
+    /// </summary>
     [Fact]
     public async Task Call_counts_until_its_reply_is_sent()
     {

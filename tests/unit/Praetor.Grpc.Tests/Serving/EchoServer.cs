@@ -16,7 +16,10 @@ using Praetor.TestKit.Metrics;
 
 namespace Praetor.Grpc.Tests.Serving;
 
-/// <summary>A server with the services of the server port and one that repeats its requests, and a client that reaches it through pipes.</summary>
+/// <summary>
+/// A server with the services of the server port and one that repeats its requests, and a client that reaches it
+/// through pipes.
+/// </summary>
 internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAsyncDisposable
 {
     public const int LengthMax = 512 * 1024;

@@ -4,7 +4,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Grpc.Tests.Serving;
 
-/// <summary>For servers in tests that no dataplane calls. tests/end-to-end/field/mesh/dataplanes-are-served.py makes those calls.</summary>
+/// <summary>
+/// For servers in tests that no dataplane calls. tests/end-to-end/field/mesh/dataplanes-are-served.py makes those
+/// calls.
+/// </summary>
 internal sealed class NoDataplanes : IDataplaneCalls
 {
     public ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>

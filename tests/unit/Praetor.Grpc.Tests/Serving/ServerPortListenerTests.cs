@@ -9,7 +9,9 @@ public sealed class ServerPortListenerTests
 {
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
-    /// <summary>An abort cancels on the thread pool. It once found its source disposed, and the exception ended the process.</summary>
+    /// <summary>
+    /// An abort cancels on the thread pool. It once found its source disposed, and the exception ended the process.
+    /// </summary>
     [Fact]
     public async Task Connection_disposed_right_after_an_abort_still_reports_that_it_closed()
     {

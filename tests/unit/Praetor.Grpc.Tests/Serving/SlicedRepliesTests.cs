@@ -10,7 +10,10 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
 {
     private readonly EchoServer _server = new();
 
-    /// <summary>Bug: the routes of one token's services made a reply too large for the budget, and their callers got no routes at all.</summary>
+    /// <summary>
+    /// Bug: the routes of one token's services made a reply too large for the budget, and their callers got no routes
+    /// at all.
+    /// </summary>
     [Fact]
     public async Task Replies_of_any_length_arrive_while_the_budget_has_no_room_for_them()
     {

@@ -8,7 +8,10 @@ using static Praetor.Grpc.Protos.StateChangeSubscription;
 
 namespace Praetor.Grpc.Tests.Serving;
 
-/// <summary>Bug: a subscriber that read nothing kept an event outside of the budget. Here the messages are short and the events large.</summary>
+/// <summary>
+/// Bug: a subscriber that read nothing kept an event outside of the budget. Here the messages are short and the events
+/// large.
+/// </summary>
 public sealed class StalledSubscriberTests : ISubscriptions
 {
     // Together far more than the client's window.

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Agent;
 
-/// <summary>Filters on what the agent itself knows, where the recordings of a real agent (<c>http_filter_agent</c>) end.</summary>
+/// <summary>
+/// Filters on what the agent itself knows, where the recordings of a real agent (<c>http_filter_agent</c>) end.
+/// </summary>
 public sealed class AgentFilterTests
 {
     /// <summary>Consul checks the selectors of this filter only against a check that exists.</summary>

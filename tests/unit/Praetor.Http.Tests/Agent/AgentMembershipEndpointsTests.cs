@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Agent;
 
-/// <summary>What the recordings of a real agent don't show: <c>agent_basics</c> and <c>cli_catalog</c> have the rest.</summary>
+/// <summary>
+/// What the recordings of a real agent don't show: <c>agent_basics</c> and <c>cli_catalog</c> have the rest.
+/// </summary>
 public sealed class AgentMembershipEndpointsTests
 {
     [Theory]

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Catalog;
 
-/// <summary>The answer about a service's health, which is encoded once for all clients: each still gets it in its own form.</summary>
+/// <summary>
+/// The answer about a service's health, which is encoded once for all clients: each still gets it in its own form.
+/// </summary>
 public sealed class HealthEndpointsTests
 {
     private static readonly InstanceList Instances = new([
@@ -26,7 +28,9 @@ public sealed class HealthEndpointsTests
             }),
     ]);
 
-    /// <summary>Bug: a thousand instances on a node with a long check were encoded whole and kept, outside of the budget.</summary>
+    /// <summary>
+    /// Bug: a thousand instances on a node with a long check were encoded whole and kept, outside of the budget.
+    /// </summary>
     [Theory]
     [InlineData(10_000, null)]
     [InlineData(100_000, true)]

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Coordinates;
 
-/// <summary>What the recordings of a real agent don't show: the golden scenario <c>coordinates</c> has the rest.</summary>
+/// <summary>
+/// What the recordings of a real agent don't show: the golden scenario <c>coordinates</c> has the rest.
+/// </summary>
 public sealed class CoordinateEndpointsTests
 {
     private static readonly IndexedCoordinates Known = new()
@@ -69,7 +71,9 @@ public sealed class CoordinateEndpointsTests
         Assert.Equal("", await response.Content.ReadAsStringAsync());
     }
 
-    /// <summary>Most clients accept gzip, and Consul's answer to them has the headers that it sets after the status.</summary>
+    /// <summary>
+    /// Most clients accept gzip, and Consul's answer to them has the headers that it sets after the status.
+    /// </summary>
     [Fact]
     public async Task Node_without_a_coordinate_gets_404_with_an_index_header_if_the_client_accepts_gzip()
     {

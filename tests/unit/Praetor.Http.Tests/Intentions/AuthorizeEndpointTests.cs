@@ -42,7 +42,10 @@ public sealed class AuthorizeEndpointTests
         Assert.Equal(HttpStatusCode.InternalServerError, response.StatusCode);
     }
 
-    /// <summary>Bug: a client agent under servers of Consul 1.7 allowed every connection, because they match only names with a namespace.</summary>
+    /// <summary>
+    /// Bug: a client agent under servers of Consul 1.7 allowed every connection, because they match only names with a
+    /// namespace.
+    /// </summary>
     [Fact]
     public async Task Questions_about_intentions_name_the_namespace()
     {

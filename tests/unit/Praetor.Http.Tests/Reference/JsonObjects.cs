@@ -35,7 +35,9 @@ internal static partial class JsonObjects
 
     public static bool IsObject(string word) => char.IsUpper(word[0]);
 
-    /// <summary>Returns the objects that the types contain at any depth, each before the objects in its fields.</summary>
+    /// <summary>
+    /// Returns the objects that the types contain at any depth, each before the objects in its fields.
+    /// </summary>
     public static IReadOnlyList<string> UsedBy(IEnumerable<string> types)
     {
         var found = new List<string>();

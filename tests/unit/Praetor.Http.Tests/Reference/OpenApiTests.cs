@@ -83,7 +83,9 @@ public sealed class OpenApiTests
         body is JsonObject { Count: > 0 } values
         && values.All(static it => it.Key.Split('.', '[')[0] is "json" or "status" or "headers");
 
-    /// <summary>Evaluates the samples in batches, because each evaluation of the large schema has a high fixed cost.</summary>
+    /// <summary>
+    /// Evaluates the samples in batches, because each evaluation of the large schema has a high fixed cost.
+    /// </summary>
     private static IEnumerable<string> ProblemsOf(IEnumerable<Sample> samples) =>
         from batch in samples.Chunk(100)
         let instance = new JsonObject(

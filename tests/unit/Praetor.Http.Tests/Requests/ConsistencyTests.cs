@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Requests;
 
-/// <summary>Goal: contradictory options for reads are refused in Consul's words, and before anything is written.</summary>
+/// <summary>
+/// Goal: contradictory options for reads are refused in Consul's words, and before anything is written.
+/// </summary>
 public sealed class ConsistencyTests
 {
     [Theory]

@@ -182,8 +182,9 @@ public sealed class HttpServerTests
     }
 
     /// <summary>
-    /// Bug: when the agent stopped during a stalled upload, Kestrel went on to read the body and logged an error. That needs the handler's read
-    /// to fail before Kestrel notices the closed connection, which is rare, so the handler here throws that read's exception itself.
+    /// Bug: when the agent stopped during a stalled upload, Kestrel went on to read the body and logged an error. That
+    /// needs the handler's read to fail before Kestrel notices the closed connection, which is rare, so the handler
+    /// here throws that read's exception itself.
     /// </summary>
     [Fact]
     public async Task Upload_whose_read_was_aborted_at_shutdown_is_neither_answered_nor_read_further()

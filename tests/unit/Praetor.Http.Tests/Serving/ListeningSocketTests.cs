@@ -8,7 +8,8 @@ namespace Praetor.Http.Tests.Serving;
 public sealed class ListeningSocketTests
 {
     /// <summary>
-    /// Bug: the kernel took megabytes of an answer and then nothing for a long time, so a client that read slowly was disconnected as stalled.
+    /// Bug: the kernel took megabytes of an answer and then nothing for a long time, so a client that read slowly was
+    /// disconnected as stalled.
     /// </summary>
     [Fact]
     public async Task Kernel_takes_little_of_an_answer_that_the_client_has_not_read()

@@ -7,9 +7,10 @@ using Xunit;
 namespace Praetor.Http.Tests.Sessions;
 
 /// <summary>
-/// Goal: every member of a session's body does what it does in Consul when it is absent, null, empty, zero or of another
-/// type. Expectations: the recordings of Consul 1.16.4 (golden scenarios session_basic, session_bad, session_locks), reports
-/// of users, and the rules of Go's encoding/json for a body that is read into Consul's defaults.
+/// Goal: every member of a session's body does what it does in Consul when it is absent, null, empty, zero or of
+/// another type. Expectations: the recordings of Consul 1.16.4 (golden scenarios session_basic, session_bad,
+/// session_locks), reports of users, and the rules of Go's encoding/json for a body that is read into Consul's
+/// defaults.
 /// </summary>
 public sealed class SessionEndpointsTests
 {

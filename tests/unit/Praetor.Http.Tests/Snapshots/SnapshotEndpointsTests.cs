@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Http.Tests.Snapshots;
 
-/// <summary>What the recordings of a real agent don't show: the golden scenarios <c>snapshot_*</c> have the rest.</summary>
+/// <summary>
+/// What the recordings of a real agent don't show: the golden scenarios <c>snapshot_*</c> have the rest.
+/// </summary>
 public sealed class SnapshotEndpointsTests
 {
     [Fact]

@@ -19,7 +19,9 @@ public sealed class TxnEndpointsTests
         new() { Service = NodeService.Empty with { Service = "web" } },
     ];
 
-    /// <summary>Bug: the whole answer was encoded at once, and held for as long as the client did not read it.</summary>
+    /// <summary>
+    /// Bug: the whole answer was encoded at once, and held for as long as the client did not read it.
+    /// </summary>
     [Theory]
     [InlineData("get")]
     [InlineData("set")]

@@ -11,7 +11,8 @@ using Xunit;
 namespace Praetor.Links.Tests.Snapshots;
 
 /// <summary>
-/// Bug: a snapshot waited for as long as the process of its server was stopped. The tests play two servers, and move the clock.
+/// Bug: a snapshot waited for as long as the process of its server was stopped. The tests play two servers, and move
+/// the clock.
 /// </summary>
 public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
 {
@@ -141,7 +142,10 @@ public sealed class RemoteSnapshotsTests : ISnapshotDialer, IRemoteServers
         Assert.Equal(["first"], _dialed);
     }
 
-    /// <summary>Bug: the stopped server got the archive, and restored it when it continued, which undid the writes of all the time between.</summary>
+    /// <summary>
+    /// Bug: the stopped server got the archive, and restored it when it continued, which undid the writes of all the
+    /// time between.
+    /// </summary>
     [Fact]
     public async Task Restore_is_not_sent_to_a_server_that_is_stopped()
     {

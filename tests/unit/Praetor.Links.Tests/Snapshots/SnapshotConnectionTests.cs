@@ -38,7 +38,10 @@ public sealed class SnapshotConnectionTests
         Assert.Equal([.. Reply, .. "archive"u8], connection.Sent);
     }
 
-    /// <summary>Bug: the close_notify of a TLS client stayed unread, so closing the socket reset the connection and cut the archive off.</summary>
+    /// <summary>
+    /// Bug: the close_notify of a TLS client stayed unread, so closing the socket reset the connection and cut the
+    /// archive off.
+    /// </summary>
     [Fact]
     public async Task A_server_reads_the_end_of_the_request_before_it_closes_the_connection()
     {
@@ -73,7 +76,9 @@ public sealed class SnapshotConnectionTests
         Assert.Equal(sent, archive.ToArray());
     }
 
-    /// <summary>Bug: when the leader ended while it sent, an agent passed half an archive on as a complete answer.</summary>
+    /// <summary>
+    /// Bug: when the leader ended while it sent, an agent passed half an archive on as a complete answer.
+    /// </summary>
     [Fact]
     public async Task An_archive_that_ends_too_early_is_a_broken_connection()
     {
@@ -86,7 +91,9 @@ public sealed class SnapshotConnectionTests
         }
     }
 
-    /// <summary>Bug: each caller that did not wait for the reply left a connection open, until the server refused the agent.</summary>
+    /// <summary>
+    /// Bug: each caller that did not wait for the reply left a connection open, until the server refused the agent.
+    /// </summary>
     [Fact]
     public async Task The_connection_is_closed_when_the_caller_cancels()
     {
@@ -117,8 +124,8 @@ public sealed class SnapshotConnectionTests
     }
 
     /// <summary>
-    /// Bug: a server that refuses an archive closes the connection before it has read all of it, and the client agent answered with
-    /// "Broken pipe" instead of the server's error.
+    /// Bug: a server that refuses an archive closes the connection before it has read all of it, and the client agent
+    /// answered with "Broken pipe" instead of the server's error.
     /// </summary>
     [Theory]
     [InlineData(true)]

@@ -9,12 +9,16 @@ using static Praetor.Mesh.Tests.Entries.TestEntries;
 
 namespace Praetor.Mesh.Tests.Chains;
 
-/// <summary>Rules and bounds of the compiler. The golden scenarios <c>discovery_chain*</c> compare whole chains with Consul's.</summary>
+/// <summary>
+/// Rules and bounds of the compiler. The golden scenarios <c>discovery_chain*</c> compare whole chains with Consul's.
+/// </summary>
 public sealed class ChainCompilerTests
 {
     private static readonly DiscoveryChainRequest Request = new() { Name = "s0", EvaluateInDatacenter = "dc1" };
 
-    /// <summary>These two entries stop a server of Consul 1.16.4, at each start again: only the winning side has <c>Add</c>.</summary>
+    /// <summary>
+    /// These two entries stop a server of Consul 1.16.4, at each start again: only the winning side has <c>Add</c>.
+    /// </summary>
     [Fact]
     public void Nested_splits_join_their_weights_and_header_changes()
     {

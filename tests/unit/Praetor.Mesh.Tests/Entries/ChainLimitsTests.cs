@@ -32,7 +32,9 @@ public sealed class ChainLimitsTests
         );
     }
 
-    /// <summary>Bug: only the result of a merge counted, so 50 KB of entries took every server seconds at each write.</summary>
+    /// <summary>
+    /// Bug: only the result of a merge counted, so 50 KB of entries took every server seconds at each write.
+    /// </summary>
     [Fact]
     public void Headers_that_a_merge_drops_count_for_the_size_of_a_chain()
     {
@@ -80,7 +82,10 @@ public sealed class ChainLimitsTests
         Assert.Null(EntryChecks.FaultOfWrite(stored, intention, Bounded));
     }
 
-    /// <summary>Bug: targets that equal their own resolver's did not count, and neither did deletions: all writes stopped for 20 s.</summary>
+    /// <summary>
+    /// Bug: targets that equal their own resolver's did not count, and neither did deletions: all writes stopped for 20
+    /// s.
+    /// </summary>
     [Fact]
     public void Deletion_that_uncovers_a_costly_failover_is_refused()
     {
@@ -118,7 +123,9 @@ public sealed class ChainLimitsTests
         );
     }
 
-    /// <summary>Bug: chains were added one by one without a limit, and a write of proxy-defaults compiled all of them.</summary>
+    /// <summary>
+    /// Bug: chains were added one by one without a limit, and a write of proxy-defaults compiled all of them.
+    /// </summary>
     [Fact]
     public void Large_chains_are_limited_in_sum_and_leave_room_for_small_ones()
     {

@@ -7,7 +7,9 @@ using static Praetor.Mesh.Tests.Entries.TestEntries;
 
 namespace Praetor.Mesh.Tests.Entries;
 
-/// <summary>What the recorded log of Consul (<c>RecordedStepsTests</c>, in the tests of the server) does not show.</summary>
+/// <summary>
+/// What the recorded log of Consul (<c>RecordedStepsTests</c>, in the tests of the server) does not show.
+/// </summary>
 public sealed class EntryChecksTests
 {
     [Fact]

@@ -15,7 +15,9 @@ internal sealed record Capture(string Id, string Kind, byte[] Bytes, byte[]? Rep
 
     public static IReadOnlyList<Capture> Log { get; } = Load("raft-log.jsonl", "kind", "hex", skip: 1);
 
-    /// <summary>The log's configuration entries, and its intentions without times: Praetor writes none with times.</summary>
+    /// <summary>
+    /// The log's configuration entries, and its intentions without times: Praetor writes none with times.
+    /// </summary>
     public static IReadOnlyList<Capture> MeshLog { get; } = Load("raft-log-mesh.jsonl", "kind", "hex", skip: 1);
 
     /// <summary>Intentions from requests and replies. The old table has them in the same form.</summary>

@@ -8,7 +8,9 @@ using Praetor.Model.Json;
 
 namespace Praetor.Model.Tests.Captures;
 
-/// <summary>The record of each kind of configuration entries: decodes an entry or its JSON, and encodes the result.</summary>
+/// <summary>
+/// The record of each kind of configuration entries: decodes an entry or its JSON, and encodes the result.
+/// </summary>
 internal static class EntryRecords
 {
     public static readonly SortedList<string, (Func<ConfigEntry, ConfigEntry> Entry, Func<string, string> Json)> Again = new(StringComparer.Ordinal)

@@ -38,7 +38,9 @@ public sealed class ServiceKindRulesTests
             { Db with { DestinationType = "x" }, "unknown upstream destination type: \"x\"" },
         };
 
-    /// <summary>Bug: a request of 64 KB without a token took 1.3 GB, since each upstream on a port quoted the name of the first.</summary>
+    /// <summary>
+    /// Bug: a request of 64 KB without a token took 1.3 GB, since each upstream on a port quoted the name of the first.
+    /// </summary>
     [Fact]
     public void Faults_are_not_much_longer_than_the_registration()
     {

@@ -12,8 +12,8 @@ namespace Praetor.Model.Tests.ConfigEntries;
 public sealed class CentralConfigTests
 {
     /// <summary>
-    /// Goal: an agent registers a proxy as Consul's agent does. Method: what Consul's agents had on disk, the registration and the central
-    /// configuration, is merged and compared with what they sent to the servers.
+    /// Goal: an agent registers a proxy as Consul's agent does. Method: what Consul's agents had on disk, the
+    /// registration and the central configuration, is merged and compared with what they sent to the servers.
     /// </summary>
     [Fact]
     public void Proxies_are_merged_as_Consuls_agents_merge_them()

@@ -9,7 +9,10 @@ using Xunit;
 
 namespace Praetor.Model.Tests.ConfigEntries;
 
-/// <summary>The records of the kinds beside Consul's JSON. <c>MeshRecordTests</c>, in the tests of the server, compares them with its logs.</summary>
+/// <summary>
+/// The records of the kinds beside Consul's JSON. <c>MeshRecordTests</c>, in the tests of the server, compares them
+/// with its logs.
+/// </summary>
 public sealed class EntryRecordTests
 {
     [Fact]

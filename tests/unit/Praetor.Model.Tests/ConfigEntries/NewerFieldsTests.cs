@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Model.Tests.ConfigEntries;
 
-/// <summary>The fields that came after Consul 1.16. No recording has them. Entries are JSON with single quotes.</summary>
+/// <summary>
+/// The fields that came after Consul 1.16. No recording has them. Entries are JSON with single quotes.
+/// </summary>
 public sealed class NewerFieldsTests
 {
     [Theory]

@@ -73,7 +73,9 @@ public sealed class EncodedRecordTests
         Assert.Equal(nested.Encoded, copy.Encoded);
     }
 
-    /// <summary>Bug: each field copied those before it, so an entry with 20,000 unknown fields took 16 s to list.</summary>
+    /// <summary>
+    /// Bug: each field copied those before it, so an entry with 20,000 unknown fields took 16 s to list.
+    /// </summary>
     [Fact]
     public void Unknown_fields_are_collected_in_one_pass()
     {

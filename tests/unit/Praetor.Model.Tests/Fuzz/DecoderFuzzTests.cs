@@ -9,8 +9,8 @@ using Xunit;
 namespace Praetor.Model.Tests.Fuzz;
 
 /// <summary>
-/// Every message of msgpack and every JSON body that has a record, broken. The first byte says which record is read, so that the bytes of a
-/// failure say all.
+/// Every message of msgpack and every JSON body that has a record, broken. The first byte says which record is read, so
+/// that the bytes of a failure say all.
 /// </summary>
 public sealed class DecoderFuzzTests
 {

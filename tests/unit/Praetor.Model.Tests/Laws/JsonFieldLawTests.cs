@@ -10,9 +10,9 @@ using Xunit;
 namespace Praetor.Model.Tests.Laws;
 
 /// <summary>
-/// Goal: a member of a body that is null, empty, zero or of another type does what it does in Go. Method: each member of each
-/// record is read, in each of these forms, into a record that holds something already; the expected outcome follows from the
-/// member's type, by the rules of https://pkg.go.dev/encoding/json#Unmarshal.
+/// Goal: a member of a body that is null, empty, zero or of another type does what it does in Go. Method: each member
+/// of each record is read, in each of these forms, into a record that holds something already; the expected outcome
+/// follows from the member's type, by the rules of https://pkg.go.dev/encoding/json#Unmarshal.
 /// </summary>
 public sealed class JsonFieldLawTests
 {
@@ -107,8 +107,8 @@ public sealed class JsonFieldLawTests
         var type = property.PropertyType;
         if (type == typeof(GoDuration) && duration != DurationForm.Number)
         {
-            // Consul reads these itself: a text, which must be a duration, or a number. It ignores all else, but a lock delay
-            // becomes zero unless the value is null.
+            // Consul reads these itself: a text, which must be a duration, or a number. It ignores all else, but a lock
+            // delay becomes zero unless the value is null.
             return form switch
             {
                 "\"\"" => Outcome.Refused,

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Model.Tests.Rpc;
 
-/// <summary>Bug: these lists were encoded whole, up to five times over, before the budget of replies saw a byte of them.</summary>
+/// <summary>
+/// Bug: these lists were encoded whole, up to five times over, before the budget of replies saw a byte of them.
+/// </summary>
 public sealed class LongReplyTests
 {
     private const int Count = 600;

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Platform.Tests.AutoJoin;
 
-/// <summary>Which keys sign the search of <c>retry_join</c>, with a home folder of the test and a simulated STS.</summary>
+/// <summary>
+/// Which keys sign the search of <c>retry_join</c>, with a home folder of the test and a simulated STS.
+/// </summary>
 public sealed class AwsCredentialSourceTests : IDisposable
 {
     private const string Sts = "https://sts.eu-west-1.amazonaws.com/";

@@ -24,7 +24,9 @@ public sealed class FileChangesTests : IDisposable
         Assert.False(changes.HaveSettled());
     }
 
-    /// <summary>Kubernetes replaces a mounted configuration through the link of its folder; the files' own links stay the same.</summary>
+    /// <summary>
+    /// Kubernetes replaces a mounted configuration through the link of its folder; the files' own links stay the same.
+    /// </summary>
     [Fact]
     public void A_folder_that_is_replaced_through_a_link_is_a_change()
     {

@@ -5,8 +5,9 @@ using Xunit;
 namespace Praetor.Platform.Tests.ObjectStores;
 
 /// <summary>
-/// Bug: a backup directory that hung was not logged, and the server could not be stopped. Method: opening a named pipe for reading blocks in
-/// the kernel until the pipe has a writer, as every call does on a network mount whose server is down.
+/// Bug: a backup directory that hung was not logged, and the server could not be stopped. Method: opening a named pipe
+/// for reading blocks in the kernel until the pipe has a writer, as every call does on a network mount whose server is
+/// down.
 /// </summary>
 public sealed class FolderStoreTests : IDisposable
 {

@@ -7,8 +7,8 @@ namespace Praetor.Platform.Tests.Processes;
 public sealed class ProcessTreeTests
 {
     /// <summary>
-    /// Bug: a command that the shell started after its children were listed got no signal. Here the shell starts commands all the time, and
-    /// each that is not ended prints a line in the end.
+    /// Bug: a command that the shell started after its children were listed got no signal. Here the shell starts
+    /// commands all the time, and each that is not ended prints a line in the end.
     /// </summary>
     [Fact]
     public async Task Commands_that_a_shell_starts_while_it_is_ended_are_ended_too()

@@ -100,7 +100,9 @@ public sealed class TlsProfileTests : IDisposable
         Assert.Contains("didn't provide a certificate", server, StringComparison.Ordinal);
     }
 
-    /// <summary>Go needs no self-signed root, and estates with an intermediate authority in ca_file rely on that.</summary>
+    /// <summary>
+    /// Go needs no self-signed root, and estates with an intermediate authority in ca_file rely on that.
+    /// </summary>
     [Fact]
     public async Task Intermediate_authority_is_trusted_without_its_root()
     {
@@ -124,7 +126,9 @@ public sealed class TlsProfileTests : IDisposable
         Assert.Contains("certificate signed by unknown authority", server, StringComparison.Ordinal);
     }
 
-    /// <summary><c>X509Certificate.Equals</c> compares only the issuer's name and the serial number, which are public.</summary>
+    /// <summary>
+    /// <c>X509Certificate.Equals</c> compares only the issuer's name and the serial number, which are public.
+    /// </summary>
     [Fact]
     public async Task Certificate_with_the_issuer_and_serial_number_of_the_authority_is_refused()
     {

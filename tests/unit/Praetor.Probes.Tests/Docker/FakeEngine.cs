@@ -4,8 +4,8 @@ using System.Text;
 namespace Praetor.Probes.Tests.Docker;
 
 /// <summary>
-/// A container engine on a Unix socket, with the answers that Docker's documentation of its API shows: it has one container,
-/// <c>web</c>, in which each command writes and returns the same.
+/// A container engine on a Unix socket, with the answers that Docker's documentation of its API shows: it has one
+/// container, <c>web</c>, in which each command writes and returns the same.
 /// </summary>
 internal sealed class FakeEngine : IAsyncDisposable
 {

@@ -11,7 +11,9 @@ public sealed class AccessRulesTests
 {
     private static readonly string[] Names = ["a", "b", "ab"];
 
-    /// <summary>The rules decide the caller first and fold constants. The model walks the whole tree for each request.</summary>
+    /// <summary>
+    /// The rules decide the caller first and fold constants. The model walks the whole tree for each request.
+    /// </summary>
     [Fact]
     public void Random_rules_decide_as_a_naive_model()
     {

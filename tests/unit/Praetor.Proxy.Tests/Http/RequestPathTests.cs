@@ -17,7 +17,9 @@ public sealed class RequestPathTests
     public void Path_has_one_spelling(string path, string? normalized) =>
         Assert.Equal(normalized, RequestPath.Normalized(path));
 
-    /// <summary>So an application that normalizes again still means the resource that the intentions have seen.</summary>
+    /// <summary>
+    /// So an application that normalizes again still means the resource that the intentions have seen.
+    /// </summary>
     [Fact]
     public void Normalized_path_does_not_change_again()
     {

@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.Proxy.Tests.Listeners;
 
-/// <summary>Bug: a second sidecar with the same local address received connections that were meant for the first one.</summary>
+/// <summary>
+/// Bug: a second sidecar with the same local address received connections that were meant for the first one.
+/// </summary>
 public sealed class ListeningPortTests : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
@@ -75,7 +77,9 @@ public sealed class ListeningPortTests : IAsyncDisposable
         Directory.Delete(_directory, recursive: true);
     }
 
-    /// <summary>The first attempt to bind is made before this returns. The stopped clock prevents a second attempt.</summary>
+    /// <summary>
+    /// The first attempt to bind is made before this returns. The stopped clock prevents a second attempt.
+    /// </summary>
     private ListeningPort Start(string proxy, EndPoint address)
     {
         var clock = new StoppedClock();

@@ -21,7 +21,8 @@ public sealed class UnsupportedSecurityFieldTests
     [Theory]
     // The proxy ignores this field, because the field does not decide which traffic passes.
     [InlineData("Listener", "'perConnectionBufferLimitBytes':1024", null)]
-    // Consul adds this filter for HTTP destinations. The proxy ignores the filter, but rejects a match that would need it.
+    // Consul adds this filter for HTTP destinations. The proxy ignores the filter, but rejects a match that would need
+    // it.
     [InlineData("Listener", "'listenerFilters':[{'typedConfig':" + HttpInspector + "}]", null)]
     [InlineData(
         "Listener",

@@ -176,7 +176,10 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => serving.WaitAsync(TimeSpan.FromSeconds(60)));
     }
 
-    /// <summary>Bug: one byte behind a blocking query kept the large buffer of its header in the budget of writes for ten minutes.</summary>
+    /// <summary>
+    /// Bug: one byte behind a blocking query kept the large buffer of its header in the budget of writes for ten
+    /// minutes.
+    /// </summary>
     [Fact]
     public async Task Bytes_behind_a_call_that_waits_count_for_the_budget_only_until_their_deadline()
     {
@@ -200,7 +203,10 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
         await Assert.ThrowsAsync<IOException>(() => _serving);
     }
 
-    /// <summary>Bug: a query that waited kept a megabyte of header, as text and as the buffer of its request, outside of all budgets.</summary>
+    /// <summary>
+    /// Bug: a query that waited kept a megabyte of header, as text and as the buffer of its request, outside of all
+    /// budgets.
+    /// </summary>
     [Fact]
     public async Task Small_request_keeps_nothing_of_a_large_header()
     {

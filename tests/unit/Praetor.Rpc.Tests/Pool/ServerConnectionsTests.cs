@@ -15,7 +15,9 @@ namespace Praetor.Rpc.Tests.Pool;
 
 public sealed class ServerConnectionsTests
 {
-    /// <summary>Bug: an agent without TLS was told "session shutdown" by servers that demand TLS, and nothing named TLS.</summary>
+    /// <summary>
+    /// Bug: an agent without TLS was told "session shutdown" by servers that demand TLS, and nothing named TLS.
+    /// </summary>
     [Fact]
     public async Task Server_that_closes_the_connection_without_an_answer_may_demand_TLS()
     {
@@ -44,7 +46,10 @@ public sealed class ServerConnectionsTests
         Assert.Contains("tls.internal_rpc.verify_incoming", result.Error?.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: queries without a token used up the streams of the only connection; all other calls failed, and the down policy applied.</summary>
+    /// <summary>
+    /// Bug: queries without a token used up the streams of the only connection; all other calls failed, and the down
+    /// policy applied.
+    /// </summary>
     [Fact]
     public async Task Call_gets_another_connection_when_waiting_queries_fill_the_first()
     {
@@ -85,7 +90,9 @@ public sealed class ServerConnectionsTests
                 ?.Kind;
     }
 
-    /// <summary>Bug: the confirmation of an agent's views waited behind the reads that only those views could have ended.</summary>
+    /// <summary>
+    /// Bug: the confirmation of an agent's views waited behind the reads that only those views could have ended.
+    /// </summary>
     [Theory]
     [InlineData(ServerConnections.BacklogMin, 0, 2)]
     [InlineData(ServerConnections.BacklogMin - 1, 0, 1)]
@@ -135,7 +142,9 @@ public sealed class ServerConnectionsTests
         Assert.Equal(expectedConnections, dials);
     }
 
-    /// <summary>Bug: <c>?index=1&amp;wait=1200h</c> ended with an ArgumentOutOfRangeException, and status 500.</summary>
+    /// <summary>
+    /// Bug: <c>?index=1&amp;wait=1200h</c> ended with an ArgumentOutOfRangeException, and status 500.
+    /// </summary>
     [Theory]
     [InlineData(1200 * 3600 * 1_000_000_000L)]
     [InlineData(long.MaxValue)]

@@ -21,7 +21,9 @@ public sealed class ServerDialerTests
         Assert.Contains("verify_outgoing", refused.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: connections came from the address that the kernel chose, which a firewall for Consul's agents refuses.</summary>
+    /// <summary>
+    /// Bug: connections came from the address that the kernel chose, which a firewall for Consul's agents refuses.
+    /// </summary>
     [Theory]
     [InlineData("127.0.0.5", "127.0.0.5")]
     [InlineData("0.0.0.0", "127.0.0.1")]

@@ -8,7 +8,9 @@ namespace Praetor.Rpc.Tests.Port;
 
 public sealed class PortListenerTests
 {
-    /// <summary>The system keeps a connection that the server closed for a minute. A restart must not wait for that.</summary>
+    /// <summary>
+    /// The system keeps a connection that the server closed for a minute. A restart must not wait for that.
+    /// </summary>
     [Fact]
     public async Task Port_is_bound_again_at_once_after_the_server_closed_a_connection()
     {

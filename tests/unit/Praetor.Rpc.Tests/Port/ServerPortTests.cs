@@ -44,7 +44,8 @@ public sealed class ServerPortTests : IServerLink
         await using var client = await ConnectAsync(options.Address, certificate);
         await accepted.Task;
 
-        // The test cannot see when the server sets its timer, so it moves the clock until the read ends and the reason is logged.
+        // The test cannot see when the server sets its timer, so it moves the clock until the read ends and the reason
+        // is logged.
         using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30));
         var reading = client.ReadAsync(new byte[1], timeout.Token).AsTask();
         while (!(reading.IsCompleted && log.Lines.Count > 0) && !timeout.IsCancellationRequested)

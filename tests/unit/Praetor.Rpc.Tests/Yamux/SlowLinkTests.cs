@@ -6,7 +6,9 @@ namespace Praetor.Rpc.Tests.Yamux;
 
 public sealed class SlowLinkTests
 {
-    /// <summary>Bug: the timeout of 10 s was for all that was queued, so that a busy session on a slow link was ended.</summary>
+    /// <summary>
+    /// Bug: the timeout of 10 s was for all that was queued, so that a busy session on a slow link was ended.
+    /// </summary>
     [Fact]
     public async Task Peer_that_reads_slowly_and_steadily_keeps_its_session()
     {
@@ -25,7 +27,9 @@ public sealed class SlowLinkTests
         Assert.Equal("", await running);
     }
 
-    /// <summary>Takes 6 s for each write, and nothing before the test says so: everything is queued by then. Never sends.</summary>
+    /// <summary>
+    /// Takes 6 s for each write, and nothing before the test says so: everything is queued by then. Never sends.
+    /// </summary>
     private sealed class SlowLink(TimerClock clock) : Stream
     {
         private readonly TaskCompletionSource _isOpen = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -166,7 +166,9 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         await Assert.ThrowsAsync<YamuxException>(() => reading);
     }
 
-    /// <summary>Bug: the second stream was handed out but never ended, so its reader held the connection until a restart.</summary>
+    /// <summary>
+    /// Bug: the second stream was handed out but never ended, so its reader held the connection until a restart.
+    /// </summary>
     [Fact]
     public async Task Stream_that_is_opened_twice_is_accepted_once()
     {
@@ -194,7 +196,9 @@ public sealed class YamuxSessionTests : IAsyncDisposable
         AssertEnded(later);
     }
 
-    /// <summary>Bug: until the peer ended it too, each kept 256 KiB outside of the budget, and a connection 2 GiB.</summary>
+    /// <summary>
+    /// Bug: until the peer ended it too, each kept 256 KiB outside of the budget, and a connection 2 GiB.
+    /// </summary>
     [Fact]
     public async Task Stream_that_this_side_has_closed_is_forgotten()
     {

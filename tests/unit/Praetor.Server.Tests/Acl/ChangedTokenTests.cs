@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Acl;
 
-/// <summary>What happens to requests, also those that wait, when their token changes. The token has one policy through one role.</summary>
+/// <summary>
+/// What happens to requests, also those that wait, when their token changes. The token has one policy through one role.
+/// </summary>
 public sealed class ChangedTokenTests : IAsyncLifetime
 {
     private const string Management = "11111111-2222-4333-8444-555555555555";
@@ -127,7 +129,9 @@ public sealed class ChangedTokenTests : IAsyncLifetime
         Assert.Equal(new SubscriptionEnd(CallStatus.MustReset), events.Current);
     }
 
-    /// <summary>Bug: after each login or other write of a token, the tokens of all waiting requests were looked up again.</summary>
+    /// <summary>
+    /// Bug: after each login or other write of a token, the tokens of all waiting requests were looked up again.
+    /// </summary>
     [Fact]
     public async Task Cached_rights_outlast_the_write_of_another_token_but_not_of_their_own()
     {
@@ -143,7 +147,10 @@ public sealed class ChangedTokenTests : IAsyncLifetime
         Assert.Equal(RpcErrorKind.PermissionDenied, read.Error?.Kind);
     }
 
-    /// <summary>Bug: the debug line of a blocking query on <c>/v1/acl/token/self</c> named the key that had changed, which is the secret.</summary>
+    /// <summary>
+    /// Bug: the debug line of a blocking query on <c>/v1/acl/token/self</c> named the key that had changed, which is
+    /// the secret.
+    /// </summary>
     [Fact]
     public async Task Reason_why_a_query_returned_does_not_name_a_secret()
     {

@@ -24,7 +24,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Acl;
 
-/// <summary>What callers with few rights or none can make a server do, and what they learn. The default policy is deny.</summary>
+/// <summary>
+/// What callers with few rights or none can make a server do, and what they learn. The default policy is deny.
+/// </summary>
 public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
 {
     private const string Management = "11111111-2222-4333-8444-555555555555";
@@ -510,7 +512,9 @@ public sealed class PermissionsBeforeWorkTests : IAsyncLifetime
         Assert.Equal(20, instances.Count(static it => it.Checks is null or []));
     }
 
-    /// <summary>Bug: each proxy got the settings of 20,000 upstreams before rights were applied, and the sum had no limit.</summary>
+    /// <summary>
+    /// Bug: each proxy got the settings of 20,000 upstreams before rights were applied, and the sum had no limit.
+    /// </summary>
     [Fact]
     public async Task Central_settings_are_merged_only_into_readable_proxies_and_within_a_limit()
     {

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Autopilot;
 
-/// <summary>Goal: autopilot does on real servers what its rules say. Method: whole servers, connected in memory.</summary>
+/// <summary>
+/// Goal: autopilot does on real servers what its rules say. Method: whole servers, connected in memory.
+/// </summary>
 public sealed class AutopilotDutyTests
 {
     [Fact]

@@ -43,7 +43,9 @@ public sealed class AutopilotRulesTests
         Assert.Equal(expected, health.Servers[1].IsHealthy);
     }
 
-    /// <summary>Bug: servers that joined a single one got no vote while each round came late between two heartbeats.</summary>
+    /// <summary>
+    /// Bug: servers that joined a single one got no vote while each round came late between two heartbeats.
+    /// </summary>
     [Theory]
     [InlineData(435, true)]
     [InlineData(1201, false)]
@@ -123,7 +125,10 @@ public sealed class AutopilotRulesTests
         Assert.Empty(Removed(input with { Config = Config with { CleanupDeadServers = false } }));
     }
 
-    /// <summary>Bug: the removal could not be committed, and the failed server was ignored when it came back: no client could write any more.</summary>
+    /// <summary>
+    /// Bug: the removal could not be committed, and the failed server was ignored when it came back: no client could
+    /// write any more.
+    /// </summary>
     [Fact]
     public void No_server_is_removed_while_another_one_cannot_confirm_it()
     {

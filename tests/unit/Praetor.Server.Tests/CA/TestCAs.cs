@@ -34,7 +34,9 @@ internal static class TestCAs
             RequestFor($"spiffe://{(await ActiveAsync(server)).ExternalTrustDomain}.consul/ns/default/dc/dc1/svc/web")
         );
 
-    /// <summary>Why a leaf with its intermediates is not valid under a root when its life begins; null if it is.</summary>
+    /// <summary>
+    /// Why a leaf with its intermediates is not valid under a root when its life begins; null if it is.
+    /// </summary>
     public static string? FaultOf(IssuedCert leaf, CARoot root)
     {
         var chain = new X509Certificate2Collection();

@@ -11,8 +11,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Catalog;
 
 /// <summary>
-/// Goal: the catalog follows the pool. Method: a whole server leads in a pool whose other members are hearsay; the test waits
-/// for the catalog by its index.
+/// Goal: the catalog follows the pool. Method: a whole server leads in a pool whose other members are hearsay; the test
+/// waits for the catalog by its index.
 /// </summary>
 public sealed class MemberReconcilerTests : IAsyncDisposable
 {
@@ -67,7 +67,10 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
         Assert.Single((await server.CallAsync(CatalogMethods.ServiceNodes, request)).ServiceNodes!);
     }
 
-    /// <summary>Bug: for up to a minute after a restore, the catalog had the members and their health as they were in the backup.</summary>
+    /// <summary>
+    /// Bug: for up to a minute after a restore, the catalog had the members and their health as they were in the
+    /// backup.
+    /// </summary>
     [Fact]
     public async Task Members_are_registered_again_when_a_snapshot_is_restored()
     {
@@ -102,7 +105,9 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
         Assert.Equal(["alpha", "external"], (await NodesAsync(server)).Select(static it => it.Name));
     }
 
-    /// <summary>Bug: an agent without a token gave an external node its own address, and deregistered it by leaving.</summary>
+    /// <summary>
+    /// Bug: an agent without a token gave an external node its own address, and deregistered it by leaving.
+    /// </summary>
     [Theory]
     [InlineData("beta", Id)]
     [InlineData("other", OldId)]
@@ -159,8 +164,8 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// A leader whose first round failed for one member ran none of its tasks, and wrote the same failing entry again without
-    /// a pause. The catalog on the disk has the old node of a member that came back with a new ID.
+    /// A leader whose first round failed for one member ran none of its tasks, and wrote the same failing entry again
+    /// without a pause. The catalog on the disk has the old node of a member that came back with a new ID.
     /// </summary>
     [Fact]
     public async Task A_leader_that_restarts_registers_members_that_were_replaced_meanwhile()
@@ -178,8 +183,8 @@ public sealed class MemberReconcilerTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// Bug: a single server that restarted led before it had rejoined the pool, and deregistered agents that were alive: their sessions and
-    /// locks were lost.
+    /// Bug: a single server that restarted led before it had rejoined the pool, and deregistered agents that were
+    /// alive: their sessions and locks were lost.
     /// </summary>
     [Fact]
     public async Task A_leader_that_restarts_keeps_members_that_it_has_not_heard_of_yet()

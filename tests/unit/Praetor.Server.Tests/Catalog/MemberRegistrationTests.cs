@@ -19,8 +19,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Catalog;
 
 /// <summary>
-/// Goal: the catalog says of members what Consul's says, and once it does nothing more is written. Method: registrations that
-/// a leader of Consul 1.16.4 wrote, beside ours for the same members; and ours applied to a state.
+/// Goal: the catalog says of members what Consul's says, and once it does nothing more is written. Method:
+/// registrations that a leader of Consul 1.16.4 wrote, beside ours for the same members; and ours applied to a state.
 /// </summary>
 public sealed class MemberRegistrationTests
 {
@@ -62,8 +62,8 @@ public sealed class MemberRegistrationTests
             var captured = WireRecords.Decode<RegisterRequest>(Convert.FromHexString(Text(it, "hex")).AsSpan(1));
 
             var ours = MemberRegistration.Alive(_store.View(), member, "dc1")!; // The catalog is empty.
-            // Encoded again, since Go's maps have no order. A node that does not exist is created either way; with the flag the agent's
-            // own registration, which may arrive at the same moment, keeps its metadata.
+            // Encoded again, since Go's maps have no order. A node that does not exist is created either way; with the
+            // flag the agent's own registration, which may arrive at the same moment, keeps its metadata.
             Assert.Equal(Hex(captured with { SkipNodeUpdate = true }), Hex(ours));
             count++;
         }

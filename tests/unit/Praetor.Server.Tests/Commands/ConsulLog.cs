@@ -5,8 +5,8 @@ using Praetor.Consensus.Log;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// The log of a Consul 1.16.4 server that used nearly every feature: complete up to entry 324, afterwards without entries of which there
-/// are many more of the same kind.
+/// The log of a Consul 1.16.4 server that used nearly every feature: complete up to entry 324, afterwards without
+/// entries of which there are many more of the same kind.
 /// </summary>
 internal static class ConsulLog
 {

@@ -18,17 +18,19 @@ using Xunit;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: a server that gets Consul's log holds the state that Consul holds. Method: apply a captured log, and compare what a snapshot
-/// of the result would have with the snapshot that the same cluster of Consul took, record by record.
+/// Goal: a server that gets Consul's log holds the state that Consul holds. Method: apply a captured log, and compare
+/// what a snapshot of the result would have with the snapshot that the same cluster of Consul took, record by record.
 /// </summary>
 public sealed class ConsulLogTests
 {
     private const ulong SnapshotIndex = 432;
 
-    // The indexes of configuration entries that conflict with others. Consul's snapshot lacks these entries, or has them created later.
+    // The indexes of configuration entries that conflict with others. Consul's snapshot lacks these entries, or has
+    // them created later.
     private static readonly string[] RefusedByTheMesh = ["155", "156", "157", "162", "184", "323"];
 
-    // What the entries changed that the capture leaves out: between 325 and 432 it has not all of the most frequent kinds.
+    // What the entries changed that the capture leaves out: between 325 and 432 it has not all of the most frequent
+    // kinds.
     private static readonly string[] ChangedByMissingEntries =
     [
         "ConfigEntry api-gateway apigw",
@@ -86,7 +88,9 @@ public sealed class ConsulLogTests
     [Fact]
     public void The_whole_captured_log_is_applied() => Apply(ulong.MaxValue);
 
-    /// <summary>The state keeps the records of these kinds encoded. Their snapshot records are compared above.</summary>
+    /// <summary>
+    /// The state keeps the records of these kinds encoded. Their snapshot records are compared above.
+    /// </summary>
     [Theory]
     [InlineData(MessageType.Intention, 9)]
     [InlineData(MessageType.ConnectCA, 39)]
@@ -158,7 +162,9 @@ public sealed class ConsulLogTests
         Assert.Equal(before, _store.View().Hash());
     }
 
-    /// <summary>The checkpoint of a state hash, numbers that Consul reserves, and those that a later version of ours may use.</summary>
+    /// <summary>
+    /// The checkpoint of a state hash, numbers that Consul reserves, and those that a later version of ours may use.
+    /// </summary>
     [Theory]
     [InlineData(41)]
     [InlineData(10)]

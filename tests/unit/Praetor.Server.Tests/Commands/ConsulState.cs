@@ -96,7 +96,10 @@ internal static class ConsulState
         }
     }
 
-    /// <summary>Consul's leader sorts the conditions of a status after it has stored them; its followers keep the order of the entry.</summary>
+    /// <summary>
+    /// Consul's leader sorts the conditions of a status after it has stored them; its followers keep the order of the
+    /// entry.
+    /// </summary>
     private static EncodedRecord WithSortedConditions(EncodedRecord entry)
     {
         if (entry.Record("Status"u8) is not { } status || !status.Has("Conditions"u8))

@@ -30,7 +30,9 @@ public sealed class DeepEntryTests
             Assert.Equal(Depth, Levels(GoJson.Encode(service, GoJson.Compact)));
         });
 
-    /// <summary>The only record that contains itself; its codec has larger stack frames than that of free configuration.</summary>
+    /// <summary>
+    /// The only record that contains itself; its codec has larger stack frames than that of free configuration.
+    /// </summary>
     [Fact]
     public void Sidecars_within_sidecars_fit_the_stack() =>
         OnSmallStack(static () =>

@@ -8,7 +8,9 @@ namespace Praetor.Server.Tests.Commands;
 
 public sealed class LargeNumberTests
 {
-    /// <summary>Consul stores any number of 64 bits that a client sends. Such an entry ended the server at every start.</summary>
+    /// <summary>
+    /// Consul stores any number of 64 bits that a client sends. Such an entry ended the server at every start.
+    /// </summary>
     [Fact]
     public void Numbers_beyond_32_bits_are_applied()
     {

@@ -41,8 +41,9 @@ public sealed class LockDelayReplayTests
     }
 
     /// <summary>
-    /// Bug: the delay began again at the start, and the next holder could not acquire its own key. A lock within the delay had passed the
-    /// leader's check before the invalidation was applied: the first holder may still act, so the delay stays.
+    /// Bug: the delay began again at the start, and the next holder could not acquire its own key. A lock within the
+    /// delay had passed the leader's check before the invalidation was applied: the first holder may still act, so the
+    /// delay stays.
     /// </summary>
     [Theory]
     [InlineData(5.5, false)]

@@ -11,8 +11,9 @@ using Xunit;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: the typed records of the mesh have every field that Consul 1.16.4 stores, with its type, and no other. Method: each record of
-/// the captured logs is decoded, and encoded from the typed record alone; a field that the record lacks would be missing then.
+/// Goal: the typed records of the mesh have every field that Consul 1.16.4 stores, with its type, and no other. Method:
+/// each record of the captured logs is decoded, and encoded from the typed record alone; a field that the record lacks
+/// would be missing then.
 /// </summary>
 public sealed class MeshRecordTests
 {

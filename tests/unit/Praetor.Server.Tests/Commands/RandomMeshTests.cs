@@ -15,9 +15,10 @@ using Xunit;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: no entry and no registration stops a server, and what is derived from them does not depend on how the state came about.
-/// Method: random writes over a few names, valid or not, go through the state machine, with subscribers and the controller. After each, a
-/// subscriber's instances must be those of a query. At the end a restored snapshot must have the same bytes and give the same answers.
+/// Goal: no entry and no registration stops a server, and what is derived from them does not depend on how the state
+/// came about. Method: random writes over a few names, valid or not, go through the state machine, with subscribers and
+/// the controller. After each, a subscriber's instances must be those of a query. At the end a restored snapshot must
+/// have the same bytes and give the same answers.
 /// </summary>
 public sealed class RandomMeshTests
 {
@@ -66,7 +67,10 @@ public sealed class RandomMeshTests
         }
     }
 
-    /// <summary>Bug: subscribers lost a proxy that was registered again with the same ID under another name, because its removal came last.</summary>
+    /// <summary>
+    /// Bug: subscribers lost a proxy that was registered again with the same ID under another name, because its removal
+    /// came last.
+    /// </summary>
     [Fact]
     public Task Renamed_proxy_stays_among_the_instances_of_its_destination() => RunAsync(seed: 8);
 

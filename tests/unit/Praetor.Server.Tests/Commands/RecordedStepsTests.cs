@@ -15,9 +15,10 @@ using Xunit;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: each log entry is decided as Consul 1.16.4 decides it. Method: the whole log of a server of Consul is applied to an empty state. The
-/// last entry of each action has a <c>step</c>: Consul's error, if there was one, and the records and indexes in which its snapshot then differed
-/// from the one before. All records are compared after each step.
+/// Goal: each log entry is decided as Consul 1.16.4 decides it. Method: the whole log of a server of Consul is applied
+/// to an empty state. The last entry of each action has a <c>step</c>: Consul's error, if there was one, and the
+/// records and indexes in which its snapshot then differed from the one before. All records are compared after each
+/// step.
 /// </summary>
 public sealed class RecordedStepsTests
 {
@@ -53,7 +54,10 @@ public sealed class RecordedStepsTests
         Assert.Equal(88, steps);
     }
 
-    /// <summary>A leader of Praetor checks a change before it proposes it. It must refuse what Consul refuses in the log, with that text, and no more.</summary>
+    /// <summary>
+    /// A leader of Praetor checks a change before it proposes it. It must refuse what Consul refuses in the log, with
+    /// that text, and no more.
+    /// </summary>
     [Fact]
     public void Leader_decides_each_change_of_an_entry_as_applying_it_does()
     {

@@ -11,8 +11,8 @@ using static Praetor.TestKit.Wire.ProtobufMessage;
 namespace Praetor.Server.Tests.Commands;
 
 /// <summary>
-/// Goal: resources that a leader of Consul writes are in this server's snapshots. Method: entries that are built here, for the cases
-/// that the recorded log of <see cref="RecordedStepsTests"/> lacks.
+/// Goal: resources that a leader of Consul writes are in this server's snapshots. Method: entries that are built here,
+/// for the cases that the recorded log of <see cref="RecordedStepsTests"/> lacks.
 /// </summary>
 public sealed class ResourceCommandTests
 {

@@ -16,7 +16,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Commands;
 
-/// <summary>Bug: a token that may write any number of keys, nodes or services could fill the memory of all servers.</summary>
+/// <summary>
+/// Bug: a token that may write any number of keys, nodes or services could fill the memory of all servers.
+/// </summary>
 public sealed class StateQuotaTests : IAsyncLifetime
 {
     private const string Management = "11111111-2222-4333-8444-555555555555";
@@ -186,7 +188,9 @@ public sealed class StateQuotaTests : IAsyncLifetime
         Assert.EndsWith(StateQuota.Exceeded.Text, error?.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: maintenance mode had no effect at a full state, and a Consul agent stopped its sync at a new service.</summary>
+    /// <summary>
+    /// Bug: maintenance mode had no effect at a full state, and a Consul agent stopped its sync at a new service.
+    /// </summary>
     [Fact]
     public async Task Registrations_on_the_node_of_an_agent_use_the_reserve()
     {

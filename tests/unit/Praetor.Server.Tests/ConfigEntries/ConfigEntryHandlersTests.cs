@@ -14,7 +14,9 @@ namespace Praetor.Server.Tests.ConfigEntries;
 
 public sealed class ConfigEntryHandlersTests
 {
-    /// <summary>The entries of the cluster that the captures come from, and what its agent had on disk for the proxy of web.</summary>
+    /// <summary>
+    /// The entries of the cluster that the captures come from, and what its agent had on disk for the proxy of web.
+    /// </summary>
     private static readonly string[] Captured =
     [
         """{"Kind":"proxy-defaults","Name":"global","Config":{"local_connect_timeout_ms":1000},"MeshGateway":{"Mode":"local"},"TransparentProxy":{"OutboundListenerPort":15001}}""",
@@ -100,7 +102,9 @@ public sealed class ConfigEntryHandlersTests
         Assert.NotNull((await GetAsync(server, "web")).Entry);
     }
 
-    /// <summary>In the log, the condition would fail; and a server of Consul would stop at a kind that it does not know.</summary>
+    /// <summary>
+    /// In the log, the condition would fail; and a server of Consul would stop at a kind that it does not know.
+    /// </summary>
     [Theory]
     [InlineData(ConfigEntryKinds.ServiceDefaults)]
     [InlineData("nope")]

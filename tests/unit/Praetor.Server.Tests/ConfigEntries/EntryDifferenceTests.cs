@@ -43,7 +43,9 @@ public sealed class EntryDifferenceTests
         );
     }
 
-    /// <summary>Consul 1.16 servers in this datacenter would otherwise check the config entry as if its protocol were TCP.</summary>
+    /// <summary>
+    /// Consul 1.16 servers in this datacenter would otherwise check the config entry as if its protocol were TCP.
+    /// </summary>
     [Fact]
     public void Proxy_defaults_of_an_older_primary_datacenter_are_logged_with_the_protocol_field()
     {

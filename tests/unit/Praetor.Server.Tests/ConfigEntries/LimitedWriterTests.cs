@@ -15,7 +15,10 @@ using static Praetor.Server.Tests.Running.MeshCalls;
 
 namespace Praetor.Server.Tests.ConfigEntries;
 
-/// <summary>What the token of one service can make the servers store, compute and tell. The server announces itself as Consul 1.16.</summary>
+/// <summary>
+/// What the token of one service can make the servers store, compute and tell. The server announces itself as Consul
+/// 1.16.
+/// </summary>
 public sealed class LimitedWriterTests : IAsyncLifetime
 {
     private const string Root = "11111111-2222-4333-8444-555555555555";
@@ -120,7 +123,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         Assert.Contains("more than 25000 records", ofIntention?.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: it could, and then got a share of the traffic that other services sent to other datacenters and peers.</summary>
+    /// <summary>
+    /// Bug: it could, and then got a share of the traffic that other services sent to other datacenters and peers.
+    /// </summary>
     [Fact]
     public async Task Service_cannot_register_as_a_mesh_gateway()
     {
@@ -142,7 +147,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         await _server.CallAsync(CatalogMethods.Register, request with { Token = Root });
     }
 
-    /// <summary>Bug: an entry grew to 30 MB by single intentions, and each later one took every server two seconds.</summary>
+    /// <summary>
+    /// Bug: an entry grew to 30 MB by single intentions, and each later one took every server two seconds.
+    /// </summary>
     [Fact]
     public async Task Entry_does_not_grow_beyond_its_limit_by_concurrent_intentions()
     {
@@ -243,7 +250,10 @@ public sealed class LimitedWriterTests : IAsyncLifetime
             ).Error;
     }
 
-    /// <summary>Bug: the right was checked for the first name, and the decoded entry, also on a server of Consul, had the second.</summary>
+    /// <summary>
+    /// Bug: the right was checked for the first name, and the decoded entry, also on a server of Consul, had the
+    /// second.
+    /// </summary>
     [Fact]
     public async Task Entry_with_two_names_is_refused()
     {
@@ -257,7 +267,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Bug: it was stored, and every listing of its kind then failed with status 500, or showed it under another name.</summary>
+    /// <summary>
+    /// Bug: it was stored, and every listing of its kind then failed with status 500, or showed it under another name.
+    /// </summary>
     [Theory]
     [InlineData("LastTransitionTime", "a178")]
     [InlineData("TTL", "cfffffffffffffffff")]
@@ -292,7 +304,9 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         Assert.Equal("A name in the entry is longer than 1024 bytes", (await _server.TryWriteAsync(entry, _web))?.Text);
     }
 
-    /// <summary>Bug: 300 subsets with regular expressions cost a server a minute for each change of the instances.</summary>
+    /// <summary>
+    /// Bug: 300 subsets with regular expressions cost a server a minute for each change of the instances.
+    /// </summary>
     [Theory]
     [InlineData("", 0, 128)]
     [InlineData("Service.ID == a", 0, 128)]
@@ -354,7 +368,10 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         Assert.Null(await _server.TryWriteAsync(entry, _web));
     }
 
-    /// <summary>Bug: a service of an unknown kind named any destination, and a read with merge-central-config showed the defaults of that service.</summary>
+    /// <summary>
+    /// Bug: a service of an unknown kind named any destination, and a read with merge-central-config showed the
+    /// defaults of that service.
+    /// </summary>
     [Theory]
     [InlineData("Terminating-Gateway")]
     [InlineData("Connect-Proxy")]

@@ -8,7 +8,10 @@ using Xunit;
 
 namespace Praetor.Server.Tests.ConfigEntries;
 
-/// <summary>Bug: the limits of the chain compiler were checked while the log was applied, so servers dropped config entries of a Consul leader.</summary>
+/// <summary>
+/// Bug: the limits of the chain compiler were checked while the log was applied, so servers dropped config entries of a
+/// Consul leader.
+/// </summary>
 public sealed class OversizedChainTests
 {
     private readonly StateStore _store = new();

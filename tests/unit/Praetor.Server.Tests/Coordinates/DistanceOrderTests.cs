@@ -14,8 +14,8 @@ public sealed class DistanceOrderTests
     private static readonly ServerSettings Settings = RunningServer.Settings;
 
     /// <summary>
-    /// Goal: the order is by distance, stable, and loses nothing. Method: nodes at random places, many of them equally far
-    /// and some nowhere, listed several times; the sort is compared with what the law says, pair by pair.
+    /// Goal: the order is by distance, stable, and loses nothing. Method: nodes at random places, many of them equally
+    /// far and some nowhere, listed several times; the sort is compared with what the law says, pair by pair.
     /// </summary>
     [Fact]
     public void Sort_by_distance_is_stable_and_puts_unknown_nodes_last() =>

@@ -123,7 +123,10 @@ public sealed class FederationRulesTests
         Assert.Equal(3, choices.Select(static it => it[0]).Distinct().Count());
     }
 
-    /// <summary>Bug: a secondary datacenter learned of its own gateway only from the primary one, which it could reach only through that gateway.</summary>
+    /// <summary>
+    /// Bug: a secondary datacenter learned of its own gateway only from the primary one, which it could reach only
+    /// through that gateway.
+    /// </summary>
     [Fact]
     public void Own_gateway_is_used_before_its_federation_state_is_replicated()
     {

@@ -95,7 +95,10 @@ public sealed class GatewayLinksTests
         );
     }
 
-    /// <summary>The services of the ingress gateway and its instances for web after a change, which must wake both queries and raise their indexes.</summary>
+    /// <summary>
+    /// The services of the ingress gateway and its instances for web after a change, which must wake both queries and
+    /// raise their indexes.
+    /// </summary>
     private (string Services, int Instances) After(Action change)
     {
         using var linksWatch = new WatchSet();

@@ -10,7 +10,9 @@ using static Praetor.Server.Tests.Running.MeshCalls;
 
 namespace Praetor.Server.Tests.Gateways;
 
-/// <summary>What the proxies of an agent learn about other services and gateways, by calls and by subscriptions.</summary>
+/// <summary>
+/// What the proxies of an agent learn about other services and gateways, by calls and by subscriptions.
+/// </summary>
 public sealed class TopologyTests : IAsyncLifetime
 {
     private const string Destination = "'Destination':{'Addresses':['10.9.9.9'],'Port':1}";

@@ -6,7 +6,9 @@ using static Praetor.Server.Tests.Running.MeshCalls;
 
 namespace Praetor.Server.Tests.Gateways;
 
-/// <summary>A change of any intention wakes the queries of all transparent proxies. Their work is measured as allocated bytes.</summary>
+/// <summary>
+/// A change of any intention wakes the queries of all transparent proxies. Their work is measured as allocated bytes.
+/// </summary>
 public sealed class UpstreamCostTests
 {
     private readonly StateStore _store = new();

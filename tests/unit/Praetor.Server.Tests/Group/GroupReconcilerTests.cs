@@ -13,7 +13,8 @@ public sealed class GroupReconcilerTests
         await using var group = new ServerGroup();
         var first = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
 
-        // A read replica, because autopilot may give any other server a vote at once, and the first could then not remove it alone.
+        // A read replica, because autopilot may give any other server a vote at once, and the first could then not
+        // remove it alone.
         var second = await group.StartAsync(new GroupServerOptions("b", 8402) { IsReadReplica = true });
         await group.UntilAsync("the second follows", () => second.Raft.Leader?.Id == first.Options.Id);
 
@@ -48,7 +49,8 @@ public sealed class GroupReconcilerTests
     }
 
     /// <summary>
-    /// Bug: all servers were started at new addresses, and autopilot removed one before it was back. Its old addresses looked like another group.
+    /// Bug: all servers were started at new addresses, and autopilot removed one before it was back. Its old addresses
+    /// looked like another group.
     /// </summary>
     [Theory]
     [InlineData(false)]
@@ -63,7 +65,9 @@ public sealed class GroupReconcilerTests
         await group.UntilAsync("it is added", () => first.Raft.Configuration.Servers.Count == 2);
     }
 
-    /// <summary>Bug: it was added without knowing whether it has a group of its own, whose data the leader's log would replace.</summary>
+    /// <summary>
+    /// Bug: it was added without knowing whether it has a group of its own, whose data the leader's log would replace.
+    /// </summary>
     [Fact]
     public async Task A_server_that_does_not_answer_is_not_added_until_it_does()
     {

@@ -15,7 +15,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Journal;
 
-/// <summary>The journal of one whole server with access control. The field case of the journal has several servers.</summary>
+/// <summary>
+/// The journal of one whole server with access control. The field case of the journal has several servers.
+/// </summary>
 public sealed class JournalTests : IAsyncLifetime
 {
     private const string Root = "11111111-2222-3333-4444-000000000001";
@@ -196,7 +198,9 @@ public sealed class JournalTests : IAsyncLifetime
         );
     }
 
-    /// <summary>A purge cannot be undone, so a recursive purge requires write permission on every key below its prefix.</summary>
+    /// <summary>
+    /// A purge cannot be undone, so a recursive purge requires write permission on every key below its prefix.
+    /// </summary>
     [Theory]
     [InlineData("app/open/", true, "app/open/a")]
     [InlineData("app/open/a", false, "app/open/a")]

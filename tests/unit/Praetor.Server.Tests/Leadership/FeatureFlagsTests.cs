@@ -8,7 +8,10 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Leadership;
 
-/// <summary>Goal: what a leader writes into the system metadata takes effect. Method: a service of the mesh gets a virtual address.</summary>
+/// <summary>
+/// Goal: what a leader writes into the system metadata takes effect. Method: a service of the mesh gets a virtual
+/// address.
+/// </summary>
 public sealed class FeatureFlagsTests
 {
     [Fact]
@@ -21,7 +24,10 @@ public sealed class FeatureFlagsTests
         );
     }
 
-    /// <summary>Bug: a server of Consul 1.7 could not follow a leader of Praetor, which had written an entry that it does not know.</summary>
+    /// <summary>
+    /// Bug: a server of Consul 1.7 could not follow a leader of Praetor, which had written an entry that it does not
+    /// know.
+    /// </summary>
     [Fact]
     public async Task Nothing_is_written_until_the_last_old_server_is_upgraded()
     {
@@ -46,7 +52,9 @@ public sealed class FeatureFlagsTests
         );
     }
 
-    /// <summary>Bug: with access control on, the leader still wrote one such entry, and a server of Consul 1.7 stopped at it.</summary>
+    /// <summary>
+    /// Bug: with access control on, the leader still wrote one such entry, and a server of Consul 1.7 stopped at it.
+    /// </summary>
     [Fact]
     public async Task Secret_of_the_servers_is_not_written_until_the_last_old_server_is_upgraded()
     {

@@ -6,7 +6,10 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Leadership;
 
-/// <summary>Goal: tasks run during terms only, and none delays another. Method: tasks that note what happens when, in simulated time.</summary>
+/// <summary>
+/// Goal: tasks run during terms only, and none delays another. Method: tasks that note what happens when, in simulated
+/// time.
+/// </summary>
 public sealed class LeaderTasksTests
 {
     private readonly SimWorld _world = new(seed: 1);

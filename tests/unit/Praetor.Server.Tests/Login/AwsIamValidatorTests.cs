@@ -8,7 +8,10 @@ using static Praetor.Server.Tests.Login.ValidatorWorld;
 
 namespace Praetor.Server.Tests.Login;
 
-/// <summary>The STS of these tests accepts everything, so each refusal is the validator's. That of the end-to-end tests verifies signatures.</summary>
+/// <summary>
+/// The STS of these tests accepts everything, so each refusal is the validator's. That of the end-to-end tests verifies
+/// signatures.
+/// </summary>
 public sealed class AwsIamValidatorTests
 {
     internal const string Caller =

@@ -45,7 +45,9 @@ internal sealed class ValidatorWorld
             )
         );
 
-    /// <summary>The members of a value, replaced and extended by JSON members that are written with single quotes.</summary>
+    /// <summary>
+    /// The members of a value, replaced and extended by JSON members that are written with single quotes.
+    /// </summary>
     public static JsonObject With(object value, string members)
     {
         var all = JsonSerializer.SerializeToNode(value)!.AsObject();

@@ -66,7 +66,9 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: the bearer of a join token could make an agent leave by gossip, and then get its identity.</summary>
+    /// <summary>
+    /// Bug: the bearer of a join token could make an agent leave by gossip, and then get its identity.
+    /// </summary>
     [Fact]
     public async Task Name_of_an_absent_agent_with_a_token_is_refused()
     {
@@ -137,7 +139,9 @@ public sealed class MachineTests : IAsyncLifetime
         );
     }
 
-    /// <summary>Bug: a join token for servers handed out the CA's private key up to 1,000 times, and without a log line.</summary>
+    /// <summary>
+    /// Bug: a join token for servers handed out the CA's private key up to 1,000 times, and without a log line.
+    /// </summary>
     [Fact]
     public async Task Token_for_servers_admits_two_even_at_the_same_time_and_each_is_logged()
     {

@@ -19,7 +19,9 @@ public sealed class ImportPlanTests
         Assert.Equal(1, Import("web", Instance("n1", "web"), Instance("n2", "web", status: HealthStatus.Critical)));
     }
 
-    /// <summary>Bug: each check repeated them, so a peer could write nine times the bytes that its pace allows.</summary>
+    /// <summary>
+    /// Bug: each check repeated them, so a peer could write nine times the bytes that its pace allows.
+    /// </summary>
     [Fact]
     public void Tags_of_an_instance_are_in_the_log_once()
     {

@@ -16,7 +16,10 @@ using CheckServiceNode = Praetor.Model.Catalog.CheckServiceNode;
 
 namespace Praetor.Server.Tests.PeerStreams;
 
-/// <summary>A whole server in a simulated world, and its peer, which the test plays in either role. Each message is encoded and decoded on its way.</summary>
+/// <summary>
+/// A whole server in a simulated world, and its peer, which the test plays in either role. Each message is encoded and
+/// decoded on its way.
+/// </summary>
 internal sealed class PlayedPeer(SimWorld world) : IPeerDialer
 {
     private MemoryPeerCall? _stream;

@@ -23,8 +23,9 @@ public sealed class StreamReplayTests
     private const string DialerCluster = "8d969464-2de7-4b68-54f9-c4046be0e404";
 
     /// <summary>
-    /// The server gets the HTTP requests of its side and the messages of the other, at their times. Before each request and in the end, its
-    /// own requests and heartbeats are the recorded ones, the services that it has exported are so byte for byte, and it has what it was sent.
+    /// The server gets the HTTP requests of its side and the messages of the other, at their times. Before each request
+    /// and in the end, its own requests and heartbeats are the recorded ones, the services that it has exported are so
+    /// byte for byte, and it has what it was sent.
     /// </summary>
     [Theory]
     [InlineData(false)]
@@ -133,7 +134,10 @@ public sealed class StreamReplayTests
                 };
         });
 
-    /// <summary>What passes the decoder and the rules is applied to a state, which must take it, and then has nothing more to write.</summary>
+    /// <summary>
+    /// What passes the decoder and the rules is applied to a state, which must take it, and then has nothing more to
+    /// write.
+    /// </summary>
     [Fact]
     [FuzzTarget(typeof(PeerResources))]
     public void Broken_messages_of_a_peer_are_refused_or_imported() =>
@@ -185,7 +189,10 @@ public sealed class StreamReplayTests
             .EnumerateArray()
             .Select(static it => (it.GetProperty("afterMs").GetInt32(), it.Text("did")));
 
-    /// <summary>Such as <c>a1: PUT /v1/config {...} -> 200</c>. What another server did, or what concerns roots and servers, is skipped.</summary>
+    /// <summary>
+    /// Such as <c>a1: PUT /v1/config {...} -> 200</c>. What another server did, or what concerns roots and servers, is
+    /// skipped.
+    /// </summary>
     private static Task DoAsync(PlayedPeer peer, string text, bool isDialer)
     {
         var (words, datacenter) = (text.Split(" -> ")[0].Split(' ', 4), isDialer ? "dc2" : "dc1");

@@ -8,8 +8,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Peerings;
 
 /// <summary>
-/// A dialer has no ACL token and no client certificate, so two secrets are its only authentication: the establishment secret in the
-/// peering token, and the stream secret that it receives in exchange.
+/// A dialer has no ACL token and no client certificate, so two secrets are its only authentication: the establishment
+/// secret in the peering token, and the stream secret that it receives in exchange.
 /// </summary>
 public sealed class PeeringSecretTests
 {
@@ -40,7 +40,10 @@ public sealed class PeeringSecretTests
             Assert.Equal(isAccepted ? null : WellKnownErrors.WrongEstablishmentSecret, result.Error?.Text);
         });
 
-    /// <summary>An attacker who finds a used peering token, for example in a log of a deployment, must not take over the peering.</summary>
+    /// <summary>
+    /// An attacker who finds a used peering token, for example in a log of a deployment, must not take over the
+    /// peering.
+    /// </summary>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]

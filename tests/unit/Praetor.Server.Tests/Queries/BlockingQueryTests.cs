@@ -51,7 +51,10 @@ public sealed class BlockingQueryTests
         Assert.Contains(log.Lines, line => line.Text.Contains("reason=TimedOut", StringComparison.Ordinal));
     }
 
-    /// <summary>Bug: after the primary datacenter was rebuilt, ACL replication waited for the old index until its query timed out.</summary>
+    /// <summary>
+    /// Bug: after the primary datacenter was rebuilt, ACL replication waited for the old index until its query timed
+    /// out.
+    /// </summary>
     [Theory]
     [InlineData(true, 1, 1.1)]
     [InlineData(false, 60, 64)]
@@ -84,7 +87,9 @@ public sealed class BlockingQueryTests
         );
     }
 
-    /// <summary>Bug: the restored state has a lower index, so the query went on waiting until its time was over.</summary>
+    /// <summary>
+    /// Bug: the restored state has a lower index, so the query went on waiting until its time was over.
+    /// </summary>
     [Fact]
     public async Task Blocking_query_returns_the_restored_state_when_a_snapshot_is_restored()
     {
@@ -109,7 +114,10 @@ public sealed class BlockingQueryTests
         );
     }
 
-    /// <summary>Bug: a proxy whose query was between two calls during a restore kept its old entries and intentions for ten minutes.</summary>
+    /// <summary>
+    /// Bug: a proxy whose query was between two calls during a restore kept its old entries and intentions for ten
+    /// minutes.
+    /// </summary>
     [Fact]
     public async Task Query_with_an_index_from_before_a_restore_does_not_wait_for_the_next_change()
     {

@@ -10,7 +10,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Queries;
 
 /// <summary>
-/// What the recorded answers of Consul do not show of filters on the catalog: lists that change their form, and waiting queries.
+/// What the recorded answers of Consul do not show of filters on the catalog: lists that change their form, and waiting
+/// queries.
 /// </summary>
 public sealed class FilterTests
 {
@@ -30,7 +31,10 @@ public sealed class FilterTests
         }
     }
 
-    /// <summary>The filter would take its whole budget. The call must return before it runs, or no port would notice the disconnect.</summary>
+    /// <summary>
+    /// The filter would take its whole budget. The call must return before it runs, or no port would notice the
+    /// disconnect.
+    /// </summary>
     [Fact]
     public async Task Costly_filter_ends_when_its_client_disconnects()
     {
@@ -78,7 +82,9 @@ public sealed class FilterTests
         Assert.Single((await server.CallAsync(CatalogMethods.ListNodes, request)).Nodes!);
     }
 
-    /// <summary>A filter can ask for fields of the node, which the list of services does not depend on otherwise.</summary>
+    /// <summary>
+    /// A filter can ask for fields of the node, which the list of services does not depend on otherwise.
+    /// </summary>
     [Theory]
     [InlineData("")]
     [InlineData(" or Address matches `(a?){1000}b`")]

@@ -39,7 +39,9 @@ public sealed class RepeatedContentTests
         Assert.Null(await ErrorOfAsync(server, [get, get]));
     }
 
-    /// <summary>Bug: each set of a check was answered with the tags of its service, and so was each get after one set.</summary>
+    /// <summary>
+    /// Bug: each set of a check was answered with the tags of its service, and so was each get after one set.
+    /// </summary>
     [Theory]
     [InlineData(TxnVerb.Set)]
     [InlineData(TxnVerb.Get)]
@@ -61,7 +63,9 @@ public sealed class RepeatedContentTests
         Assert.Equal("Transaction reads the same records too often", error);
     }
 
-    /// <summary>Bug: a service that was an upstream in thousands of datacenters counted once, and was merged into each.</summary>
+    /// <summary>
+    /// Bug: a service that was an upstream in thousands of datacenters counted once, and was merged into each.
+    /// </summary>
     [Theory]
     [InlineData(100)]
     [InlineData(1)]

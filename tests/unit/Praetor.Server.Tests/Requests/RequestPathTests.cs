@@ -45,7 +45,9 @@ public sealed class RequestPathTests
         Assert.True(await server.CallAsync(KvMethods.Apply, request));
     }
 
-    /// <summary>Without jitter in their pauses, requests that began to wait together would all reach a new leader at one moment.</summary>
+    /// <summary>
+    /// Without jitter in their pauses, requests that began to wait together would all reach a new leader at one moment.
+    /// </summary>
     [Fact]
     public void Requests_that_wait_for_a_leader_are_retried_at_different_times()
     {
@@ -115,7 +117,9 @@ public sealed class RequestPathTests
         Assert.Equal(entry.CreateIndex, entry.ModifyIndex);
     }
 
-    /// <summary>Bug: its process kept the connections open, and requests that it had taken waited until it continued.</summary>
+    /// <summary>
+    /// Bug: its process kept the connections open, and requests that it had taken waited until it continued.
+    /// </summary>
     [Fact]
     public async Task Read_that_a_hanging_leader_has_taken_is_answered_by_its_successor()
     {

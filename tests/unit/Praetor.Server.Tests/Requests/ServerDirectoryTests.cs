@@ -15,7 +15,9 @@ public sealed class ServerDirectoryTests
     private const string Id = "0d9a5a5c-0000-0000-0000-000000000001";
     private const string ConsulBuild = "1.16.4:0123abcd";
 
-    /// <summary>Bug: after a restart under another name, Raft called the server at the address of the failed member.</summary>
+    /// <summary>
+    /// Bug: after a restart under another name, Raft called the server at the address of the failed member.
+    /// </summary>
     [Fact]
     public void Of_two_members_with_one_ID_the_live_one_is_found()
     {
@@ -50,7 +52,10 @@ public sealed class ServerDirectoryTests
             Assert.Equal(members[real].Name, found?.Server.Name);
         });
 
-    /// <summary>Consul 1.16 closes the connection on a pre-vote, so a candidate that waited for its answer would never be elected.</summary>
+    /// <summary>
+    /// Consul 1.16 closes the connection on a pre-vote, so a candidate that waited for its answer would never be
+    /// elected.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
@@ -87,7 +92,10 @@ public sealed class ServerDirectoryTests
             Assert.Empty(directory.ServersOf("dc2"));
         });
 
-    /// <summary>Bug: the leader converted legacy intentions while it still replicated to a leaving Consul 1.7.3 server, which then panicked.</summary>
+    /// <summary>
+    /// Bug: the leader converted legacy intentions while it still replicated to a leaving Consul 1.7.3 server, which
+    /// then panicked.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

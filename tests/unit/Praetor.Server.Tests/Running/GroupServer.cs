@@ -148,7 +148,9 @@ internal sealed class GroupServer : IAsyncDisposable
         _background.Run("lan events", ForwardEventsAsync, _stopping);
     }
 
-    /// <summary>Serves a connection of Raft until either side is gone. A server that has stopped closes it at once.</summary>
+    /// <summary>
+    /// Serves a connection of Raft until either side is gone. A server that has stopped closes it at once.
+    /// </summary>
     public void Serve(Stream connection) => Serve(connection, _server.ServeRaftAsync);
 
     /// <summary>Serves a connection for one snapshot.</summary>

@@ -27,8 +27,8 @@ using Praetor.TestKit.Simulation;
 namespace Praetor.Server.Tests.Running;
 
 /// <summary>
-/// A whole server, a group of one with its disk in memory, whose methods are called as the agent beside it does. It runs
-/// in real time, unless it is started in a simulated world.
+/// A whole server, a group of one with its disk in memory, whose methods are called as the agent beside it does. It
+/// runs in real time, unless it is started in a simulated world.
 /// </summary>
 internal sealed class RunningServer : IAsyncDisposable
 {
@@ -117,7 +117,9 @@ internal sealed class RunningServer : IAsyncDisposable
         return server;
     }
 
-    /// <summary>Starts one, and calls an action when the server has been created but has not yet loaded its log.</summary>
+    /// <summary>
+    /// Starts one, and calls an action when the server has been created but has not yet loaded its log.
+    /// </summary>
     public static async Task<RunningServer> StartAsync(IMeterFactory meters, Action beforeStart)
     {
         var server = new RunningServer(Settings, static () => [], changed: it => it with { Meters = meters });
@@ -296,7 +298,9 @@ internal sealed class RunningServer : IAsyncDisposable
         _server.Run(_background, _stop.Token);
     }
 
-    /// <summary>The leader registers its own node last in its first round. After that, only the test changes the state.</summary>
+    /// <summary>
+    /// The leader registers its own node last in its first round. After that, only the test changes the state.
+    /// </summary>
     public async Task AwaitFirstRoundAsync(string token = "")
     {
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));

@@ -13,8 +13,8 @@ using Xunit;
 namespace Praetor.Server.Tests.Running;
 
 /// <summary>
-/// Several whole servers in real time, connected in memory: Raft's connections are streams, calls between servers are calls in the
-/// process. Each has a gossip pool of its own, in which this class plays the other members.
+/// Several whole servers in real time, connected in memory: Raft's connections are streams, calls between servers are
+/// calls in the process. Each has a gossip pool of its own, in which this class plays the other members.
 /// </summary>
 internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServers, ISnapshotDialer
 {
@@ -83,7 +83,9 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
         return server;
     }
 
-    /// <summary>Has all servers learn of one that does not run here, and that answers which servers its group has.</summary>
+    /// <summary>
+    /// Has all servers learn of one that does not run here, and that answers which servers its group has.
+    /// </summary>
     public void AddElsewhere(GroupServerOptions options, params IReadOnlyList<string> peers) =>
         AddElsewhere(options, ids: [], peers);
 

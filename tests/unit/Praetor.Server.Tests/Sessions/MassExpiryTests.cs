@@ -7,14 +7,15 @@ using Xunit;
 namespace Praetor.Server.Tests.Sessions;
 
 /// <summary>
-/// Goal: sessions that expire together are destroyed together, and renewals meanwhile get true answers. Method: a whole server in
-/// simulated time, with a slow disk and more sessions than one round destroys.
+/// Goal: sessions that expire together are destroyed together, and renewals meanwhile get true answers. Method: a whole
+/// server in simulated time, with a slow disk and more sessions than one round destroys.
 /// </summary>
 public sealed class MassExpiryTests
 {
     private const int Count = 1500;
 
-    // Twice the time to live. The timers start with the leader's next round, up to a second after the sessions were created.
+    // Twice the time to live. The timers start with the leader's next round, up to a second after the sessions were
+    // created.
     private static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(20);
 
     private readonly SimWorld _world = new(seed: 1);
@@ -36,7 +37,9 @@ public sealed class MassExpiryTests
             }
         );
 
-    /// <summary>The leader confirmed the renewal of a session that it had decided to destroy, and then destroyed it.</summary>
+    /// <summary>
+    /// The leader confirmed the renewal of a session that it had decided to destroy, and then destroyed it.
+    /// </summary>
     [Fact]
     public void Exactly_the_sessions_whose_renewal_was_confirmed_remain() =>
         Run(

@@ -9,7 +9,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Sessions;
 
-/// <summary>Goal: every session with a time to live expires. Method: a whole server with a very short one, in real time.</summary>
+/// <summary>
+/// Goal: every session with a time to live expires. Method: a whole server with a very short one, in real time.
+/// </summary>
 public sealed class SessionExpiryTests
 {
     [Fact]

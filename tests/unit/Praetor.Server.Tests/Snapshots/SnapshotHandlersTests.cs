@@ -109,8 +109,8 @@ public sealed class SnapshotHandlersTests
     }
 
     /// <summary>
-    /// Bug: snapshots waited for as long as the leader's process was stopped. Both followers ask, so one of them becomes the leader and saves
-    /// its own state, and the other one forwards its request again.
+    /// Bug: snapshots waited for as long as the leader's process was stopped. Both followers ask, so one of them
+    /// becomes the leader and saves its own state, and the other one forwards its request again.
     /// </summary>
     [Fact]
     public async Task Successor_of_a_hanging_leader_answers_a_save_and_is_not_sent_a_restore()

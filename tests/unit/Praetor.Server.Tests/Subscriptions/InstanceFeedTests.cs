@@ -12,7 +12,9 @@ public sealed class InstanceFeedTests
 
     private readonly InstanceFeeds _feeds = new(memoryBytes: 256 << 20, TimeProvider.System);
 
-    /// <summary>Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.</summary>
+    /// <summary>
+    /// Bug: a subscriber that read nothing kept every later change in memory, 370 KB for each write of 110 bytes.
+    /// </summary>
     [Fact]
     public async Task Feed_drops_a_stalled_subscriber_by_the_checks_that_it_missed_and_keeps_a_current_one()
     {
@@ -46,7 +48,10 @@ public sealed class InstanceFeedTests
         Assert.NotNull(idle.Position);
     }
 
-    /// <summary>Bug: the checks of a node were visited for each of its instances, which stopped the application of the log for a minute.</summary>
+    /// <summary>
+    /// Bug: the checks of a node were visited for each of its instances, which stopped the application of the log for a
+    /// minute.
+    /// </summary>
     [Fact]
     public void Checks_that_instances_share_count_once()
     {
@@ -117,7 +122,9 @@ public sealed class InstanceFeedTests
         Assert.NotNull(cursor.Position);
     }
 
-    /// <summary>Bug: its checks did not count, since they were replaced only later, under a name that had no feed.</summary>
+    /// <summary>
+    /// Bug: its checks did not count, since they were replaced only later, under a name that had no feed.
+    /// </summary>
     [Fact]
     public async Task Instance_that_leaves_a_feed_counts_with_the_records_that_it_keeps()
     {

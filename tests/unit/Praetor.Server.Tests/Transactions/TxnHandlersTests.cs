@@ -35,7 +35,9 @@ public sealed class TxnHandlersTests
         Assert.Equal("Transaction contains too many operations (1025 > 1024)", Assert.Single(response.Errors!).What);
     }
 
-    /// <summary>This server ignores the member, and a server of Consul stops at a log entry in which it is no record.</summary>
+    /// <summary>
+    /// This server ignores the member, and a server of Consul stops at a log entry in which it is no record.
+    /// </summary>
     [Fact]
     public async Task Operation_on_an_intention_does_not_reach_the_log()
     {

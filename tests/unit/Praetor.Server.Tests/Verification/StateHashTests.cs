@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Server.Tests.Verification;
 
-/// <summary>Goal: an operator sees whether the servers hold the same state. Method: whole servers, connected in memory.</summary>
+/// <summary>
+/// Goal: an operator sees whether the servers hold the same state. Method: whole servers, connected in memory.
+/// </summary>
 public sealed class StateHashTests
 {
     [Fact]
@@ -31,7 +33,9 @@ public sealed class StateHashTests
         Assert.NotEqual(before.Servers![0].Hash, after.Servers![0].Hash);
     }
 
-    /// <summary>Compares the servers until all answer: one that has just joined may get a snapshot behind the checkpoint.</summary>
+    /// <summary>
+    /// Compares the servers until all answer: one that has just joined may get a snapshot behind the checkpoint.
+    /// </summary>
     private static async Task<StateComparison> CompareAsync(ServerGroup group, GroupServer requested)
     {
         StateComparison? comparison = null;

@@ -4,7 +4,10 @@ using Xunit;
 
 namespace Praetor.State.Tests.Catalog;
 
-/// <summary>Joining instances takes work in proportion to the records of a node, not to a product of their numbers. Measured as allocated bytes.</summary>
+/// <summary>
+/// Joining instances takes work in proportion to the records of a node, not to a product of their numbers. Measured as
+/// allocated bytes.
+/// </summary>
 public sealed class JoinCostTests
 {
     private const int Checks = 4000;

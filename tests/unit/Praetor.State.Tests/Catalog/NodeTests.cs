@@ -36,7 +36,10 @@ public sealed class NodeTests
         Assert.Equal(6UL, _state.Now.NodeServices(null, "none").Index);
     }
 
-    /// <summary>As in Consul. The capital I with a dot has the key of <c>i</c>, but does not fold to it, unlike the Kelvin sign and <c>k</c>.</summary>
+    /// <summary>
+    /// As in Consul. The capital I with a dot has the key of <c>i</c>, but does not fold to it, unlike the Kelvin sign
+    /// and <c>k</c>.
+    /// </summary>
     [Theory]
     [InlineData("\u0130", "i", "i")]
     [InlineData("i", "\u0130", "\u0130")]
@@ -70,7 +73,10 @@ public sealed class NodeTests
         Assert.Empty(_state.Now.ChecksInState(null, HealthStatus.Any).Value);
     }
 
-    /// <summary>Bug: the instance was joined with all of its checks after each check, so that one entry took the square of their number.</summary>
+    /// <summary>
+    /// Bug: the instance was joined with all of its checks after each check, so that one entry took the square of their
+    /// number.
+    /// </summary>
     [Theory]
     [InlineData("")]
     [InlineData("web")]

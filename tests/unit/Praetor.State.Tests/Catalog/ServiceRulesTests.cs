@@ -4,7 +4,10 @@ using Xunit;
 
 namespace Praetor.State.Tests.Catalog;
 
-/// <summary>A leader of Consul writes any metadata and weights to the log; each server decides about them when it applies the entry.</summary>
+/// <summary>
+/// A leader of Consul writes any metadata and weights to the log; each server decides about them when it applies the
+/// entry.
+/// </summary>
 public sealed class ServiceRulesTests
 {
     private readonly StateStoreTesting _state = new();

@@ -3,7 +3,10 @@ using Xunit;
 
 namespace Praetor.State.Tests.Catalog;
 
-/// <summary>Bug: each kind that a registration invented left three indexes, which used up the quota and which no operator could delete.</summary>
+/// <summary>
+/// Bug: each kind that a registration invented left three indexes, which used up the quota and which no operator could
+/// delete.
+/// </summary>
 public sealed class UnknownKindTests
 {
     private readonly StateStoreTesting _state = new();

@@ -136,7 +136,9 @@ public sealed class KvTests
         Assert.Equal(1UL, _state.Now.KvList(null, "").Index);
     }
 
-    /// <summary>The list took the older tombstone's index, and a query that waited beyond it missed the deletion of the tree.</summary>
+    /// <summary>
+    /// The list took the older tombstone's index, and a query that waited beyond it missed the deletion of the tree.
+    /// </summary>
     [Theory]
     [InlineData("")]
     [InlineData("a")]
@@ -165,7 +167,10 @@ public sealed class KvTests
         Assert.Equal([ByteString.Copy([0xff]), odd], _state.Now.KvListKeys(null, default, default).Value);
     }
 
-    /// <summary>Bug: the tombstones were searched from their root for each byte of the prefix, which here is 20,000 million steps.</summary>
+    /// <summary>
+    /// Bug: the tombstones were searched from their root for each byte of the prefix, which here is 20,000 million
+    /// steps.
+    /// </summary>
     [Fact]
     public void The_deletion_above_a_long_prefix_is_found_in_one_walk()
     {

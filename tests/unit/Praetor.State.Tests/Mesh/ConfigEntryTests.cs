@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.State.Tests.Mesh;
 
-/// <summary>What Consul's servers do to a configuration entry when they apply it, beyond what the recorded log shows.</summary>
+/// <summary>
+/// What Consul's servers do to a configuration entry when they apply it, beyond what the recorded log shows.
+/// </summary>
 public sealed class ConfigEntryTests
 {
     private readonly StateStoreTesting _state = new();

@@ -10,8 +10,8 @@ using Xunit;
 namespace Praetor.State.Tests.Mesh;
 
 /// <summary>
-/// The state machine decides each config entry in the log as Consul 1.16.4 does, even where Consul's decision is a mistake. Otherwise the servers of
-/// a mixed cluster would have different states.
+/// The state machine decides each config entry in the log as Consul 1.16.4 does, even where Consul's decision is a
+/// mistake. Otherwise the servers of a mixed cluster would have different states.
 /// </summary>
 public sealed class ConsulLeaderTests
 {
@@ -42,7 +42,9 @@ public sealed class ConsulLeaderTests
         Assert.Equal("http", ProtocolOf("spare"));
     }
 
-    /// <summary>A Praetor leader fills in the field, and a Consul leader from before that field does not log it.</summary>
+    /// <summary>
+    /// A Praetor leader fills in the field, and a Consul leader from before that field does not log it.
+    /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -7,8 +7,8 @@ using Xunit;
 namespace Praetor.State.Tests.Mesh;
 
 /// <summary>
-/// Writes and deletes random intentions, and compares matches and decisions with a model that knows no precedence: a map from source and
-/// destination to the action, which is asked four times.
+/// Writes and deletes random intentions, and compares matches and decisions with a model that knows no precedence: a
+/// map from source and destination to the action, which is asked four times.
 /// </summary>
 public sealed class IntentionModelTests
 {

@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.State.Tests.Mesh;
 
-/// <summary>The rules of virtual addresses that the recorded log of Consul does not reach; the server's tests replay that log.</summary>
+/// <summary>
+/// The rules of virtual addresses that the recorded log of Consul does not reach; the server's tests replay that log.
+/// </summary>
 public sealed class VirtualIPTests
 {
     private readonly StateStoreTesting _state = new();
@@ -131,7 +133,10 @@ public sealed class VirtualIPTests
         Assert.Equal((true, true), (HasAddress("a"), HasAddress("b")));
     }
 
-    /// <summary>Bug: the entry ended every server, also at each start. Most released addresses are lost, so one token can use up the range.</summary>
+    /// <summary>
+    /// Bug: the entry ended every server, also at each start. Most released addresses are lost, so one token can use up
+    /// the range.
+    /// </summary>
     [Fact]
     public void Service_gets_no_address_when_the_range_is_used_up()
     {

@@ -8,7 +8,9 @@ using Praetor.State.Watches;
 
 namespace Praetor.State.Tests.ModelBased;
 
-/// <summary>One question, asked of the store and of the naive state; answers are texts that include all indexes.</summary>
+/// <summary>
+/// One question, asked of the store and of the naive state; answers are texts that include all indexes.
+/// </summary>
 /// <param name="Name">For the failure's message.</param>
 /// <param name="Store">Asks the store.</param>
 /// <param name="Naive">Asks the naive state.</param>

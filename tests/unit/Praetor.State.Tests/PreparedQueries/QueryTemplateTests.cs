@@ -108,7 +108,9 @@ public sealed class QueryTemplateTests
         );
     }
 
-    /// <summary>Bug: servers ran out of memory, for a long name of the template itself while they applied the log.</summary>
+    /// <summary>
+    /// Bug: servers ran out of memory, for a long name of the template itself while they applied the log.
+    /// </summary>
     [Fact]
     public void A_long_name_in_many_expressions_is_refused()
     {
@@ -124,7 +126,10 @@ public sealed class QueryTemplateTests
         Assert.Equal("The template or the name is too long for so many expressions", fault);
     }
 
-    /// <summary>Bugs: each level of nesting copied its text, each faulty text threw an exception, and our own limit decided a log entry.</summary>
+    /// <summary>
+    /// Bugs: each level of nesting copied its text, each faulty text threw an exception, and our own limit decided a
+    /// log entry.
+    /// </summary>
     [Theory]
     [InlineData("nested", true)]
     [InlineData("names", true)]

@@ -161,7 +161,9 @@ public sealed class SnapshotTests
         }
     }
 
-    /// <summary>Each record for itself, behind the header: a change in the whole file mostly breaks the records' lengths only.</summary>
+    /// <summary>
+    /// Each record for itself, behind the header: a change in the whole file mostly breaks the records' lengths only.
+    /// </summary>
     [Fact]
     [FuzzTarget(typeof(StateRestore))]
     public void Broken_records_are_refused_or_left_over_but_break_nothing() =>
@@ -200,7 +202,9 @@ public sealed class SnapshotTests
         Assert.Equal(3UL, restored.NodeChecks(null, "n").Index);
     }
 
-    /// <summary>Bugs: a registration of 250 KB made snapshots of 600 MB, and each restored check had its own copy of the tags.</summary>
+    /// <summary>
+    /// Bugs: a registration of 250 KB made snapshots of 600 MB, and each restored check had its own copy of the tags.
+    /// </summary>
     [Fact]
     public void Checks_multiply_neither_a_long_node_in_the_file_nor_their_tags_in_memory()
     {
@@ -329,7 +333,9 @@ public sealed class SnapshotTests
         }
     }
 
-    /// <summary>Configuration entries are encoded into a raw string: a text, then a map; one kind has its map in another one.</summary>
+    /// <summary>
+    /// Configuration entries are encoded into a raw string: a text, then a map; one kind has its map in another one.
+    /// </summary>
     private static string Nested(ReadOnlySpan<byte> raw)
     {
         var reader = new MsgPackReader(raw);

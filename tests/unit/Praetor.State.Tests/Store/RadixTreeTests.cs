@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.State.Tests.Store;
 
-/// <summary>The tree against a sorted dictionary: same content, same order, and every older version stays as it was.</summary>
+/// <summary>
+/// The tree against a sorted dictionary: same content, same order, and every older version stays as it was.
+/// </summary>
 public sealed class RadixTreeTests
 {
     // Few bytes and short keys, so that keys nest, share paths and fill nodes of every size.

@@ -7,8 +7,9 @@ using Xunit;
 namespace Praetor.Templates.Tests.BesideGo;
 
 /// <summary>
-/// Goal: a template gives the same bytes as in Go, and fails where it fails there, in parsing or in executing. Method: <c>templates.go</c>
-/// generates templates and executes them with Debian's Go. The texts of errors are not compared: many have changed since Go 1.19.
+/// Goal: a template gives the same bytes as in Go, and fails where it fails there, in parsing or in executing. Method:
+/// <c>templates.go</c> generates templates and executes them with Debian's Go. The texts of errors are not compared:
+/// many have changed since Go 1.19.
 /// </summary>
 [Trait("Needs", "Go")]
 public sealed class GeneratedTemplateTests

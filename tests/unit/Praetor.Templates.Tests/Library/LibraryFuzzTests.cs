@@ -8,7 +8,10 @@ using Xunit;
 
 namespace Praetor.Templates.Tests.Library;
 
-/// <summary>These functions read what the writers of keys choose. Damaged text may fail a template, but only with its own exception.</summary>
+/// <summary>
+/// These functions read what the writers of keys choose. Damaged text may fail a template, but only with its own
+/// exception.
+/// </summary>
 public sealed class LibraryFuzzTests
 {
     [Theory]

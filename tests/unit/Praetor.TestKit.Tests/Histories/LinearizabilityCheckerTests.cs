@@ -56,7 +56,9 @@ public sealed class LinearizabilityCheckerTests
     public void A_compare_and_set_that_fails_without_a_reason_is_found() =>
         Rejects(new Put("a").At(1, 2), new CompareAndSet("a", "b", false).At(3, 4));
 
-    /// <summary>Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.</summary>
+    /// <summary>
+    /// Bug: any of the unanswered writes explains each refusal, and the search tried all their combinations, for hours.
+    /// </summary>
     [Fact]
     public void A_stale_read_is_found_after_many_writes_without_an_answer()
     {

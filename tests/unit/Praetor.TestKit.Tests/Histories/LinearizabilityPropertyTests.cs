@@ -4,7 +4,10 @@ using static Praetor.TestKit.Histories.KeyAction;
 
 namespace Praetor.TestKit.Tests.Histories;
 
-/// <summary>Random histories, against every order of their operations and against a register that is linearizable by construction.</summary>
+/// <summary>
+/// Random histories, against every order of their operations and against a register that is linearizable by
+/// construction.
+/// </summary>
 public sealed class LinearizabilityPropertyTests
 {
     [Fact]
@@ -40,7 +43,9 @@ public sealed class LinearizabilityPropertyTests
         Assert.Single(LinearizabilityChecker.Check([.. history.Where(operation => operation != last), stale]));
     }
 
-    /// <summary>Tries every order in which no operation comes before one that had returned when it was called.</summary>
+    /// <summary>
+    /// Tries every order in which no operation comes before one that had returned when it was called.
+    /// </summary>
     private static bool IsExplained(IReadOnlyList<KeyAction> order, IReadOnlyList<Operation> left)
     {
         KeyState? state = default(KeyState);
@@ -102,7 +107,9 @@ public sealed class LinearizabilityPropertyTests
         };
     }
 
-    /// <summary>Clients of a register each of whose operations takes effect at one instant between its call and its answer.</summary>
+    /// <summary>
+    /// Clients of a register each of whose operations takes effect at one instant between its call and its answer.
+    /// </summary>
     private static List<Operation> LongHistory(Random random, int clients, int operations)
     {
         var history = new List<Operation>();

@@ -9,7 +9,10 @@ using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
 
-/// <summary>Three simulated servers with access control on. Requests go to a follower, with the management token unless they have another.</summary>
+/// <summary>
+/// Three simulated servers with access control on. Requests go to a follower, with the management token unless they
+/// have another.
+/// </summary>
 internal sealed class AclDatacenter(ServerWorld world, string name)
 {
     public const string Management = "11111111-2222-3333-4444-555555555555";

@@ -6,7 +6,10 @@ using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
 
-/// <summary>Tokens, policies and roles on three simulated servers, where requests that start together are all checked before one is applied.</summary>
+/// <summary>
+/// Tokens, policies and roles on three simulated servers, where requests that start together are all checked before one
+/// is applied.
+/// </summary>
 public sealed class AclObjectTests
 {
     private const string Chosen = "aaaaaaaa-0000-4000-8000-000000000001";

@@ -9,8 +9,8 @@ using Xunit;
 namespace Praetor.TestKit.Tests.Servers;
 
 /// <summary>
-/// Goal: an agent of Consul receives from our servers what it receives from Consul's. Method: send recorded calls, and compare all fields of
-/// the replies except indexes, times and hashes. IDs that a server chose are translated.
+/// Goal: an agent of Consul receives from our servers what it receives from Consul's. Method: send recorded calls, and
+/// compare all fields of the replies except indexes, times and hashes. IDs that a server chose are translated.
 /// </summary>
 public sealed partial class AclReplayTests
 {

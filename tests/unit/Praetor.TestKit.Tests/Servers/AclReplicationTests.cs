@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
 
-/// <summary>Two simulated datacenters of three servers each: what the secondary one copies, forwards and keeps to itself.</summary>
+/// <summary>
+/// Two simulated datacenters of three servers each: what the secondary one copies, forwards and keeps to itself.
+/// </summary>
 public sealed class AclReplicationTests
 {
     [Fact]
@@ -155,7 +157,8 @@ public sealed class AclReplicationTests
 
                 await primary.RebuildAsync();
 
-                // The status needs no token. The management token has a new accessor, so it is deleted before it is copied.
+                // The status needs no token. The management token has a new accessor, so it is deleted before it is
+                // copied.
                 await primary.World.UntilAsync(
                     "the index goes back",
                     async () => (await secondary.StatusAsync()).ReplicatedTokenIndex < token.ModifyIndex

@@ -7,8 +7,9 @@ using static Praetor.Simulation.Servers.MeshClient;
 namespace Praetor.TestKit.Tests.Servers;
 
 /// <summary>
-/// Goal: whenever a leader is lost during a rotation, both datacenters end up signing under one active root that the first root trusts.
-/// Method: two simulated datacenters. A leader crashes after 0, 1, 2 and so on of its entries for a rotation have reached the log.
+/// Goal: whenever a leader is lost during a rotation, both datacenters end up signing under one active root that the
+/// first root trusts. Method: two simulated datacenters. A leader crashes after 0, 1, 2 and so on of its entries for a
+/// rotation have reached the log.
 /// </summary>
 public sealed class CAFailoverTests
 {
@@ -59,7 +60,9 @@ public sealed class CAFailoverTests
             }
         });
 
-    /// <summary>The leader is cut off from Vault at its first request, at its second and so on, and then crashes.</summary>
+    /// <summary>
+    /// The leader is cut off from Vault at its first request, at its second and so on, and then crashes.
+    /// </summary>
     [Fact]
     public void Leader_may_be_lost_at_each_request_of_a_rotation_in_Vault() =>
         _world.Run(async () =>

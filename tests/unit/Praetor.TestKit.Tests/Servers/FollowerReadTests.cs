@@ -11,8 +11,8 @@ using Xunit;
 namespace Praetor.TestKit.Tests.Servers;
 
 /// <summary>
-/// Goal: a follower answers consistent reads from its own state, never with an old value, and forwards them where it cannot.
-/// Method: three simulated servers; the test notes which methods the servers call on each other.
+/// Goal: a follower answers consistent reads from its own state, never with an old value, and forwards them where it
+/// cannot. Method: three simulated servers; the test notes which methods the servers call on each other.
 /// </summary>
 public sealed class FollowerReadTests
 {
@@ -161,7 +161,10 @@ public sealed class FollowerReadTests
             await servers.RefusesAsync(KvMethods.Get, read, "rpc error making call: ACL not found");
         });
 
-    /// <summary>Bug: the follower had not cached the token, and with the rights of the down policy it answered that no key exists.</summary>
+    /// <summary>
+    /// Bug: the follower had not cached the token, and with the rights of the down policy it answered that no key
+    /// exists.
+    /// </summary>
     [Fact]
     public void Secondary_datacenter_without_its_primary_answers_with_the_rights_that_its_leader_has_cached() =>
         AclDatacenter.Run(

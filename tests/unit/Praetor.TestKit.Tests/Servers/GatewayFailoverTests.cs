@@ -7,8 +7,9 @@ using static Praetor.Simulation.Servers.MeshClient;
 namespace Praetor.TestKit.Tests.Servers;
 
 /// <summary>
-/// Goal: whenever a leader is lost, each datacenter ends up with the entries of the primary one and binds its routes, and then writes no more.
-/// Method: two simulated datacenters. A route changes its service, and a leader crashes after 0, 1 or 2 of its entries for that have reached the log.
+/// Goal: whenever a leader is lost, each datacenter ends up with the entries of the primary one and binds its routes,
+/// and then writes no more. Method: two simulated datacenters. A route changes its service, and a leader crashes after
+/// 0, 1 or 2 of its entries for that have reached the log.
 /// </summary>
 public sealed class GatewayFailoverTests
 {

@@ -10,7 +10,10 @@ namespace Praetor.TestKit.Tests.Servers;
 
 public sealed class LeaderChangeTests
 {
-    /// <summary>Bug: the query failed at once when it lost another leader 7 to 14 seconds after the last, as in a rolling restart.</summary>
+    /// <summary>
+    /// Bug: the query failed at once when it lost another leader 7 to 14 seconds after the last, as in a rolling
+    /// restart.
+    /// </summary>
     [Fact]
     public void Blocking_query_is_held_through_each_change_of_the_leader() =>
         AclDatacenter.Run(
@@ -39,7 +42,9 @@ public sealed class LeaderChangeTests
             new AclSettings()
         );
 
-    /// <summary>Bug: the follower waited for a successor of its leader, which cannot be elected without a quorum.</summary>
+    /// <summary>
+    /// Bug: the follower waited for a successor of its leader, which cannot be elected without a quorum.
+    /// </summary>
     [Fact]
     public void Forwarded_request_ends_when_gossip_reports_the_leader_as_failed_and_no_other_is_known() =>
         AclDatacenter.Run(
@@ -64,7 +69,9 @@ public sealed class LeaderChangeTests
             new AclSettings()
         );
 
-    /// <summary>Bug: the follower waited for a successor that it could not learn of, while gossip found the leader alive.</summary>
+    /// <summary>
+    /// Bug: the follower waited for a successor that it could not learn of, while gossip found the leader alive.
+    /// </summary>
     [Fact]
     public void Forwarded_write_ends_when_the_leader_is_silent_on_the_server_port_alone() =>
         AclDatacenter.Run(

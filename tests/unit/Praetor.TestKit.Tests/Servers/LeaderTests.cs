@@ -11,8 +11,9 @@ public sealed class LeaderTests
     private readonly ServerWorld _world = new(seed: 1);
 
     /// <summary>
-    /// The leader is parted from its followers and has not noticed yet. It cannot know whether they have elected another leader, so it
-    /// must not answer from its own state. The runs by seed do not show this: there, the lease ends before another leader has written.
+    /// The leader is parted from its followers and has not noticed yet. It cannot know whether they have elected
+    /// another leader, so it must not answer from its own state. The runs by seed do not show this: there, the lease
+    /// ends before another leader has written.
     /// </summary>
     [Fact]
     public void Leader_that_reaches_no_majority_answers_no_consistent_read() =>
@@ -29,7 +30,10 @@ public sealed class LeaderTests
             await StopAsync();
         });
 
-    /// <summary>The index of a list is that of the last deletion while its tombstone exists, and that of the newest key afterwards.</summary>
+    /// <summary>
+    /// The index of a list is that of the last deletion while its tombstone exists, and that of the newest key
+    /// afterwards.
+    /// </summary>
     [Fact]
     public void Leader_removes_a_tombstone_from_all_servers_after_fifteen_minutes() =>
         _world.Pools.Run(async _ =>

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.TestKit.Tests.Servers;
 
-/// <summary>The log verifier of three simulated servers. Access control is on, so followers must accept the leader's token.</summary>
+/// <summary>
+/// The log verifier of three simulated servers. Access control is on, so followers must accept the leader's token.
+/// </summary>
 public sealed class LogVerifierTests
 {
     [Theory]

@@ -8,7 +8,9 @@ namespace Praetor.TestKit.Tests.Servers;
 
 public sealed class OtherDatacenterTests
 {
-    /// <summary>Bug: a fault of the WAN pool alone, such as a closed port 8302, stopped all requests to the datacenter.</summary>
+    /// <summary>
+    /// Bug: a fault of the WAN pool alone, such as a closed port 8302, stopped all requests to the datacenter.
+    /// </summary>
     [Fact]
     public void Servers_that_gossip_takes_for_failed_are_called_while_they_answer() =>
         AclDatacenter.Run(
@@ -41,7 +43,8 @@ public sealed class OtherDatacenterTests
                 await here.CallAsync(KvMethods.Get, query);
                 await here.CallAsync(KvMethods.Apply, write);
 
-                // Bug: a snapshot, whose reply may take minutes, waited an hour for a server that hangs and is known as failed.
+                // Bug: a snapshot, whose reply may take minutes, waited an hour for a server that hangs and is known as
+                // failed.
                 var snapshot = await here.Follower.Snapshots.SaveAsync(
                     new() { Datacenter = "dc2" },
                     CancellationToken.None

@@ -6,7 +6,9 @@ using Xunit;
 
 namespace Praetor.Tests.Commands;
 
-/// <summary>Generates the command reference from the help texts, so that the pages and <c>-help</c> cannot differ.</summary>
+/// <summary>
+/// Generates the command reference from the help texts, so that the pages and <c>-help</c> cannot differ.
+/// </summary>
 public sealed partial class CommandReferenceTests
 {
     private const string Notice =
@@ -114,7 +116,9 @@ public sealed partial class CommandReferenceTests
         }
     }
 
-    /// <summary>Splits a help text into its blocks. A block that is not indented is the title of the flags that follow it.</summary>
+    /// <summary>
+    /// Splits a help text into its blocks. A block that is not indented is the title of the flags that follow it.
+    /// </summary>
     private static Help HelpOf(CommandEntry command)
     {
         var blocks = command.Make().Help.TrimEnd().Split("\n\n");

@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Tests.Logging;
 
-/// <summary>Bug: an unauthenticated client could forge the field <c>from</c> with a quotation mark in its request.</summary>
+/// <summary>
+/// Bug: an unauthenticated client could forge the field <c>from</c> with a quotation mark in its request.
+/// </summary>
 public sealed class LogFieldsTests
 {
     [Theory]

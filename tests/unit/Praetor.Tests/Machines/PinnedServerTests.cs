@@ -17,8 +17,9 @@ using Xunit;
 namespace Praetor.Tests.Machines;
 
 /// <summary>
-/// Goal: the secret of a join token is sent only to a server of the CA that the token pins. Method: a server port on loopback offers a CA
-/// bundle, presents a certificate chain, admits every client, and records the requests that it receives.
+/// Goal: the secret of a join token is sent only to a server of the CA that the token pins. Method: a server port on
+/// loopback offers a CA bundle, presents a certificate chain, admits every client, and records the requests that it
+/// receives.
 /// </summary>
 public sealed class PinnedServerTests : IDisposable
 {

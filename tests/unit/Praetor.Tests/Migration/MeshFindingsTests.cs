@@ -155,7 +155,9 @@ public sealed class MeshFindingsTests : IDisposable
         (await _consul.CheckAsync()).AssertOnly("behaves-differently", "intention \"web\" => \"api\"", "normalizes");
     }
 
-    /// <summary>Guards against false alarms: a read shows fields that a write does not have, such as the status of a gateway.</summary>
+    /// <summary>
+    /// Guards against false alarms: a read shows fields that a write does not have, such as the status of a gateway.
+    /// </summary>
     [Fact]
     public async Task Recorded_responses_of_Consul_are_decoded_and_their_config_entries_are_accepted()
     {

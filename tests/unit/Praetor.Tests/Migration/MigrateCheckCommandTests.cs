@@ -2,7 +2,9 @@ using Xunit;
 
 namespace Praetor.Tests.Migration;
 
-/// <summary>The output and the exit code, the versions, and what happens when the command cannot see everything.</summary>
+/// <summary>
+/// The output and the exit code, the versions, and what happens when the command cannot see everything.
+/// </summary>
 public sealed class MigrateCheckCommandTests : IDisposable
 {
     private readonly PreparedConsul _consul = new();

@@ -11,8 +11,9 @@ using Xunit;
 namespace Praetor.Tests.Migration;
 
 /// <summary>
-/// Responds like a Consul 1.16.4 server without services or ACLs, until a test replaces a response. The shapes are those of
-/// tests/recordings/golden. Every secret in a response or a file contains <see cref="Secret"/>, and each run checks that none is printed.
+/// Responds like a Consul 1.16.4 server without services or ACLs, until a test replaces a response. The shapes are
+/// those of tests/recordings/golden. Every secret in a response or a file contains <see cref="Secret"/>, and each run
+/// checks that none is printed.
 /// </summary>
 internal sealed class PreparedConsul : HttpMessageHandler
 {
@@ -64,7 +65,9 @@ internal sealed class PreparedConsul : HttpMessageHandler
             $$"""{"Provider":"{{provider}}","Config":{{config}},"State":null,"ForceWithoutCrossSigning":false,"CreateIndex":5,"ModifyIndex":9}"""
         );
 
-    /// <summary>Turns on ACLs with the default policy <c>deny</c>. The command runs with a token that has these rules.</summary>
+    /// <summary>
+    /// Turns on ACLs with the default policy <c>deny</c>. The command runs with a token that has these rules.
+    /// </summary>
     public PreparedConsul WithAcls(
         string ownRules =
             """

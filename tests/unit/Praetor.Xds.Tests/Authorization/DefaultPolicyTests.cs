@@ -5,7 +5,10 @@ namespace Praetor.Xds.Tests.Authorization;
 
 public sealed class DefaultPolicyTests
 {
-    /// <summary>Bug: with <c>default_policy = "deny"</c> and ACLs not enabled, proxies admitted every client. Consul's proxies deny them.</summary>
+    /// <summary>
+    /// Bug: with <c>default_policy = "deny"</c> and ACLs not enabled, proxies admitted every client. Consul's proxies
+    /// deny them.
+    /// </summary>
     [Theory]
     [InlineData("acl { enabled = false }", true)]
     [InlineData("acl { default_policy = \"deny\" }", false)]

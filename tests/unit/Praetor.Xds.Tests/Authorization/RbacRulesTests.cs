@@ -11,7 +11,10 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Authorization;
 
-/// <summary>The rules, evaluated as Envoy does, against a naive reading of intentions. A caller that takes an unusual way may lose rights, and gains none.</summary>
+/// <summary>
+/// The rules, evaluated as Envoy does, against a naive reading of intentions. A caller that takes an unusual way may
+/// lose rights, and gains none.
+/// </summary>
 public sealed class RbacRulesTests
 {
     private static readonly string[] Callers = ["web", "web2", "a.b", "axb", "w+"];
@@ -154,7 +157,9 @@ public sealed class RbacRulesTests
             && http.Header!.All(it => Holds(it, request.HeaderOf(it.Name)));
     }
 
-    /// <summary>A header that is absent has no value to compare, so only an inverted test for its presence holds.</summary>
+    /// <summary>
+    /// A header that is absent has no value to compare, so only an inverted test for its presence holds.
+    /// </summary>
     private static bool Holds(HeaderMatch header, string? value)
     {
         if (value is null || header.Present)
@@ -266,12 +271,16 @@ public sealed class RbacRulesTests
 
         public required string Peer { get; init; }
 
-        /// <summary>Whether it comes from the mesh gateway. If not, the caller has forged the gateway's header.</summary>
+        /// <summary>
+        /// Whether it comes from the mesh gateway. If not, the caller has forged the gateway's header.
+        /// </summary>
         public required bool IsForwarded { get; init; }
 
         public required bool HasDnsName { get; init; }
 
-        /// <summary>A second URI or a DNS name, which a peer has signed itself. Envoy matches a principal with each.</summary>
+        /// <summary>
+        /// A second URI or a DNS name, which a peer has signed itself. Envoy matches a principal with each.
+        /// </summary>
         public string? FurtherName { get; init; }
 
         private string Id => $"spiffe://td{Peer}.consul/ns/default/dc/dc1/svc/{Caller}";

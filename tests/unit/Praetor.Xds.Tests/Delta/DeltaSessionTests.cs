@@ -78,7 +78,9 @@ public sealed class DeltaSessionTests
         Assert.Contains("port in use", Assert.Single(_session.Rejections).Reason, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: they were sent again when the agent copied the virtual IP from the catalog to the registration.</summary>
+    /// <summary>
+    /// Bug: they were sent again when the agent copied the virtual IP from the catalog to the registration.
+    /// </summary>
     [Fact]
     public void Rejected_resources_are_not_repeated_when_they_are_rendered_again()
     {
@@ -131,8 +133,8 @@ public sealed class DeltaSessionTests
     }
 
     /// <summary>
-    /// Bug: other services' long names, or ever new ones beside a faulty service, made a proxy's request to reconnect too long. Each round fills a
-    /// proxy's room with new clusters.
+    /// Bug: other services' long names, or ever new ones beside a faulty service, made a proxy's request to reconnect
+    /// too long. Each round fills a proxy's room with new clusters.
     /// </summary>
     [Theory]
     [InlineData('a', 65)]
@@ -200,7 +202,9 @@ public sealed class DeltaSessionTests
         Expect(ResourceType.Secret, "files");
     }
 
-    /// <summary>Bug: each stream kept another version of a large configuration, until the server had no memory.</summary>
+    /// <summary>
+    /// Bug: each stream kept another version of a large configuration, until the server had no memory.
+    /// </summary>
     [Theory]
     [InlineData(false, false)]
     [InlineData(true, false)]

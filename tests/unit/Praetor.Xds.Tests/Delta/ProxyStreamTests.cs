@@ -13,7 +13,10 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Delta;
 
-/// <summary>The proxy sends one request. Without a <see cref="Gateway"/> it has the recovery token, no server is called and nothing is sent.</summary>
+/// <summary>
+/// The proxy sends one request. Without a <see cref="Gateway"/> it has the recovery token, no server is called and
+/// nothing is sent.
+/// </summary>
 public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
 {
     private const string Secret = LoneAgent.RecoverySecret;
@@ -98,7 +101,9 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
             }
         );
 
-    /// <summary>A mesh gateway of the catalog, and servers that know only it and the roots, in simulated time.</summary>
+    /// <summary>
+    /// A mesh gateway of the catalog, and servers that know only it and the roots, in simulated time.
+    /// </summary>
     private sealed class Gateway : IAsyncStreamReader<DeltaRequest>, IServerStreamWriter<DeltaResponse>, IServerLink
     {
         private int _reads;

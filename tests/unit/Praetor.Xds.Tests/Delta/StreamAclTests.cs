@@ -15,8 +15,9 @@ using Xunit;
 namespace Praetor.Xds.Tests.Delta;
 
 /// <summary>
-/// Goal: only an ACL token with <c>service:write</c> on a proxy's identity gets the configuration, which contains the private key of that
-/// identity. Method: a stream runs for a simulated minute against servers that filter nothing, so the stream's own check must deny.
+/// Goal: only an ACL token with <c>service:write</c> on a proxy's identity gets the configuration, which contains the
+/// private key of that identity. Method: a stream runs for a simulated minute against servers that filter nothing, so
+/// the stream's own check must deny.
 /// </summary>
 public sealed class StreamAclTests
 {
@@ -83,7 +84,9 @@ public sealed class StreamAclTests
         Assert.Equal((end, false), (outcome.End, outcome.HasResponse));
     }
 
-    /// <returns>The status is null if the stream is still open. The identity is empty unless the stream has accepted the proxy.</returns>
+    /// <returns>
+    /// The status is null if the stream is still open. The identity is empty unless the stream has accepted the proxy.
+    /// </returns>
     private static async Task<(StatusCode? End, string Identity, bool HasResponse)> RunAsync(
         NodeService proxy,
         string rules,

@@ -10,8 +10,9 @@ using Xunit;
 namespace Praetor.Xds.Tests.EnvoyExtensions;
 
 /// <summary>
-/// Goal: no extension makes the renderer throw or vary, or changes TLS, the intentions or the normalization of paths. Method: random choices of
-/// arguments, of which many are invalid; the result is compared with that of the same proxy without extensions.
+/// Goal: no extension makes the renderer throw or vary, or changes TLS, the intentions or the normalization of paths.
+/// Method: random choices of arguments, of which many are invalid; the result is compared with that of the same proxy
+/// without extensions.
 /// </summary>
 public sealed class RandomExtensionTests
 {
@@ -70,7 +71,9 @@ public sealed class RandomExtensionTests
             );
     }
 
-    /// <summary>All transport sockets, and of the public listener the first filter and whether it normalizes paths.</summary>
+    /// <summary>
+    /// All transport sockets, and of the public listener the first filter and whether it normalizes paths.
+    /// </summary>
     private static List<object?> ProtectionOf(ResourceSet resources)
     {
         var sockets = resources[ResourceType.Cluster]

@@ -21,7 +21,10 @@ public sealed class ApiProxyTests
 
     private static readonly string[] Providers = ["default", "override", "rule", "service"];
 
-    /// <summary>Bug: the gateway repeated a large splitter for each match until it failed, and so never got a new policy for another service.</summary>
+    /// <summary>
+    /// Bug: the gateway repeated a large splitter for each match until it failed, and so never got a new policy for
+    /// another service.
+    /// </summary>
     [Theory]
     [InlineData(1, false)]
     [InlineData(20, true)]
@@ -44,7 +47,9 @@ public sealed class ApiProxyTests
         Assert.Equal("default", IssuersOf(RoutesOf(gateway)[^1]));
     }
 
-    /// <summary>Bug: changes of headers cost the gateway more than their bytes, for which alone the service was charged.</summary>
+    /// <summary>
+    /// Bug: changes of headers cost the gateway more than their bytes, for which alone the service was charged.
+    /// </summary>
     [Fact]
     public void Splitter_with_many_short_header_names_fails_only_its_own_rules()
     {
@@ -188,7 +193,9 @@ public sealed class ApiProxyTests
         Assert.Contains("the port 80 is closed", gateway.Notes, StringComparison.Ordinal);
     }
 
-    /// <summary>One route at one listener. In both texts, <c>JWT p</c> stands for a policy of the provider <c>p</c>.</summary>
+    /// <summary>
+    /// One route at one listener. In both texts, <c>JWT p</c> stands for a policy of the provider <c>p</c>.
+    /// </summary>
     private static RenderedGateway Render(string listener, string rules, params ConfigEntry[] more)
     {
         var gateway = Decode<ApiGateway>(

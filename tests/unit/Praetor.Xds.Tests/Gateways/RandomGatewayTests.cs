@@ -12,8 +12,8 @@ using static Praetor.Xds.Tests.Resources.RandomSidecarTests;
 namespace Praetor.Xds.Tests.Gateways;
 
 /// <summary>
-/// Goal: no registration or entry makes a gateway fail as a whole, vary, or get what Envoy rejects although each field is valid. Method: that of
-/// <see cref="Resources.RandomSidecarTests"/>.
+/// Goal: no registration or entry makes a gateway fail as a whole, vary, or get what Envoy rejects although each field
+/// is valid. Method: that of <see cref="Resources.RandomSidecarTests"/>.
 /// </summary>
 public sealed class RandomGatewayTests
 {

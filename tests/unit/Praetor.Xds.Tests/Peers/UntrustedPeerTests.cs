@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Peers;
 
-/// <summary>What no recording shows: peers that claim what is not theirs, peers that are missing, and host names.</summary>
+/// <summary>
+/// What no recording shows: peers that claim what is not theirs, peers that are missing, and host names.
+/// </summary>
 public sealed class UntrustedPeerTests
 {
     private const string EastName = "db.default.default.us.external.east.consul";
@@ -62,7 +64,9 @@ public sealed class UntrustedPeerTests
         );
     }
 
-    /// <summary>Bug: with its own token, an exported service could name a peer's service as the client of its requests.</summary>
+    /// <summary>
+    /// Bug: with its own token, an exported service could name a peer's service as the client of its requests.
+    /// </summary>
     [Theory]
     [InlineData("X-Forwarded-Client-Cert")]
     [InlineData("x_forwarded_client_cert")]

@@ -12,7 +12,10 @@ using static Praetor.Xds.Tests.RenderedSidecar;
 
 namespace Praetor.Xds.Tests.Resources;
 
-/// <summary>A large proxy gets all of its services or an error, and other services cannot keep intentions or a leaf certificate from it.</summary>
+/// <summary>
+/// A large proxy gets all of its services or an error, and other services cannot keep intentions or a leaf certificate
+/// from it.
+/// </summary>
 public sealed class LargeProxyTests
 {
     private const string Transparent =

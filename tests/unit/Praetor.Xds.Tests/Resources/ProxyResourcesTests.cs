@@ -8,7 +8,9 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Resources;
 
-/// <summary>The owner of another service must not keep new intentions from a proxy, by making its own part large or late.</summary>
+/// <summary>
+/// The owner of another service must not keep new intentions from a proxy, by making its own part large or late.
+/// </summary>
 public sealed class ProxyResourcesTests
 {
     private const int PartBytes = 4 * 1024 * 1024;

@@ -9,7 +9,9 @@ using static Praetor.Xds.Tests.RenderedSidecar;
 
 namespace Praetor.Xds.Tests.Resources;
 
-/// <summary>Bug: only what became a resource was counted, so a few small writes could keep a server rendering for minutes.</summary>
+/// <summary>
+/// Bug: only what became a resource was counted, so a few small writes could keep a server rendering for minutes.
+/// </summary>
 public sealed class RenderCostTests
 {
     private static readonly string Paths =

@@ -6,7 +6,10 @@ using static Praetor.Xds.Tests.Gateways.RenderedGateway;
 
 namespace Praetor.Xds.Tests.Resources;
 
-/// <summary>Entries of the upstream <c>a</c> that are valid, and that Envoy would reject together with the resources of <c>b</c>.</summary>
+/// <summary>
+/// Entries of the upstream <c>a</c> that are valid, and that Envoy would reject together with the resources of
+/// <c>b</c>.
+/// </summary>
 public sealed class UnwrittenRulesTests
 {
     [Theory]

@@ -5,7 +5,9 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Sidecars;
 
-/// <summary>The settings that make a sidecar authenticate the other end of each connection. Traffic also flows without them.</summary>
+/// <summary>
+/// The settings that make a sidecar authenticate the other end of each connection. Traffic also flows without them.
+/// </summary>
 public sealed class MutualTlsTests
 {
     [Theory]

@@ -8,7 +8,9 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Sidecars;
 
-/// <summary>Bug: with <c>Expose.Paths</c> in its service-defaults, a service opened a neighbour's upstream to the network.</summary>
+/// <summary>
+/// Bug: with <c>Expose.Paths</c> in its service-defaults, a service opened a neighbour's upstream to the network.
+/// </summary>
 public sealed class NeighbourPortsTests
 {
     private static readonly ServiceEntry Neighbour = new()

@@ -6,7 +6,9 @@ using static Praetor.Xds.Tests.RenderedSidecar;
 
 namespace Praetor.Xds.Tests.Sidecars;
 
-/// <summary>What Envoy does to a request before intentions decide. The replay cannot show it: Consul 1.16 normalizes nothing.</summary>
+/// <summary>
+/// What Envoy does to a request before intentions decide. The replay cannot show it: Consul 1.16 normalizes nothing.
+/// </summary>
 public sealed class NormalizationTests
 {
     private const string Public = "public_listener";

@@ -19,7 +19,10 @@ public sealed class AgentQueriesTests
         Assert.Same(isShared ? null : Authorizer.DenyAll, Assert.IsType<QueryContext>(queryResult.Value).SoleReader);
     }
 
-    /// <summary>Bug: any change of a token stopped the queries of its kept proxy, and the next proxy began with outdated endpoints.</summary>
+    /// <summary>
+    /// Bug: any change of a token stopped the queries of its kept proxy, and the next proxy began with outdated
+    /// endpoints.
+    /// </summary>
     [Theory]
     [InlineData(true, "", true)]
     [InlineData(true, "dc2", false)]
@@ -34,7 +37,10 @@ public sealed class AgentQueriesTests
             (await FetchAsync(new EchoQuery(datacenter), isShared: true, hasAcls: !readsAllHere)).Error
         );
 
-    /// <summary>The token has other rights than its scope: those of the recovery token, or without access control all in this datacenter.</summary>
+    /// <summary>
+    /// The token has other rights than its scope: those of the recovery token, or without access control all in this
+    /// datacenter.
+    /// </summary>
     private static async Task<RpcResult<QueryResult>> FetchAsync(NodeKey query, bool isShared, bool hasAcls)
     {
         var clock = new TimerClock();

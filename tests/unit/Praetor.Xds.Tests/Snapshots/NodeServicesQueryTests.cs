@@ -8,7 +8,9 @@ namespace Praetor.Xds.Tests.Snapshots;
 
 public sealed class NodeServicesQueryTests
 {
-    /// <summary>Bug: each token had a copy of one large registration, which ended the streams of the other proxies on its node.</summary>
+    /// <summary>
+    /// Bug: each token had a copy of one large registration, which ended the streams of the other proxies on its node.
+    /// </summary>
     [Theory]
     [InlineData(ServiceKinds.Typical)]
     [InlineData(ServiceKinds.ConnectProxy)]

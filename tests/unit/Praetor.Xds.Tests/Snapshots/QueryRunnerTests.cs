@@ -10,7 +10,9 @@ using Xunit;
 
 namespace Praetor.Xds.Tests.Snapshots;
 
-/// <summary>How a common query is asked. Only one for instances moves the clock, so nothing that follows a pause happens.</summary>
+/// <summary>
+/// How a common query is asked. Only one for instances moves the clock, so nothing that follows a pause happens.
+/// </summary>
 public sealed class QueryRunnerTests : IAsyncDisposable
 {
     private const string Valid = "valid";
@@ -30,7 +32,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         _running = _graph.RunAsync(_stopping.Token);
     }
 
-    /// <summary>Bug: each query began with the oldest tokens, those of proxies that had stopped, and paused after every three.</summary>
+    /// <summary>
+    /// Bug: each query began with the oldest tokens, those of proxies that had stopped, and paused after every three.
+    /// </summary>
     [Fact]
     public async Task Deleted_tokens_delay_no_query_and_are_tried_once()
     {
@@ -64,7 +68,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.Equal([7, 0, 7, 7, 0, 7], requested);
     }
 
-    /// <summary>Bug: it waited beyond the index of an answer that the former token's subscription had filtered.</summary>
+    /// <summary>
+    /// Bug: it waited beyond the index of an answer that the former token's subscription had filtered.
+    /// </summary>
     [Fact]
     public async Task Token_that_takes_a_query_over_begins_with_a_plain_read()
     {
@@ -114,7 +120,10 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         Assert.InRange(_refused.Count, 1, 13);
     }
 
-    /// <summary>Bug: an upstream with hundreds of costly filters kept a new caller, or its terminating gateway, from all its configuration.</summary>
+    /// <summary>
+    /// Bug: an upstream with hundreds of costly filters kept a new caller, or its terminating gateway, from all its
+    /// configuration.
+    /// </summary>
     [Theory]
     [InlineData("", false, true)]
     [InlineData("costly", false, false)]
@@ -130,7 +139,9 @@ public sealed class QueryRunnerTests : IAsyncDisposable
             ).IsWaiting
         );
 
-    /// <summary>Bug: a service whose list the servers had no memory for kept all gateways from their listeners.</summary>
+    /// <summary>
+    /// Bug: a service whose list the servers had no memory for kept all gateways from their listeners.
+    /// </summary>
     [Fact]
     public async Task Proxies_do_not_wait_for_instances_that_are_too_long() =>
         Assert.True(

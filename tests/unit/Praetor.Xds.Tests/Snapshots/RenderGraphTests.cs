@@ -70,7 +70,10 @@ public sealed class RenderGraphTests : IAsyncDisposable
         Assert.Equal("few", _graph.QueryScopeOf((await AskedAsync()).Node, attempt: 0)?.Token);
     }
 
-    /// <summary>Bug: each caller asked another datacenter itself, so one failover with hundreds of callers kept the servers of both busy.</summary>
+    /// <summary>
+    /// Bug: each caller asked another datacenter itself, so one failover with hundreds of callers kept the servers of
+    /// both busy.
+    /// </summary>
     [Theory]
     [InlineData("global", "global", true)]
     [InlineData("local", "local", true)]
@@ -112,7 +115,9 @@ public sealed class RenderGraphTests : IAsyncDisposable
         Assert.Equal("second", _graph.QueryScopeOf(query, attempt: 0)?.Token);
     }
 
-    /// <summary>Bug: all were asked with the oldest token, and waited for its turns behind thousands of queries of one proxy.</summary>
+    /// <summary>
+    /// Bug: all were asked with the oldest token, and waited for its turns behind thousands of queries of one proxy.
+    /// </summary>
     [Fact]
     public async Task A_common_query_is_asked_with_the_token_that_needed_it()
     {

@@ -4,7 +4,10 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 
 namespace Praetor.Server.Acl.Login.Aws;
 
-/// <summary>The type <c>aws-iam</c>: STS says who has signed the request in the bearer token. The server needs no AWS credentials.</summary>
+/// <summary>
+/// The type <c>aws-iam</c>: STS says who has signed the request in the bearer token. The server needs no AWS
+/// credentials.
+/// </summary>
 internal sealed class AwsIamValidator : IValidator
 {
     private readonly AwsIamConfig _config;

@@ -7,8 +7,8 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 namespace Praetor.Server.Acl.Login.Aws;
 
 /// <summary>
-/// STS or IAM, to which the server forwards a request that a caller has signed. The auth method alone decides the URL, and the server the
-/// action: a caller who could choose either could choose the answer (CVE-2020-16250 of Vault).
+/// STS or IAM, to which the server forwards a request that a caller has signed. The auth method alone decides the URL,
+/// and the server the action: a caller who could choose either could choose the answer (CVE-2020-16250 of Vault).
 /// </summary>
 /// <param name="name">The first label of the service's host names.</param>
 /// <param name="endpoint">Where every request is sent.</param>
@@ -81,7 +81,10 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         );
     }
 
-    /// <summary>The signature covers the host. Where the endpoint is private or a proxy, callers may sign for the public name of the service.</summary>
+    /// <summary>
+    /// The signature covers the host. Where the endpoint is private or a proxy, callers may sign for the public name of
+    /// the service.
+    /// </summary>
     private string HostOf(SignedRequest request)
     {
         var url = ProviderClient.UrlOf(request.Url, "the URL of the signed request");

@@ -4,7 +4,10 @@ using Praetor.Foundation.Aws;
 
 namespace Praetor.Server.Acl.Login.Aws;
 
-/// <summary>A request to AWS that a caller has signed, read from a bearer token (<see cref="AwsLoginFormat"/>). Nothing in it is trusted.</summary>
+/// <summary>
+/// A request to AWS that a caller has signed, read from a bearer token (<see cref="AwsLoginFormat"/>). Nothing in it is
+/// trusted.
+/// </summary>
 internal sealed class SignedRequest
 {
     // The SDKs send a dozen.
@@ -55,7 +58,9 @@ internal sealed class SignedRequest
     public string Header(string name) =>
         Headers.TryGetValue(name, out var value) ? value : throw new AuthMethodException($"missing header \"{name}\"");
 
-    /// <summary>Whether the signature covers a header. False also if the list of signed headers can be read in two ways.</summary>
+    /// <summary>
+    /// Whether the signature covers a header. False also if the list of signed headers can be read in two ways.
+    /// </summary>
     public bool Signs(string name) =>
         Header("Authorization").Split([' ', ','], StringSplitOptions.RemoveEmptyEntries)
             is ["AWS4-HMAC-SHA256", var credential, var list, var signature]

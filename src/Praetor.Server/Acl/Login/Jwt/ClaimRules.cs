@@ -4,7 +4,10 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 
 namespace Praetor.Server.Acl.Login.Jwt;
 
-/// <summary>The checks that <c>jwt</c> and <c>oidc</c> share, with Consul's texts. Each throws <see cref="AuthMethodException"/>.</summary>
+/// <summary>
+/// The checks that <c>jwt</c> and <c>oidc</c> share, with Consul's texts. Each throws
+/// <see cref="AuthMethodException"/>.
+/// </summary>
 internal static class ClaimRules
 {
     public const string BadSignature = "no known key successfully validated the token signature";

@@ -8,8 +8,8 @@ namespace Praetor.Server.Acl.Login.Jwt;
 
 /// <summary>The claims of a token that the auth method maps to names.</summary>
 /// <remarks>
-/// A missing claim is not in the maps, so a selector can ask whether the token has it. It is compared as empty: by the rule of other
-/// filters, <c>value.x != ""</c> and every <c>matches</c> would be true for it and give rights.
+/// A missing claim is not in the maps, so a selector can ask whether the token has it. It is compared as empty: by the
+/// rule of other filters, <c>value.x != ""</c> and every <c>matches</c> would be true for it and give rights.
 /// </remarks>
 internal sealed record ClaimsIdentity(
     WireMap<string> Values,

@@ -3,7 +3,9 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 
 namespace Praetor.Server.Acl.Login.Jwt;
 
-/// <summary>The type <c>jwt</c>: the bearer token is signed by a configured key, or by one that the provider publishes.</summary>
+/// <summary>
+/// The type <c>jwt</c>: the bearer token is signed by a configured key, or by one that the provider publishes.
+/// </summary>
 internal sealed class JwtValidator : IValidator
 {
     private const string KeySetSetting = "JWKSURL";

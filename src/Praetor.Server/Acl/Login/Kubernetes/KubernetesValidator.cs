@@ -5,7 +5,10 @@ using Praetor.Model.Acl.AuthMethodConfigs;
 
 namespace Praetor.Server.Acl.Login.Kubernetes;
 
-/// <summary>The type <c>kubernetes</c>: the API server reviews the token of a service account, and an annotation of the account may replace its name.</summary>
+/// <summary>
+/// The type <c>kubernetes</c>: the API server reviews the token of a service account, and an annotation of the account
+/// may replace its name.
+/// </summary>
 internal sealed class KubernetesValidator : IValidator
 {
     private const string NameAnnotation = "consul.hashicorp.com/service-name";
@@ -59,7 +62,10 @@ internal sealed class KubernetesValidator : IValidator
         };
     }
 
-    /// <summary>Asks the API server who owns the token: https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-review-v1/</summary>
+    /// <summary>
+    /// Asks the API server who owns the token:
+    /// https://kubernetes.io/docs/reference/kubernetes-api/authentication-resources/token-review-v1/
+    /// </summary>
     private async Task<ForeignJson> ReviewAsync(string token, CancellationToken cancellationToken)
     {
         var request = Request("apis/authentication.k8s.io/v1/tokenreviews") with

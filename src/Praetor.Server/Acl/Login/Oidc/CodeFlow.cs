@@ -32,7 +32,10 @@ internal sealed class CodeFlow(OidcConfig config, ProviderMetadata provider)
         );
     }
 
-    /// <summary>Exchanges the code for tokens. The client's secret is in a header, unless the provider accepts it only in the form.</summary>
+    /// <summary>
+    /// Exchanges the code for tokens. The client's secret is in a header, unless the provider accepts it only in the
+    /// form.
+    /// </summary>
     public WebCall TokenRequest(PendingLogin login, string code)
     {
         List<(string, string)> headers =
@@ -64,7 +67,9 @@ internal sealed class CodeFlow(OidcConfig config, ProviderMetadata provider)
         return new WebCall(provider.Endpoint("token_endpoint")) { Headers = headers, Body = Form(form) };
     }
 
-    /// <summary>Asks for further claims of the user (section 5.3); null if the provider has no endpoint for that.</summary>
+    /// <summary>
+    /// Asks for further claims of the user (section 5.3); null if the provider has no endpoint for that.
+    /// </summary>
     public WebCall? UserRequest(string accessToken) =>
         provider.Document["userinfo_endpoint"].Text.Length == 0
             ? null

@@ -7,10 +7,14 @@ using Praetor.Server.Acl.Login.Jwt;
 
 namespace Praetor.Server.Acl.Login.Oidc;
 
-/// <summary>The type <c>oidc</c>: a person signs in at the provider with a browser, between <see cref="BeginAsync"/> and <see cref="FinishAsync"/>.</summary>
+/// <summary>
+/// The type <c>oidc</c>: a person signs in at the provider with a browser, between <see cref="BeginAsync"/> and
+/// <see cref="FinishAsync"/>.
+/// </summary>
 internal sealed partial class OidcValidator : IValidator
 {
-    // What a caller without a token can have the server keep: with PendingLogins.CountMax, about 15 MB for an auth method.
+    // What a caller without a token can have the server keep: with PendingLogins.CountMax, about 15 MB for an auth
+    // method.
     private const int KeptLengthMax = 1024;
     private const int MetaPairsMax = 16;
 
@@ -73,7 +77,9 @@ internal sealed partial class OidcValidator : IValidator
         return url;
     }
 
-    /// <summary>The user who has signed in, the provider's ID of the user, and the metadata that the login was begun with.</summary>
+    /// <summary>
+    /// The user who has signed in, the provider's ID of the user, and the metadata that the login was begun with.
+    /// </summary>
     /// <exception cref="AuthMethodException">The callback proves no identity.</exception>
     public async Task<(LoginIdentity Identity, string Subject, IReadOnlyDictionary<string, string>? Meta)> FinishAsync(
         OidcCallbackParameters callback,
@@ -89,7 +95,8 @@ internal sealed partial class OidcValidator : IValidator
         var claims = await VerifyAsync(tokens["id_token"].Text, login, cancellationToken);
         if (flow.UserRequest(tokens["access_token"].Text) is { } request)
         {
-            // A failure ends the login: without these claims a selector such as `"guests" not in list.groups` would match.
+            // A failure ends the login: without these claims a selector such as `"guests" not in list.groups` would
+            // match.
             var user = await _provider.Client.JsonAsync(request, cancellationToken);
             AuthMethodException.ThrowIf(
                 user["sub"].Text != claims["sub"].Text,

@@ -2,10 +2,15 @@ using Praetor.Model.Acl;
 
 namespace Praetor.Server.Acl.Login.Oidc;
 
-/// <summary>The logins of one auth method whose users are at the provider's pages. They are only in the leader's memory.</summary>
+/// <summary>
+/// The logins of one auth method whose users are at the provider's pages. They are only in the leader's memory.
+/// </summary>
 internal sealed class PendingLogins(TimeProvider time)
 {
-    /// <summary>Anyone may begin a login. Beyond this number the oldest is dropped: refusing new ones would let one burst block logins for minutes.</summary>
+    /// <summary>
+    /// Anyone may begin a login. Beyond this number the oldest is dropped: refusing new ones would let one burst block
+    /// logins for minutes.
+    /// </summary>
     public const int CountMax = 4096;
 
     // Enough for a password and a second factor.
@@ -29,7 +34,9 @@ internal sealed class PendingLogins(TimeProvider time)
         }
     }
 
-    /// <summary>Removes and returns the login with this state, so that a state is used once; null if there is none.</summary>
+    /// <summary>
+    /// Removes and returns the login with this state, so that a state is used once; null if there is none.
+    /// </summary>
     public PendingLogin? Take(string state)
     {
         lock (_gate)

@@ -5,8 +5,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.TestKit.Gossip.Captures;
 
 /// <summary>
-/// What real Consul 1.16.4, Serf and memberlist nodes sent. A row has a packet, or what each side of a stream wrote, and
-/// beside each the messages in it without their layers, which another program took off.
+/// What real Consul 1.16.4, Serf and memberlist nodes sent. A row has a packet, or what each side of a stream wrote,
+/// and beside each the messages in it without their layers, which another program took off.
 /// </summary>
 internal static class Capture
 {

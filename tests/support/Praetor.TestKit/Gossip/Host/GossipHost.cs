@@ -8,13 +8,15 @@ using Praetor.Gossip.Wire;
 namespace Praetor.TestKit.Gossip.Host;
 
 /// <summary>
-/// Many members in one process, which a real agent takes for a pool: each has its own address and sockets on the loopback.
-/// Among each other they talk through memory, by the real clock. One loop owns the cores; sockets hand it what they bring.
+/// Many members in one process, which a real agent takes for a pool: each has its own address and sockets on the
+/// loopback. Among each other they talk through memory, by the real clock. One loop owns the cores; sockets hand it
+/// what they bring.
 /// </summary>
 internal sealed class GossipHost : IGossipOutside
 {
     /// <summary>
-    /// How often the loop wakes. Seldom enough that a thousand members cost little, and a hundredth of the shortest timeout.
+    /// How often the loop wakes. Seldom enough that a thousand members cost little, and a hundredth of the shortest
+    /// timeout.
     /// </summary>
     private static readonly TimeSpan Beat = TimeSpan.FromMilliseconds(5);
 
@@ -61,7 +63,9 @@ internal sealed class GossipHost : IGossipOutside
         _network.Members.ForEach(member => member.KnowAs(_network.Members[0]));
     }
 
-    /// <summary>Of some of the members, the one that holds the fewest alive: itself, the others and the agent.</summary>
+    /// <summary>
+    /// Of some of the members, the one that holds the fewest alive: itself, the others and the agent.
+    /// </summary>
     public int FewestAlive =>
         _network.Members.Take(10).Min(static member => member.Core.Members.CountOf(MemberStatus.Alive));
 

@@ -4,7 +4,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.TestKit.Gossip.Host;
 
-/// <summary>A hosted member's own UDP and TCP sockets on the loopback. What they bring goes to the host's one loop.</summary>
+/// <summary>
+/// A hosted member's own UDP and TCP sockets on the loopback. What they bring goes to the host's one loop.
+/// </summary>
 internal sealed class GossipSockets : IDisposable
 {
     /// <summary>Members fill packets up to 1,400 bytes; a larger one is cut off, and refused as such.</summary>
