@@ -20,7 +20,7 @@ by_traefik() { on front curl -fs -m 10 -o /dev/null -H 'Host: db' localhost:8000
 daemon server vault vault server -dev-tls -dev-tls-cert-dir=. -dev-listen-address=0.0.0.0:8200 -dev-tls-san=127.0.0.1 -dev-root-token-id=root -dev-no-store-token
 at server export VAULT_ADDR=https://127.0.0.1:8200 VAULT_TOKEN=root VAULT_CACERT="$PWD/vault-ca.pem"
 
-guide docs/howto/run-the-mesh-authority.md
+guide docs/howto/run-the-mesh-ca.md
 follow front '# leaf-watch.hcl'
 follow server '# vault-login.hcl' "s#vault.example#127.0.0.1#; s#/etc/consul.d#$PWD#g; s#auth_method#cert_file = \"$PWD/client.pem\", key_file = \"$PWD/client.key\", &#"
 openssl req -x509 -newkey rsa:2048 -nodes -keyout client.key -subj /CN=server -out client.pem 2>/dev/null
@@ -84,7 +84,7 @@ changed() {
   eventually "$1: the watch has the new leaf" is_watched
 }
 
-guide docs/howto/run-the-mesh-authority.md
+guide docs/howto/run-the-mesh-ca.md
 eventually "a leaf is valid" output 'web.pem: OK' follow front 'openssl verify'
 follow server 'LeafCertTTL'
 changed "rotation" follow server 'openssl ecparam'

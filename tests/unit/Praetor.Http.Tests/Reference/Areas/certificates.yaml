@@ -1,6 +1,6 @@
 title: Certificate authority
 description: Get the certificates of the service mesh, and configure its certificate authority (CA).
-notes: For providers and root rotation, see [the guide to the CA](../../howto/run-the-mesh-authority.md).
+notes: For providers and root rotation, see [the guide to the CA](../../howto/run-the-mesh-ca.md).
 operations:
   - id: listCARoots
     call: GET /v1/connect/ca/roots
