@@ -11,7 +11,8 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds;
 

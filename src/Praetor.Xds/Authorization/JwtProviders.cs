@@ -10,8 +10,9 @@ using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 
 namespace Praetor.Xds.Authorization;

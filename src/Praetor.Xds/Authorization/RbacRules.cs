@@ -4,8 +4,8 @@ using Envoy.Type.Matcher.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Authorization;
 

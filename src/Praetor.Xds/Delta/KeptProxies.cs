@@ -1,4 +1,4 @@
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Delta;
 

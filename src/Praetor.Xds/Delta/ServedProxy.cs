@@ -5,8 +5,8 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Delta;
 

@@ -4,8 +4,8 @@ using Envoy.Config.Core.V3;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Extensions;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Header = Envoy.Config.Core.V3.HeaderValue;
 using HeaderArgument = Praetor.Model.Extensions.HeaderValue;
 

@@ -3,8 +3,8 @@ using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Extensions;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 

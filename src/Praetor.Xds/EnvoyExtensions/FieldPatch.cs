@@ -4,8 +4,8 @@ using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Foundation.Text;
 using Praetor.Model.Extensions;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 

@@ -4,8 +4,8 @@ using Google.Protobuf;
 using Google.Protobuf.Collections;
 using Praetor.Foundation.Text;
 using Praetor.Model.Extensions;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 

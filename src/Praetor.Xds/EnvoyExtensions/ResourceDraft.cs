@@ -1,7 +1,7 @@
 using Envoy.Config.Cluster.V3;
 using Google.Protobuf;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.EnvoyExtensions;
 

@@ -1,6 +1,6 @@
 using System.Globalization;
 using Praetor.Foundation.Text;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.EnvoyExtensions;
 

@@ -3,8 +3,9 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -1,6 +1,7 @@
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Gateways;
 

@@ -6,8 +6,8 @@ using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -1,9 +1,9 @@
 using Envoy.Config.Route.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

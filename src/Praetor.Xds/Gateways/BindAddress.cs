@@ -1,7 +1,7 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -5,8 +5,9 @@ using Envoy.Config.Route.V3;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -3,8 +3,9 @@ using Envoy.Config.Endpoint.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -1,6 +1,6 @@
 using Envoy.Config.Endpoint.V3;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

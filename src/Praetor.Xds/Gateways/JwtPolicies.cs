@@ -3,8 +3,8 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3;
 

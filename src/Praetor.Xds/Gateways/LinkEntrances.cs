@@ -11,10 +11,11 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 using Praetor.Xds.Sidecars;
-using Praetor.Xds.Snapshots;
 using Filter = Envoy.Config.Listener.V3.Filter;
 
 namespace Praetor.Xds.Gateways;

@@ -4,9 +4,10 @@ using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -2,8 +2,9 @@ using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.SniCluster.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries.Routing;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

@@ -3,8 +3,9 @@ using Envoy.Config.Endpoint.V3;
 using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 
 namespace Praetor.Xds.Gateways;

@@ -3,8 +3,9 @@ using Envoy.Config.Listener.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 

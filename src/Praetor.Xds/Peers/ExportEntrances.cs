@@ -3,8 +3,9 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Xds.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 

@@ -1,7 +1,8 @@
 using Envoy.Config.Cluster.V3;
 using Praetor.Xds.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 

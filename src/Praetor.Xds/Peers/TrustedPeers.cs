@@ -1,5 +1,6 @@
 using Praetor.Foundation.Text;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Peers;
 

@@ -5,7 +5,7 @@ using Envoy.Extensions.AccessLoggers.Stream.V3;
 using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Model.Proxies;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 

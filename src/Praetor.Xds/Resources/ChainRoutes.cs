@@ -7,7 +7,7 @@ using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Proxies;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 using RetryPolicy = Envoy.Config.Route.V3.RetryPolicy;
 
 namespace Praetor.Xds.Resources;

@@ -3,7 +3,7 @@ using System.Text.Json.Nodes;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 using Xds.Type.V3;
 using Extensions = Envoy.Extensions;
 using Http = Envoy.Extensions.Filters.Http;

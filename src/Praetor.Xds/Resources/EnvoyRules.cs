@@ -4,7 +4,7 @@ using System.Globalization;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 using Validate;
 
 namespace Praetor.Xds.Resources;

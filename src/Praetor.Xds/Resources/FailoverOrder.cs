@@ -1,5 +1,6 @@
 using Praetor.Model.Chains;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

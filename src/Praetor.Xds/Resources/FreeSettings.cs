@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 using Praetor.Foundation.Text;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 

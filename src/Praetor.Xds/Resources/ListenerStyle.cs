@@ -10,7 +10,7 @@ using Google.Protobuf.Collections;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 using Tracing = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.Tracing;
 
 namespace Praetor.Xds.Resources;

@@ -1,7 +1,8 @@
 using Envoy.Config.Endpoint.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 
 namespace Praetor.Xds.Resources;

@@ -2,7 +2,7 @@ using Envoy.Config.Route.V3;
 using Envoy.Type.Matcher.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 

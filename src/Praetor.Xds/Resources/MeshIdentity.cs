@@ -6,8 +6,9 @@ using Praetor.Foundation.Network;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

@@ -3,8 +3,9 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Xds.EnvoyExtensions;
 using Praetor.Xds.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Sidecars;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Resources;
 

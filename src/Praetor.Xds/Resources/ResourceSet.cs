@@ -4,7 +4,7 @@ using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Mesh;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 

@@ -4,8 +4,9 @@ using Envoy.Config.Core.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

@@ -1,8 +1,9 @@
 using Envoy.Config.Listener.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

@@ -1,7 +1,8 @@
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using Google.Protobuf;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 

@@ -5,8 +5,8 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 

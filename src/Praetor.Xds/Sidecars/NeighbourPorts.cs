@@ -3,7 +3,6 @@ using Praetor.Configuration;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 

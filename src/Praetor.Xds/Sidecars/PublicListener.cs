@@ -6,9 +6,10 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Mesh.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using HeaderToMetadata = Envoy.Extensions.Filters.Http.HeaderToMetadata.V3.Config;
 
 namespace Praetor.Xds.Sidecars;

@@ -4,8 +4,9 @@ using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 

@@ -1,8 +1,9 @@
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 

@@ -1,8 +1,8 @@
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 

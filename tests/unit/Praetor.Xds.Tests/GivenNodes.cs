@@ -8,7 +8,8 @@ using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
 using Praetor.Model.Mesh;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Tests;
 

@@ -6,7 +6,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.EnvoyExtensions;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 using static Praetor.Xds.Tests.RenderedSidecar;
 

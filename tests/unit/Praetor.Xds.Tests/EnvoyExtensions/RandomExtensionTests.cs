@@ -4,7 +4,6 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Google.Protobuf;
 using Praetor.Model.Catalog;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.EnvoyExtensions;

@@ -4,7 +4,6 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 using static Praetor.Xds.Tests.Gateways.RenderedGateway;
 using static Praetor.Xds.Tests.Resources.RandomSidecarTests;

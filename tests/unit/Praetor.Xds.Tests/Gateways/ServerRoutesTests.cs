@@ -1,7 +1,8 @@
 using Envoy.Extensions.Filters.Network.TcpProxy.V3;
 using Praetor.Model.Catalog;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Gateways;

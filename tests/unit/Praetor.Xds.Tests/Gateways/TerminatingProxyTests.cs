@@ -2,7 +2,8 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Gateways;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Xunit;
 using static Praetor.Xds.Tests.Gateways.RenderedGateway;
 

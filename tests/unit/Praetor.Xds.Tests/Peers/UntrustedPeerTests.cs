@@ -4,7 +4,8 @@ using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Tests.Gateways;
 using Xunit;
 

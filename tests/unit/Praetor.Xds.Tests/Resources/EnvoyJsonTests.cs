@@ -1,8 +1,8 @@
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.TestKit.Fuzzing;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Resources;

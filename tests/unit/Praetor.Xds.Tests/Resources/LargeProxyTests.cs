@@ -5,8 +5,9 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Mesh;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 using static Praetor.Xds.Tests.RenderedSidecar;
 

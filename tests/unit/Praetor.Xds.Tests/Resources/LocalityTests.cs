@@ -1,7 +1,7 @@
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Queries;
 using Xunit;
 using static Praetor.Xds.Tests.RenderedSidecar;
 

@@ -2,7 +2,6 @@ using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 using static Praetor.Xds.Tests.GivenNodes;
 

@@ -1,6 +1,6 @@
 using Envoy.Extensions.TransportSockets.Tls.V3;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Sidecars;

@@ -2,8 +2,8 @@ using Praetor.Agent.Local;
 using Praetor.Configuration;
 using Praetor.Model.Catalog;
 using Praetor.Model.Proxies;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Sidecars;

@@ -1,0 +1,61 @@
+namespace Praetor.Xds.Graph;
+
+/// <summary>What is known of a fact at one moment. It is replaced only by one that differs.</summary>
+internal sealed record NodeState
+{
+    // A note may quote what a client has written.
+    private const int NoteLengthMax = 512;
+
+    /// <summary>The latest value, which stays when a later query or rendering fails; null before the first.</summary>
+    public object? Value { get; init; }
+
+    /// <summary>
+    /// Whether an answer that it needs is still to come. Nothing that depends on it is sent meanwhile.
+    /// </summary>
+    public bool IsWaiting { get; init; }
+
+    /// <summary>
+    /// Whether something is left out because of an error. A proxy then keeps the resources that it has.
+    /// </summary>
+    public bool IsPartial { get; init; }
+
+    /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
+    public bool IsInvalid { get; init; }
+
+    /// <summary>What an operator should know about it and about all that it has read.</summary>
+    public IReadOnlyList<string> Notes { get; init; } = [];
+
+    /// <summary>Its size with all that it has read.</summary>
+    public long Bytes { get; init; }
+
+    /// <summary>
+    /// Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.
+    /// </summary>
+    public long Version { get; set; }
+
+    /// <summary>Drops the middle of a long note: its cause is at the end.</summary>
+    public static string Shorten(string note)
+    {
+        return note.Length <= NoteLengthMax
+            ? note
+            : $"{note[..Boundary(NoteLengthMax / 2)]}...{note[Boundary(note.Length - (NoteLengthMax / 2) + 1)..]}";
+
+        int Boundary(int at) => char.IsLowSurrogate(note[at]) ? at - 1 : at;
+    }
+
+    /// <summary>The state after an error, with the last good value.</summary>
+    public NodeState Failed(NodeKey key, string cause) =>
+        this with
+        {
+            IsWaiting = false,
+            IsPartial = Value is null,
+            Notes = [Shorten($"{key.Subject}: {cause}")],
+        };
+
+    /// <summary>A cost that has doubled is news: the readers would otherwise go on counting the old one.</summary>
+    public bool IsSameAs(NodeState other, NodeKey key) =>
+        (IsWaiting, IsPartial) == (other.IsWaiting, other.IsPartial)
+        && long.Log2(Bytes) == long.Log2(other.Bytes)
+        && Notes.SequenceEqual(other.Notes, StringComparer.Ordinal)
+        && (Value is null || other.Value is null ? Value == other.Value : key.IsSame(Value, other.Value));
+}

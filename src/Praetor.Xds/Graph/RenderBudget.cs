@@ -1,0 +1,47 @@
+using System.Globalization;
+using Praetor.Foundation.Limits;
+
+namespace Praetor.Xds.Graph;
+
+/// <summary>
+/// Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things
+/// are made.
+/// </summary>
+/// <param name="bytesMax">The fixed limit.</param>
+/// <param name="outer">A budget that also pays for each charge that succeeds.</param>
+internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
+{
+    public long Spent { get; private set; }
+
+    public bool IsUsedUp => Spent > bytesMax;
+
+    /// <summary>Counts work that is already done; the next <see cref="Charge"/> fails if that was too much.</summary>
+    public void Spend(long bytes) => Spent += bytes;
+
+    /// <exception cref="RenderException">The budget is used up.</exception>
+    public void Charge(long bytes)
+    {
+        Spend(bytes);
+        ThrowIfUsedUp();
+        outer?.Charge(bytes);
+    }
+
+    public void ThrowIfUsedUp()
+    {
+        if (IsUsedUp)
+        {
+            Rejections.Count(RejectionReason.ProxySize);
+            throw new TooLargeException(
+                string.Create(CultureInfo.InvariantCulture, $"larger than {bytesMax >> 20} MiB")
+            );
+        }
+    }
+}
+
+/// <summary>
+/// A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.
+/// </summary>
+internal class RenderException(string message) : Exception(message);
+
+/// <summary>A rendering has used up a <see cref="RenderBudget"/>.</summary>
+internal sealed class TooLargeException(string message) : RenderException(message);

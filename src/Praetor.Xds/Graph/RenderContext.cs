@@ -1,0 +1,170 @@
+namespace Praetor.Xds.Graph;
+
+/// <summary>
+/// What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of
+/// the facts.
+/// </summary>
+internal sealed class RenderContext
+{
+    // More would not be read, and a transparent proxy may have thousands of upstreams without instances.
+    private const int NotesMax = 32;
+
+    // What following one more fact costs.
+    private const int BytesPerRead = 256;
+
+    private readonly NodeKey _key;
+    private readonly Func<NodeKey, NodeState> _find;
+    private List<string>? _notes;
+    private bool _isWaiting;
+    private bool _isPartial;
+
+    private RenderContext(NodeKey key, AgentSettings agentSettings, Func<NodeKey, NodeState> find)
+    {
+        (_key, AgentSettings, _find) = (key, agentSettings, find);
+        Budget = new RenderBudget(Derived.BytesMax);
+    }
+
+    public AgentSettings AgentSettings { get; }
+
+    public RenderBudget Budget { get; private set; }
+
+    /// <summary>
+    /// While a whole proxy is rendered, the value for <see cref="Resources.UpstreamTarget.RenamedServices"/> of its
+    /// upstreams.
+    /// </summary>
+    public string RenamedServices { get; set; } = "";
+
+    private IDerived Derived => (IDerived)_key;
+
+    /// <summary>The next state of a part, from the present states of what it reads.</summary>
+    /// <param name="key">A <see cref="Derived{T}"/>.</param>
+    /// <param name="agentSettings">The agent.</param>
+    /// <param name="find">Gives the state of each fact that the part reads.</param>
+    /// <param name="before">The part's last state, whose value stays if rendering fails.</param>
+    public static NodeState Render(
+        NodeKey key,
+        AgentSettings agentSettings,
+        Func<NodeKey, NodeState> find,
+        NodeState before
+    ) => new RenderContext(key, agentSettings, find).Render(before);
+
+    /// <summary>
+    /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and
+    /// whatever the part returns is dropped. A part should read all that it can before it returns: the answers are then
+    /// asked for together.
+    /// </summary>
+    public T? Read<T>(NodeKey<T> key)
+        where T : class => Take(key, waits: key is not IDerived || !Derived.OmitsLateParts);
+
+    /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
+    public T? Require<T>(NodeKey<T> key)
+        where T : class
+    {
+        var value = Take(key, waits: true);
+        _isWaiting |= value is null;
+        return value;
+    }
+
+    /// <inheritdoc cref="NodeState.IsInvalid"/>
+    public bool IsInvalid(NodeKey query) => _find(query).IsInvalid;
+
+    /// <summary>
+    /// Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up
+    /// still fails the part.
+    /// </summary>
+    /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
+    /// <param name="render">May throw a <see cref="RenderException"/>.</param>
+    public T? Attempt<T>(string consequence, Func<T?> render)
+        where T : class
+    {
+        try
+        {
+            return render();
+        }
+        catch (RenderException fault)
+        {
+            LeaveOut(consequence, fault);
+            return null;
+        }
+    }
+
+    /// <summary>The same for a piece whose fault the caller has caught.</summary>
+    public void LeaveOut(string consequence, RenderException fault)
+    {
+        Budget.ThrowIfUsedUp();
+        Note($"{consequence}: {fault.Message}");
+    }
+
+    /// <summary>
+    /// Tells the operator why the proxy does not get what it might expect. No secret may be in the text.
+    /// </summary>
+    public void Note(string note) => Add(NodeState.Shorten(note), isFirst: false);
+
+    /// <summary>
+    /// Discards a rendering that has used up its budget, so that the part can render less. The result counts as
+    /// partial, so the proxy keeps its other resources. The facts that were read stay inputs of the part, so it is
+    /// rendered again when they shrink.
+    /// </summary>
+    public void Restart(string note)
+    {
+        Budget = new RenderBudget(Derived.BytesMax);
+        _notes = null;
+        _isWaiting = false;
+        _isPartial = true;
+        Note(note);
+    }
+
+    private NodeState Render(NodeState before)
+    {
+        try
+        {
+            var value = Derived.RenderValue(this);
+            var notes = _notes ?? (IReadOnlyList<string>)[];
+            return _isWaiting
+                ? before with
+                {
+                    IsWaiting = true,
+                    Notes = notes,
+                }
+                : new NodeState
+                {
+                    Value = value,
+                    IsPartial = _isPartial,
+                    Notes = notes,
+
+                    // A part can catch the error of its budget. The charge that failed was not spent.
+                    Bytes = Math.Min(Budget.Spent, Derived.BytesMax),
+                };
+        }
+        catch (RenderException fault)
+        {
+            return before.Failed(_key, fault.Message);
+        }
+    }
+
+    private T? Take<T>(NodeKey<T> key, bool waits)
+        where T : class
+    {
+        var state = _find(key);
+        _isWaiting |= state.IsWaiting && waits;
+        _isPartial |= state.IsPartial || state.IsWaiting;
+        for (var at = 0; at < state.Notes.Count; at++)
+        {
+            Add(state.Notes[at], isFirst: state.IsWaiting);
+        }
+
+        Budget.Charge(state.Bytes + key.TextLength + BytesPerRead);
+        return state.IsWaiting && (waits || !key.ServesWhileLate) ? null : (T?)state.Value;
+    }
+
+    /// <summary>The cause of a wait is never among the notes that are dropped.</summary>
+    private void Add(string note, bool isFirst)
+    {
+        _notes ??= [];
+        if (!_notes.Contains(note))
+        {
+            _notes.Insert(isFirst ? 0 : _notes.Count, note);
+            _notes.RemoveRange(Math.Min(_notes.Count, NotesMax), Math.Max(0, _notes.Count - NotesMax));
+        }
+    }
+}

@@ -1,0 +1,74 @@
+using Praetor.Acl.Authorizer;
+
+namespace Praetor.Xds.Graph;
+
+/// <summary>
+/// Decides which tokens share facts. Only those do that may read all services and nodes of this datacenter.
+/// </summary>
+/// <remarks>
+/// They all share the common facts. For remote facts there are two groups: the tokens whose rights hold in all
+/// datacenters, and local tokens, which are anonymous in every other datacenter. Any other token has its own remote
+/// facts.
+/// </remarks>
+internal sealed class SharedScopes
+{
+    private readonly Scope _common = new("", Authorizer.DenyAll) { QueryScopes = [] };
+    private readonly Scope _global;
+    private readonly Scope _anonymous;
+    private volatile TaskCompletionSource _nextScope = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public SharedScopes()
+    {
+        _global = new Scope("", Authorizer.DenyAll) { Common = _common, QueryScopes = [] };
+        _anonymous = new Scope("", Authorizer.DenyAll) { Common = _common };
+    }
+
+    /// <summary>Completes when a further token may ask for others. Read without the lock.</summary>
+    public Task NextQueryScope => _nextScope.Task;
+
+    /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
+    public Scope NewScope(string token, Authorizer permissions) =>
+        ReadsAll(permissions)
+            ? new Scope(token, permissions) { Common = _common, Remote = RemoteOf(permissions) }
+            : new Scope(token, permissions);
+
+    /// <summary>Lets a scope that is now in use ask for the scopes that it shares.</summary>
+    public void Add(Scope scope)
+    {
+        if (scope.Common?.QueryScopes is { } queryScopes)
+        {
+            queryScopes.Add(scope);
+            scope.Remote?.QueryScopes?.Add(scope);
+            _nextScope.SetResult();
+            _nextScope = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        }
+    }
+
+    public static void Remove(Scope scope)
+    {
+        scope.Common?.QueryScopes?.Remove(scope);
+        scope.Remote?.QueryScopes?.Remove(scope);
+    }
+
+    /// <summary>Whether a token with these rights gets the whole answer of a query that it asks for others.</summary>
+    public static bool MayQuery(Authorizer permissions, NodeKey query) =>
+        ReadsAll(permissions) && (query.IsCommon || permissions.HoldsInAllDatacenters);
+
+    private static bool ReadsAll(Authorizer permissions) =>
+        // Servers do not tell the anonymous token that an answer was filtered.
+        permissions.AllowsEverything
+        || (
+            !permissions.IsAnonymous
+            && permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
+            && permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
+            && permissions.AllowsAny(AclResource.Service, AclAccess.Write)
+        );
+
+    private Scope? RemoteOf(Authorizer permissions) =>
+        permissions switch
+        {
+            { Token.Local: true } => _anonymous,
+            { HoldsInAllDatacenters: true } => _global,
+            _ => null,
+        };
+}

@@ -1,0 +1,97 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// The mesh gateways of another datacenter, from the federation states of this one. <see cref="MeshGatewaysQuery"/>
+/// asks that datacenter, which servers that federate through gateways can only do once the gateways know each other.
+/// </summary>
+/// <param name="Datacenter">Not the agent's own.</param>
+/// <param name="AreForServers">Whether only those are meant that carry the traffic of servers.</param>
+internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServers) : InstancesQuery(Datacenter)
+{
+    public override string Subject => $"the mesh gateways{Place}{(AreForServers ? " that expose servers" : "")}";
+
+    public override bool IsCommon => true;
+
+    public override bool MayBeSlow => false;
+
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            FederationMethods.ListMeshGateways,
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
+            reply =>
+                Instances.Of(
+                    "",
+                    Datacenter,
+                    context,
+                    reply
+                        .DatacenterNodes?.GetValueOrDefault(Datacenter)
+                        ?.Where(it => !AreForServers || MetadataRules.ExposesServers(it.Service))
+                ),
+            cancellationToken
+        );
+}
+
+/// <summary>The sorted names of the datacenters whose federation state has a mesh gateway.</summary>
+internal sealed record FederatedDatacentersQuery : Query<IReadOnlyList<string>>
+{
+    public override string Subject => "the federation states";
+
+    public override bool IsCommon => true;
+
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            FederationMethods.ListMeshGateways,
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
+            static reply => (reply.DatacenterNodes?.Keys ?? []).Order(StringComparer.Ordinal).ToArray(),
+            cancellationToken
+        );
+
+    protected override bool IsSameValue(IReadOnlyList<string> before, IReadOnlyList<string> after) =>
+        before.SequenceEqual(after, StringComparer.Ordinal);
+}
+
+/// <summary>The servers of this datacenter with their server ports, by the names of their nodes.</summary>
+internal sealed record ServerNodesQuery : Query<IReadOnlyList<(string Node, Instance Port)>>
+{
+    private const string Service = "consul";
+
+    public override string Subject => "the servers";
+
+    public override bool IsCommon => true;
+
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            HealthMethods.ServiceNodes,
+            new ServiceSpecificRequest
+            {
+                Datacenter = context.Datacenter,
+                ServiceName = Service,
+                AllowStale = true,
+            },
+            static reply =>
+                (reply.Nodes ?? [])
+                    .Select(static it => (Node: it.Node?.Name ?? "", Port: Instance.Of(it, Service, isRemote: false)))
+                    .DistinctBy(static it => it.Node, StringComparer.Ordinal)
+                    .OrderBy(static it => it.Node, StringComparer.Ordinal)
+                    .ToArray(),
+            cancellationToken
+        );
+
+    protected override bool IsSameValue(
+        IReadOnlyList<(string Node, Instance Port)> before,
+        IReadOnlyList<(string Node, Instance Port)> after
+    ) => before.SequenceEqual(after);
+}

@@ -1,0 +1,41 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// The services of an ingress or terminating gateway that the token may read, with wildcards replaced; by name.
+/// </summary>
+internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<GatewayService>>
+{
+    public override string Subject => $"the services of the gateway {GoQuote.Quote(Gateway)}";
+
+    public override bool IsCommon => true;
+
+    /// <summary>
+    /// The links have no hosts and indexes, so that they compare by value and outlast a change of another link.
+    /// </summary>
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            CatalogMethods.GatewayServices,
+            new ServiceSpecificRequest
+            {
+                Datacenter = context.Datacenter,
+                ServiceName = Gateway,
+                AllowStale = true,
+            },
+            static reply =>
+                (reply.Services ?? [])
+                    .Select(static it => it with { Hosts = null, CreateIndex = 0, ModifyIndex = 0 })
+                    .OrderBy(static it => it.Service.Name, StringComparer.Ordinal)
+                    .ToArray(),
+            cancellationToken
+        );
+
+    protected override bool IsSameValue(IReadOnlyList<GatewayService> before, IReadOnlyList<GatewayService> after) =>
+        before.SequenceEqual(after);
+}

@@ -1,0 +1,116 @@
+using Praetor.Agent.Leaves;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>The roots that proxies trust, and their trust domain.</summary>
+/// <param name="TrustDomain">The host of the mesh's SPIFFE IDs; empty before there is an authority.</param>
+/// <param name="Pem">All root certificates.</param>
+internal sealed record TrustRoots(string TrustDomain, string Pem);
+
+/// <summary>The roots of the mesh's authority.</summary>
+internal sealed record RootsQuery : Query<TrustRoots>
+{
+    public override string Subject => "the root certificates";
+
+    public override bool IsCommon => true;
+
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await context.CallAsync(
+            CAMethods.Roots,
+            new DCSpecificRequest { Datacenter = context.Datacenter },
+            static reply => new TrustRoots(
+                reply.TrustDomain,
+                string.Concat((reply.Roots ?? []).Select(static root => root.RootCert.TrimEnd('\n') + "\n"))
+            ),
+            cancellationToken
+        );
+        return result.TryGet(out var queryResult, out _) && queryResult.Value is TrustRoots { Pem.Length: 0 }
+            ? RpcError.Invalid(WellKnownErrors.CANotInitialized)
+            : result;
+    }
+}
+
+/// <summary>
+/// The leaf of a service with its key, from the agent's cache, which renews it while this query waits.
+/// </summary>
+internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
+{
+    /// <summary>The DNS names beside the SPIFFE ID, with blanks between them: a fact is compared by value.</summary>
+    public string DnsNames { get; init; } = "";
+
+    public override string Subject => $"the leaf certificate of {GoQuote.Quote(Service)}";
+
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new LeafQuery
+        {
+            Service = Service,
+            DnsNames = DnsNames.Split(' ', StringSplitOptions.RemoveEmptyEntries),
+            Token = context.Token,
+            Index = context.Index,
+        };
+        var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
+        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
+    }
+}
+
+/// <summary>
+/// The leaf with which the mesh gateways of this datacenter end the TLS of peers. It needs <c>mesh:write</c>.
+/// </summary>
+internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
+{
+    public override string Subject => "the leaf certificate of mesh gateways";
+
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var query = new LeafQuery
+        {
+            Service = ServiceKinds.MeshGateway,
+            Kind = LeafKind.MeshGateway,
+            Token = context.Token,
+            Index = context.Index,
+        };
+        var reply = await context.Agent.Leaves.ReadAsync(query, cancellationToken);
+        return reply.Result.TryGet(out var leaf, out var error) ? new QueryResult(leaf.ModifyIndex, leaf) : error;
+    }
+}
+
+/// <summary>The intentions whose destination is a service or the wildcard, in the order in which they decide.</summary>
+internal sealed record IntentionsQuery(string Service) : Query<IReadOnlyList<Intention>>
+{
+    public override string Subject => $"the intentions of {GoQuote.Quote(Service)}";
+
+    /// <summary>Not stale: a server that is cut off would keep a deny from the proxy.</summary>
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            IntentionMethods.Match,
+            new IntentionQueryRequest
+            {
+                Datacenter = context.Datacenter,
+                Match = IntentionQueryMatch.OfDestination(Service),
+            },
+            static reply => reply.Matches is [{ } intentions, ..] ? intentions : Array.Empty<Intention>(),
+            cancellationToken
+        );
+
+    protected override bool IsSameValue(IReadOnlyList<Intention> before, IReadOnlyList<Intention> after) =>
+        ContentEquality.Lists(before, after, static (one, other) => one.SameContent(other));
+}

@@ -1,0 +1,107 @@
+using Praetor.Model.Catalog;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>The instances that a query has found, in the order of its reply.</summary>
+/// <param name="Service">The service that was looked up.</param>
+/// <param name="Datacenter">Where they are.</param>
+/// <param name="All">Healthy or not.</param>
+internal sealed record Instances(string Service, string Datacenter, IReadOnlyList<Instance> All)
+{
+    /// <summary>For a service of a peer that has an instance; null otherwise.</summary>
+    public PeerTerms? Terms { get; init; }
+
+    public static Instances Of(
+        string service,
+        string datacenter,
+        QueryContext context,
+        IEnumerable<CheckServiceNode>? found
+    )
+    {
+        var isRemote = datacenter != context.Datacenter;
+        return new(
+            service,
+            datacenter,
+            [.. (found ?? []).Select(instance => Instance.Of(instance, service, isRemote))]
+        );
+    }
+
+    public bool Equals(Instances? other) =>
+        other is not null
+        && (Service, Datacenter, Terms) == (other.Service, other.Datacenter, other.Terms)
+        && All.SequenceEqual(other.All);
+
+    public override int GetHashCode() => HashCode.Combine(Service, Datacenter, All.Count);
+}
+
+/// <summary>
+/// What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake
+/// no stream.
+/// </summary>
+internal sealed record Instance
+{
+    // A longer text is no IP address, and each subset would repeat it.
+    private const int IPLengthMax = 45;
+
+    // RFC 1035 section 2.3.4. A longer text is taken as no address.
+    private const int HostLengthMax = 255;
+
+    /// <summary>
+    /// An IP address or a host name; the <c>wan</c> address if the instance is in another datacenter.
+    /// </summary>
+    public required string Host { get; init; }
+
+    public required int Port { get; init; }
+
+    /// <summary>The worst status of its checks and those of its node.</summary>
+    public string Health { get; init; } = HealthStatus.Passing;
+
+    /// <summary>Its weight for that status.</summary>
+    public int Weight { get; init; } = 1;
+
+    /// <summary>The address that the servers have given to its service; empty for none.</summary>
+    public string VirtualIP { get; init; } = "";
+
+    /// <summary>The tagged address <c>virtual</c>, such as that of a Kubernetes service; empty for none.</summary>
+    public string PlatformIP { get; init; } = "";
+
+    /// <summary>Whether transparent proxies may call it by its own address.</summary>
+    public bool IsDialedDirectly { get; init; }
+
+    /// <summary>Its own locality, else that of its node.</summary>
+    public Place Place { get; init; } = Place.Unknown;
+
+    /// <param name="found">As the catalog has it.</param>
+    /// <param name="service">
+    /// The service that it was found for, which is not its own name if it is a terminating gateway.
+    /// </param>
+    /// <param name="isRemote">Whether it is in another datacenter than the proxy.</param>
+    public static Instance Of(CheckServiceNode found, string service, bool isRemote)
+    {
+        var (node, own) = (found.Node ?? Node.Empty, found.Service ?? NodeService.Empty);
+        var (host, port) = InstanceAddress.Of(found, isRemote);
+        var health =
+            !InstanceFilter.IsNotCritical(found) ? HealthStatus.Critical
+            : InstanceFilter.IsPassing(found) ? HealthStatus.Passing
+            : HealthStatus.Warning;
+        return new Instance
+        {
+            Host = host.Length <= HostLengthMax ? host : "",
+            Port = port,
+            Health = health,
+            Weight =
+                found.Checks?.Any(static check => check.Status == HealthStatus.Warning) == true
+                    ? own.Weights?.Warning ?? 1
+                    : own.Weights?.Passing ?? 1,
+            VirtualIP = Tagged(
+                own.Kind == ServiceKinds.TerminatingGateway ? $"consul-virtual:{service}" : "consul-virtual"
+            ),
+            PlatformIP = own.Kind == ServiceKinds.TerminatingGateway ? "" : Tagged("virtual"),
+            IsDialedDirectly = own.Proxy.TransparentProxy.DialedDirectly,
+            Place = Place.Of(own.Locality ?? node.Locality),
+        };
+
+        string Tagged(string tag) =>
+            own.TaggedAddresses?.GetValueOrDefault(tag)?.Address is { Length: <= IPLengthMax } address ? address : "";
+    }
+}

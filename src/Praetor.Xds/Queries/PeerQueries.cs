@@ -1,0 +1,315 @@
+using System.Globalization;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Mesh;
+using Praetor.Model.Peerings;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// A query about peers, whose answer is a sorted list of plain values. It is empty while the servers have peering
+/// switched off.
+/// </summary>
+internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
+{
+    // Switching it on takes a restart of the servers.
+    private static readonly TimeSpan DisabledInterval = TimeSpan.FromMinutes(1);
+
+    public sealed override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    )
+    {
+        var result = await CallAsync(context, cancellationToken);
+        if (
+            result.TryGet(out _, out var error)
+            || !error.Text.Contains(WellKnownErrors.PeeringDisabled, StringComparison.Ordinal)
+        )
+        {
+            return result;
+        }
+
+        await Task.Delay(context.Index > 0 ? DisabledInterval : TimeSpan.Zero, context.Time, cancellationToken);
+        return new QueryResult(1, Array.Empty<T>());
+    }
+
+    protected abstract ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    );
+
+    protected sealed override bool IsSameValue(IReadOnlyList<T> before, IReadOnlyList<T> after) =>
+        before.SequenceEqual(after);
+}
+
+/// <summary>The roots of a peer, as the peer has sent them.</summary>
+/// <param name="Peer">Our name for it.</param>
+/// <param name="TrustDomain">The host of its SPIFFE IDs.</param>
+/// <param name="Partition">The partition in its SPIFFE IDs; empty or <c>default</c> for none.</param>
+/// <param name="Roots">In PEM, each with a line end.</param>
+internal sealed record PeerBundle(string Peer, string TrustDomain, string Partition, IReadOnlyList<string> Roots)
+{
+    public string Pem => string.Concat(Roots);
+
+    public static PeerBundle Of(TrustBundle bundle) =>
+        new(
+            bundle.PeerName,
+            bundle.TrustDomain,
+            bundle.ExportedPartition,
+            [.. (bundle.RootPEMs ?? []).Select(static root => root.TrimEnd('\n') + "\n")]
+        );
+
+    public bool Equals(PeerBundle? other) =>
+        other is not null
+        && (Peer, TrustDomain, Partition) == (other.Peer, other.TrustDomain, other.Partition)
+        && Roots.SequenceEqual(other.Roots, StringComparer.Ordinal);
+
+    public override int GetHashCode() => HashCode.Combine(Peer, TrustDomain, Roots.Count);
+}
+
+/// <summary>The bundle of one peer; none before its stream has brought it.</summary>
+internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
+{
+    public override string Subject => $"the root certificates of the peer {GoQuote.Quote(Peer)}";
+
+    public override bool IsCommon => true;
+
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            PeeringMethods.ReadTrustBundle,
+            new PeeringQuery { Name = Peer },
+            static reply => reply.Bundle is { } bundle ? [PeerBundle.Of(bundle)] : Array.Empty<PeerBundle>(),
+            cancellationToken
+        );
+}
+
+/// <summary>
+/// The bundles of the peers to which a service, or a chain that leads to it, is exported; for a mesh gateway, those of
+/// all peers.
+/// </summary>
+internal sealed record CallerBundlesQuery(string Service, bool IsOfMeshGateway = false) : PeerListQuery<PeerBundle>
+{
+    public override string Subject => $"the peers that may call {GoQuote.Quote(Service)}";
+
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            PeeringMethods.TrustBundlesOfService,
+            new TrustBundleQuery { ServiceName = Service, Kind = IsOfMeshGateway ? ServiceKinds.MeshGateway : "" },
+            static reply =>
+                (reply.Bundles ?? [])
+                    .Select(PeerBundle.Of)
+                    .OrderBy(static it => it.Peer, StringComparer.Ordinal)
+                    .ToArray(),
+            cancellationToken
+        );
+}
+
+/// <summary>A service with the peer from which it is imported, or to which it is exported.</summary>
+internal sealed record PeerService(string Service, string Peer)
+{
+    public string Subject => $"{GoQuote.Quote(Service)} of the peer {GoQuote.Quote(Peer)}";
+
+    /// <summary>The name of its cluster at a proxy that calls it.</summary>
+    public string ClusterIn(string trustDomain) => $"{Service}.default.{Peer}.external.{trustDomain}";
+
+    /// <summary>The SNI by which the peer asks for our service.</summary>
+    public string ServerNameIn(TrustRoots own) => $"{Service}.default.default.{Peer}.external.{own.TrustDomain}";
+
+    public static PeerService[] Sorted(IEnumerable<PeerService> all) =>
+        [
+            .. all.OrderBy(static it => it.Service, StringComparer.Ordinal)
+                .ThenBy(static it => it.Peer, StringComparer.Ordinal),
+        ];
+}
+
+/// <summary>The services that are imported for the mesh.</summary>
+internal sealed record ImportsQuery : PeerListQuery<PeerService>
+{
+    public override string Subject => "the imported services";
+
+    public override bool IsCommon => true;
+
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            TopologyMethods.PeeredUpstreams,
+            new DCSpecificRequest { Datacenter = context.Datacenter, AllowStale = true },
+            static reply =>
+                PeerService.Sorted(
+                    (reply.Services ?? []).Select(static it => new PeerService(it.ServiceName.Name, it.Peer))
+                ),
+            cancellationToken
+        );
+}
+
+/// <summary>
+/// The services that are exported for the mesh, once for each peer. Not stale: a server that is cut off would keep an
+/// export open.
+/// </summary>
+internal sealed record ExportsQuery : PeerListQuery<PeerService>
+{
+    public override string Subject => "the exported services";
+
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            TopologyMethods.ExportedPeeredServices,
+            new DCSpecificRequest { Datacenter = context.Datacenter },
+            static reply =>
+                PeerService.Sorted(
+                    reply.Services?.SelectMany(static peer =>
+                        (peer.Value ?? []).Select(it => new PeerService(it.Name, peer.Key))
+                    )
+                        ?? []
+                ),
+            cancellationToken
+        );
+}
+
+/// <summary>One address of the servers of a peer that this cluster dials.</summary>
+/// <param name="ServerName">The SNI of the peering's stream.</param>
+/// <param name="Address">A host and a port.</param>
+internal sealed record DialedServer(string ServerName, string Address);
+
+/// <summary>
+/// The addresses of all peers that this cluster dials. Of several peerings with one cluster, the one that was written
+/// last counts.
+/// </summary>
+internal sealed record DialedServersQuery : PeerListQuery<DialedServer>
+{
+    public override string Subject => "the servers of peers";
+
+    protected override ValueTask<RpcResult<QueryResult>> CallAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            PeeringMethods.List,
+            new PeeringQuery(),
+            static reply =>
+                (reply.Peerings ?? [])
+                    .Where(static it => it is { IsActive: true, IsDialer: true })
+                    .OrderByDescending(static it => it.ModifyIndex)
+                    .DistinctBy(static it => NameCase.Lower(it.PeerServerName))
+                    .OrderBy(static it => it.PeerServerName, StringComparer.Ordinal)
+                    .SelectMany(
+                        static it =>
+                            it.ManualServerAddresses is { Count: > 0 } manual ? manual : it.PeerServerAddresses ?? [],
+                        static (it, address) => new DialedServer(it.PeerServerName, address)
+                    )
+                    .ToArray(),
+            cancellationToken
+        );
+}
+
+/// <summary>The mesh gateways of a peer, as the proxies of a service that is imported from it.</summary>
+internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQuery("")
+{
+    public override string Subject => $"the instances of {Import.Subject}";
+
+    /// <summary>
+    /// Only the address that our servers have given out is taken: a peer must not claim other addresses at transparent
+    /// proxies.
+    /// </summary>
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            HealthMethods.ServiceNodes,
+            new ServiceSpecificRequest
+            {
+                Datacenter = context.Datacenter,
+                ServiceName = Import.Service,
+                PeerName = Import.Peer,
+                Connect = true,
+                AllowStale = true,
+            },
+            reply => new Instances(
+                Import.Service,
+                "",
+                [
+                    .. (reply.Nodes ?? []).Select(it =>
+                        Instance.Of(it, Import.Service, isRemote: true) with
+                        {
+                            PlatformIP = "",
+                            IsDialedDirectly = false,
+                        }
+                    ),
+                ]
+            )
+            {
+                Terms = reply.Nodes is [{ Service.Connect.PeerMeta: { } meta }, ..]
+                    ? new PeerTerms(meta.Sni is [var first, ..] ? first : "", meta.SpiffeID ?? [], meta.Protocol)
+                    : null,
+            },
+            cancellationToken
+        );
+}
+
+/// <summary>What a peer says about how its service is called.</summary>
+/// <param name="ServerName">The SNI.</param>
+/// <param name="Identities">The SPIFFE IDs that may answer.</param>
+/// <param name="Protocol">Empty for TCP.</param>
+internal sealed record PeerTerms(string ServerName, IReadOnlyList<string> Identities, string Protocol)
+{
+    public bool Equals(PeerTerms? other) =>
+        other is not null
+        && (ServerName, Protocol) == (other.ServerName, other.Protocol)
+        && Identities.SequenceEqual(other.Identities, StringComparer.Ordinal);
+
+    public override int GetHashCode() => HashCode.Combine(ServerName, Protocol);
+}
+
+/// <summary>
+/// The voters of this datacenter, each with its gRPC port with TLS, at which peers open their streams.
+/// </summary>
+internal sealed record PeeringPortsQuery() : InstancesQuery("")
+{
+    private const string Servers = "consul";
+
+    public override string Subject => "the servers' ports for peers";
+
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext context,
+        CancellationToken cancellationToken
+    ) =>
+        context.CallAsync(
+            HealthMethods.ServiceNodes,
+            new ServiceSpecificRequest
+            {
+                Datacenter = context.Datacenter,
+                ServiceName = Servers,
+                AllowStale = true,
+            },
+            reply => new Instances(
+                Servers,
+                context.Datacenter,
+                [
+                    .. from server in reply.Nodes ?? []
+                    let meta = server.Service?.Meta
+                    let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port"))
+                    where port > 0 && meta?.GetValueOrDefault("read_replica") != "true"
+                    select Instance.Of(server, Servers, isRemote: false) with
+                    {
+                        Port = port,
+                    },
+                ]
+            ),
+            cancellationToken
+        );
+
+    private static int PortOf(string? text) =>
+        ushort.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var port) ? port : 0;
+}

@@ -1,0 +1,26 @@
+using Praetor.Model.Catalog;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// The locality of a proxy or an instance, as a plain value for facts. The region is empty if it is not known.
+/// </summary>
+internal sealed record Place(string Region, string Zone)
+{
+    // Each upstream of a proxy, and each subset of an instance, repeats the names. A place with a longer one is
+    // unknown.
+    private const int NameLengthMax = 1024;
+
+    public static Place Unknown { get; } = new("", "");
+
+    public static Place Of(Locality? locality) =>
+        locality is { Region.Length: > 0 and <= NameLengthMax, Zone.Length: <= NameLengthMax }
+            ? new(locality.Region, locality.Zone)
+            : Unknown;
+
+    /// <summary>0 for the same zone, 1 for the same region, 2 for any other place.</summary>
+    public int DistanceTo(Place other) =>
+        Region != other.Region ? 2
+        : Zone.Length > 0 && Zone == other.Zone ? 0
+        : 1;
+}

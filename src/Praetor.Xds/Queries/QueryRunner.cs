@@ -1,0 +1,145 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Foundation;
+using Praetor.Foundation.Loops;
+using Praetor.Links;
+using Praetor.Model.Rpc;
+using Praetor.Xds.Graph;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>Asks the query of a node once, with the token of a scope and the index of its last answer.</summary>
+internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
+    GraphNode query,
+    Scope queryScope,
+    ulong index,
+    CancellationToken cancellationToken
+);
+
+/// <summary>
+/// Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.
+/// </summary>
+internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time, Jitter jitter, ILogger logger)
+{
+    // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other
+    // work.
+    private const double WakesPerSecond = 10_000;
+    private const double ResponsesPerSecondMax = 50;
+    private const int BurstMax = 4;
+
+    private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(250), TimeSpan.FromSeconds(15));
+
+    // Far more than a round trip between continents, and far less than the 15 s that Envoy waits for a resource.
+    private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(3);
+
+    /// <summary>A <see cref="FollowQuery"/>.</summary>
+    public async Task FollowAsync(RenderGraph graph, GraphNode node, CancellationToken cancellationToken)
+    {
+        var (key, query, first) = (node.NodeKey!, (IQuery)node.NodeKey!, node.State!); // The node of a query has both.
+        var woken = 0;
+        var tokens = new QueryTokens(graph, node, FetchOnceAsync);
+        using var slow = query.MayBeSlow
+            ? time.CreateTimer(
+                _ => graph.Publish(node, first, first with { IsWaiting = false, IsPartial = true }),
+                state: null,
+                SlowAfter,
+                Timeout.InfiniteTimeSpan
+            )
+            : null;
+        var follower = new QueryFollower(Retries, jitter, time)
+        {
+            RetryDue = () => tokens.NextQueryScope,
+            Rate = () => new QueryRate(Math.Min(ResponsesPerSecondMax, WakesPerSecond / Math.Max(woken, 1)), BurstMax),
+        };
+        await follower.RunAsync(FetchAsync, cancellationToken);
+
+        async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken ended)
+        {
+            var result = await tokens.FetchAsync(index, ended);
+            if (!result.TryGet(out var queryResult, out var error))
+            {
+                Publish(before =>
+                    StateAfter(error, before, key) with
+                    {
+                        IsInvalid = error.Kind == RpcErrorKind.Invalid,
+                    }
+                );
+                return error;
+            }
+
+            if (node.State?.Value is { } old && query.DelayOf(old, queryResult.Value) is { Ticks: > 0 } delay)
+            {
+                await Task.Delay(delay, time, ended);
+            }
+
+            Publish(_ => StateOf(queryResult, key));
+            return queryResult.Index;
+        }
+
+        void Publish(Func<NodeState, NodeState> change)
+        {
+            // The timer may replace the first state at this moment, and no other.
+            var before = node.State!; // As above.
+            woken = graph.Publish(node, before, change(before));
+            if (ReferenceEquals(before, first) && node.State is { } present)
+            {
+                graph.Publish(node, present, change(present));
+            }
+        }
+    }
+
+    private async ValueTask<RpcResult<QueryResult>> FetchOnceAsync(
+        GraphNode query,
+        Scope queryScope,
+        ulong index,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            return await request(query, queryScope, index, cancellationToken);
+        }
+        catch (Exception unexpected)
+            when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
+        {
+            // The boundary of a request: the query must go on, or its proxies would wait for ever.
+            LogBug(logger, query.NodeKey!.Subject, unexpected); // A query is a fact.
+            return RpcError.Invalid("unexpected exception; see the agent's log");
+        }
+    }
+
+    private static NodeState StateOf(QueryResult queryResult, NodeKey key) =>
+        new()
+        {
+            Value = queryResult.Value,
+            Notes = queryResult.IsFiltered
+                ?
+                [
+                    NodeState.Shorten(
+                        $"{key.Subject}: some results are omitted, because the ACL token may not read them"
+                    ),
+                ]
+                : [],
+        };
+
+    /// <summary>
+    /// The last answer stays. Without one, proxies wait while the servers cannot answer: one that has reconnected would
+    /// lose what it has. They go on without the fact if the servers refuse, so that one upstream cannot keep a proxy
+    /// from all its configuration.
+    /// </summary>
+    private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key) =>
+        before.Failed(key, error.Text) is var failed && before.Value is not null
+            ? failed
+            : error.Kind switch
+            {
+                RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
+                RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
+                _ => failed with { IsWaiting = !((IQuery)key).MayBeSlow },
+            };
+
+    [LoggerMessage(
+        EventId = 16002,
+        Level = LogLevel.Error,
+        Message = "Unexpected exception in a query for proxies; this is a bug, please report it: query={Query}"
+    )]
+    private static partial void LogBug(ILogger logger, string query, Exception unexpected);
+}

@@ -1,0 +1,74 @@
+using Praetor.Model.Rpc;
+using Praetor.Xds.Graph;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// Asks one query, for the loop that follows it. If tokens share the query, it tries them until one may read the whole
+/// answer: a token that has lost rights must not take anything from the others.
+/// </summary>
+internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery request)
+{
+    // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
+    private const int TokensRetriedMax = 3;
+
+    private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
+
+    private int _attempt;
+    private Scope? _lastScope;
+    private long _confirmedSnapshotAt;
+
+    /// <summary>
+    /// If no token could read the last answer, completes when a further token may ask; otherwise null.
+    /// </summary>
+    public Task? NextQueryScope { get; private set; }
+
+    public async ValueTask<RpcResult<QueryResult>> FetchAsync(ulong index, CancellationToken cancellationToken)
+    {
+        // Taken first: a token may come while the others are tried.
+        var nextScope = graph.NextQueryScope;
+        NextQueryScope = null;
+        for (
+            var retried = 0;
+            retried < TokensRetriedMax && graph.QueryScopeOf(query, _attempt) is { } queryScope;
+            _attempt++
+        )
+        {
+            retried += queryScope.IsRefused ? 1 : 0;
+
+            // The last answer may lack what its token could no longer read, so the next one must not wait for a change.
+            index = queryScope == (_lastScope ?? queryScope) ? index : 0;
+            _lastScope = queryScope;
+            var result = await request(query, queryScope, index, cancellationToken);
+            if (queryScope == query.Scope)
+            {
+                return result;
+            }
+
+            // Only a plain read tells whether the token may read all of a subscription's new snapshot.
+            var snapshotAt =
+                result.TryGet(out var queryResult, out _) && queryScope.Token.Length > 0 ? queryResult.SnapshotAt : 0;
+            if (snapshotAt != 0 && snapshotAt != _confirmedSnapshotAt)
+            {
+                result = await request(query, queryScope, index: 0, cancellationToken);
+            }
+
+            if (!(queryScope.IsRefused = LacksPermissions(result)))
+            {
+                _confirmedSnapshotAt = result.Error is null ? snapshotAt : 0;
+                return result;
+            }
+
+            // A refused token may be tried again at once.
+            index = 0;
+        }
+
+        NextQueryScope = nextScope;
+        return NoToken;
+    }
+
+    private static bool LacksPermissions(RpcResult<QueryResult> result) =>
+        result.TryGet(out var queryResult, out var error)
+            ? queryResult.IsFiltered
+            : error.Kind == RpcErrorKind.PermissionDenied;
+}

@@ -1,0 +1,128 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Agent.Local;
+using Praetor.Configuration;
+using Praetor.Foundation.Text;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Queries;
+
+/// <summary>
+/// The services of this agent, the token of each, the locality of its node, and the agent's own ports.
+/// </summary>
+internal sealed record LocalServices(
+    LocalView View,
+    Func<ServiceEntry, string> TokenOf,
+    Locality Locality,
+    PortsConfig Ports
+);
+
+/// <summary>
+/// Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.
+/// </summary>
+internal sealed record LocalServicesQuery : Query<LocalServices>
+{
+    public override string Subject => "the services of this agent";
+
+    public override bool IsCommon => true;
+
+    public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    )
+    {
+        var local = queryContext.Agent.Local;
+        var view =
+            queryContext.Index == 0
+                ? local.View
+                : await local.WaitForChangeAsync(
+                    (long)queryContext.Index - 1,
+                    TimeSpan.MaxValue,
+                    queryContext.Time,
+                    cancellationToken
+                );
+        var locality = new Locality
+        {
+            Region = queryContext.Agent.Config.Node.Region,
+            Zone = queryContext.Agent.Config.Node.Zone,
+        };
+        return new QueryResult(
+            (ulong)view.Version + 1,
+            new LocalServices(view, queryContext.Agent.TokenOf, locality, queryContext.Agent.Config.Ports)
+        );
+    }
+
+    /// <summary>Most changes are results of checks.</summary>
+    protected override bool IsSameValue(LocalServices before, LocalServices after) =>
+        before.View.Services == after.View.Services
+        && before.View.Exposed == after.View.Exposed
+        && before.View.ProxyVersion == after.View.ProxyVersion;
+}
+
+/// <summary>
+/// The services of a node in the catalog by ID, with or without config entries merged in. All proxies of the node share
+/// the query.
+/// </summary>
+internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IReadOnlyDictionary<string, NodeService>>
+{
+    // The names of about a hundred services. A stream for a further one is not denied, but waits like one for a service
+    // that its token cannot read.
+    private const long DeniedBytesMax = 64 * 1024;
+
+    public override string Subject => $"the services of the node {GoQuote.Quote(Node)}";
+
+    public override bool IsCommon => true;
+
+    public override ValueTask<RpcResult<QueryResult>> FetchAsync(
+        QueryContext queryContext,
+        CancellationToken cancellationToken
+    ) =>
+        queryContext.CallAsync(
+            CatalogMethods.NodeServiceList,
+            new NodeSpecificRequest
+            {
+                Datacenter = queryContext.Datacenter,
+                Node = Node,
+                MergeCentralConfig = IsMerged,
+                AllowStale = true,
+            },
+            reply =>
+                Kept(reply.NodeServices.Services ?? [], queryContext.SoleReader)
+                    .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
+                    .ToDictionary(static it => it.ID, NameCase.Comparer),
+            cancellationToken
+        );
+
+    /// <summary>
+    /// Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill
+    /// the agent's memory.
+    /// </summary>
+    /// <param name="services">Those of the node.</param>
+    /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>
+    public static IEnumerable<NodeService> Kept(IEnumerable<NodeService> services, Authorizer? reader)
+    {
+        var deniedBytes = 0L;
+        foreach (var service in services)
+        {
+            if (reader?.RequireServiceWrite(ProxyRegistration.IdentityOf(service)) is null)
+            {
+                yield return service;
+            }
+            else if (deniedBytes < DeniedBytesMax)
+            {
+                var names = NamesOf(service);
+                deniedBytes += names.HeapBytes();
+                yield return names;
+            }
+        }
+    }
+
+    private static NodeService NamesOf(NodeService service) =>
+        new()
+        {
+            Kind = service.Kind,
+            ID = service.ID,
+            Service = service.Service,
+            Proxy = new() { DestinationServiceName = ProxyRegistration.IdentityOf(service) },
+        };
+}

@@ -1,0 +1,103 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
+using Praetor.Xds.Resources;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>The addresses by which applications call the instances of a service.</summary>
+/// <param name="Virtual">Those that stand for the whole service.</param>
+/// <param name="Direct">Those of the instances that may be called directly.</param>
+internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<string> Direct);
+
+/// <summary>
+/// Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.
+/// </summary>
+internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresses>
+{
+    // About what one costs in the listener of each caller.
+    private const long BytesPerAddress = 48;
+
+    public override string Subject => Query.Subject;
+
+    public override bool IsCommon => Query.IsCommon;
+
+    protected override Addresses? Render(RenderContext context)
+    {
+        if (context.Read(Query)?.All is not { } all)
+        {
+            return null;
+        }
+
+        var addresses = new Addresses(
+            Sorted(all.SelectMany(static it => (string[])[it.VirtualIP, it.PlatformIP])),
+            Sorted(all.Where(static it => it.IsDialedDirectly).Select(static it => it.Host))
+        );
+        context.Budget.Charge(BytesPerAddress * (addresses.Virtual.Count + addresses.Direct.Count));
+        return addresses;
+    }
+
+    protected override bool IsSameValue(Addresses before, Addresses after) =>
+        before.Virtual.SequenceEqual(after.Virtual) && before.Direct.SequenceEqual(after.Direct);
+
+    private static string[] Sorted(IEnumerable<string> addresses) =>
+        [.. addresses.Where(static it => it.Length > 0).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+}
+
+/// <summary>The addresses that lead to one target of a chain.</summary>
+/// <param name="Service">The target's.</param>
+/// <param name="Addresses">The virtual ones only if it is the chain's own service.</param>
+/// <param name="DirectCluster">
+/// One cluster, for connections to instances by their own addresses; null if there are none.
+/// </param>
+internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
+
+/// <summary>The claims of the targets that a chain has in this datacenter.</summary>
+internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<TargetClaims>>
+{
+    // As for a failover by locality: thousands of targets are too large before their instances are asked for.
+    private const long BytesPerTarget = 4 * 1024;
+
+    public override string Subject => $"the addresses of {GoQuote.Quote(Chain.Service)}";
+
+    public override long TextLength => Chain.TextLength;
+
+    protected override IReadOnlyList<TargetClaims>? Render(RenderContext context)
+    {
+        if (context.Read(Chain) is not { Targets: { Count: > 0 } targets } chain)
+        {
+            return null;
+        }
+
+        context.Budget.Charge((targets.Count - 1) * BytesPerTarget);
+        return
+        [
+            .. from target in targets.Values.OrderBy(static it => it.ID, StringComparer.Ordinal)
+            where target is { Peer: "", External: false } && target.Datacenter == context.AgentSettings.Datacenter
+            let claimed = context.Read(
+                new ClaimedAddresses(UpstreamClusters.InstancesOf(target, context.AgentSettings))
+            )
+            where claimed is not null
+            select new TargetClaims(
+                target.Service,
+                target.Service == chain.ServiceName ? claimed : claimed with { Virtual = [] },
+                claimed.Direct.Count > 0 ? DirectClusterOf(context, target) : null
+            ),
+        ];
+    }
+
+    private ResourceSet? DirectClusterOf(RenderContext context, ChainTarget target)
+    {
+        if (MeshIdentity.Of(context, Caller) is not { } identity)
+        {
+            return null;
+        }
+
+        var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(target.Service) };
+        var sni = $"{target.Service}.default.{target.Datacenter}.internal.{identity.Roots.TrustDomain}";
+        var tls = identity.Outgoing(sni, identity.IdOf(target.Service, target.Datacenter));
+        resources.Add(Clusters.OfOriginalDestination($"passthrough~{sni}", target.ConnectTimeout).Secured(tls));
+        return resources;
+    }
+}

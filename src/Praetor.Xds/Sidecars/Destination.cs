@@ -1,0 +1,63 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
+using Praetor.Xds.Resources;
+
+namespace Praetor.Xds.Sidecars;
+
+/// <summary>
+/// A destination outside the catalog, as a transparent proxy reaches it through terminating gateways.
+/// </summary>
+/// <param name="Protocol">In lower case.</param>
+/// <param name="Port">The one that applications call.</param>
+/// <param name="Addresses">Its IP addresses and host names, each with the name of its cluster.</param>
+/// <param name="Clusters">Those clusters.</param>
+internal sealed record DestinationClusters(
+    string Protocol,
+    int Port,
+    IReadOnlyList<(string Address, string Cluster)> Addresses,
+    ResourceSet Clusters
+);
+
+/// <summary>Makes the clusters of a destination. It has no value if the service's defaults describe none.</summary>
+internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout)
+    : Derived<DestinationClusters>
+{
+    public override string Subject => $"the destination {GoQuote.Quote(Service)}";
+
+    /// <summary>The name of the cluster of one address, which is also the SNI by which the gateway knows it.</summary>
+    public static string ClusterOf(string service, string address, string datacenter, TrustRoots roots) =>
+        $"destination.{address.Replace('.', '-').Replace(':', '-')}.{service}.default.{datacenter}.internal.{roots.TrustDomain}";
+
+    protected override DestinationClusters? Render(RenderContext context)
+    {
+        var entries = context.Read(new EntriesQuery(ConfigEntryKinds.ServiceDefaults, Service));
+        if (
+            MeshIdentity.Of(context, Caller) is not { } identity
+            || entries is not [var entry, ..]
+            || entry.As<ServiceDefaults>()
+                is not { Destination: { Port: > 0 and <= ushort.MaxValue } destination } defaults
+        )
+        {
+            return null;
+        }
+
+        var (resources, addresses) = (
+            new ResourceSet(context.Budget) { TrafficKey = TrafficKey.To(Service) },
+            new List<(string, string)>()
+        );
+        foreach (var address in destination.Addresses ?? [])
+        {
+            var name = ClusterOf(Service, address, context.AgentSettings.Datacenter, identity.Roots);
+            var tls = identity.Outgoing(name, identity.IdOf(Service, context.AgentSettings.Datacenter));
+            resources.Add(Clusters.OfService(name, default, FetchTimeout).Speaking(defaults.Protocol).Secured(tls));
+            resources.Add(new LoadAssignment(name, new DestinationGatewaysQuery(Service)));
+
+            // In one spelling, so that two destinations with the same address are found out.
+            addresses.Add((Basics.IPOf(address)?.ToString() ?? NameCase.Lower(address), name));
+        }
+
+        return new DestinationClusters(defaults.Protocol, destination.Port, addresses, resources);
+    }
+}
