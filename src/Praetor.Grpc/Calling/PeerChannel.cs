@@ -41,9 +41,9 @@ internal sealed class PeerChannel : IDisposable
             ConnectCallback = (_, cancellationToken) => DialAsync(cancellationToken),
         };
 #pragma warning restore RS0030
-        var ca = Uri.CheckHostName(target.ServerName) == UriHostNameType.Dns ? target.ServerName : "peer";
+        var host = Uri.CheckHostName(target.ServerName) == UriHostNameType.Dns ? target.ServerName : "peer";
         _channel = GrpcChannel.ForAddress(
-            Uri.TryCreate($"http://{ca}", UriKind.Absolute, out var address) ? address : new Uri("http://peer"),
+            Uri.TryCreate($"http://{host}", UriKind.Absolute, out var address) ? address : new Uri("http://peer"),
             new GrpcChannelOptions
             {
                 // With a client instead of a handler, the library neither opens sockets of its own nor balances.

@@ -78,7 +78,7 @@ internal sealed class ServerChannels : IDisposable
     /// </summary>
     private GrpcChannel NewChannel(ServerAddress server) =>
         GrpcChannel.ForAddress(
-            $"http://{CAOf(server)}",
+            $"http://{UriAuthorityOf(server)}",
             new GrpcChannelOptions
             {
                 HttpClient = new HttpClient(new ServerHandler(server, _metrics, _connections))
@@ -94,7 +94,7 @@ internal sealed class ServerChannels : IDisposable
     /// The HTTP client has one connection for each authority, and datacenters behind gateways may use the same
     /// addresses.
     /// </summary>
-    private string CAOf(ServerAddress server) =>
+    private string UriAuthorityOf(ServerAddress server) =>
         _dialer.Gateways?.LeadsTo(server.Datacenter) == true
             ? $"behind-gateway-{Interlocked.Increment(ref _lastBehindGateway)}"
             : server.Address;

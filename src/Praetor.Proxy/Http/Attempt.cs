@@ -21,8 +21,8 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     private const long RefusedStream = 7;
 
     // YARP takes these for fields of one hop, and applications need them.
-    private static readonly string[] KeptOfRequests = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
-    private static readonly string[] KeptOfResponses = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
+    private static readonly string[] KeptRequestHeaders = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
+    private static readonly string[] KeptResponseHeaders = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
 
     // The application gets the path that the intentions have seen, byte for byte.
     private static readonly UriCreationOptions Unchanged = new()
@@ -101,7 +101,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
                 && !name.Equals("Cookie", StringComparison.OrdinalIgnoreCase)
                 && to.NonValidated.Contains(name)
                 && to.Remove(name);
-            if (isRepeated || KeptOfRequests.Contains(name, StringComparer.OrdinalIgnoreCase))
+            if (isRepeated || KeptRequestHeaders.Contains(name, StringComparer.OrdinalIgnoreCase))
             {
                 to.TryAddWithoutValidation(name, string.Join<string?>(',', values));
             }
@@ -229,7 +229,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
     private void EditFields(HttpResponseMessage result, IHeaderDictionary headers)
     {
-        foreach (var name in KeptOfResponses)
+        foreach (var name in KeptResponseHeaders)
         {
             if (ValueOf(result.Headers, name) is { } value)
             {

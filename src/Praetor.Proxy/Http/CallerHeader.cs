@@ -18,7 +18,7 @@ internal static class CallerHeader
         switch
             (
                 call.Table.Settings.ForwardClientCertDetails,
-                call.Downstream.DownstreamIdentity != DownstreamIdentity.Anonymous
+                call.Downstream.Identity != DownstreamIdentity.Anonymous
             )
 
         {
@@ -50,7 +50,7 @@ internal static class CallerHeader
                 call.Chain,
                 string.Join(
                     ';',
-                    PartsOf(call.Downstream.DownstreamIdentity, details).Prepend($"By={call.Chain.Tls?.OwnUri}")
+                    PartsOf(call.Downstream.Identity, details).Prepend($"By={call.Chain.Tls?.OwnUri}")
                 )
             );
         }

@@ -42,19 +42,19 @@ internal static class IncomingRequest
         {
             Scheme = call.Chain.Tls is null ? "http" : "https",
         };
-        var refusal =
-            RefusalOfHead(request, call.Request)
+        var rejection =
+            RejectionOfHead(request, call.Request)
             ?? TakeUpgrade(call, tunnel)
             ?? TakeValues(request.Headers)
-            ?? TakeFields(call)
+            ?? TakeHeaders(call)
             ?? TakePath(call);
-        if (refusal is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
+        if (rejection is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
         {
             // What follows on the connection may be a part of this request.
             call.Downstream.Retire();
         }
 
-        return refusal;
+        return rejection;
     }
 
     /// <summary>The path and the query, also of an absolute target.</summary>
@@ -63,7 +63,7 @@ internal static class IncomingRequest
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";
 
-    private static LocalReply? RefusalOfHead(HttpRequest request, RequestAttributes attributes) =>
+    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes) =>
         HttpProtocol.IsHttp10(request.Protocol)
             ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client uses HTTP/1.0, which is not supported")
         : !Methods.Contains(attributes.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
@@ -145,7 +145,7 @@ internal static class IncomingRequest
     /// <summary>
     /// Removes the fields of this hop before the intentions, so that these decide on what the application gets.
     /// </summary>
-    private static LocalReply? TakeFields(HttpCall call)
+    private static LocalReply? TakeHeaders(HttpCall call)
     {
         var headers = call.Request.Headers;
         foreach (var name in HopFields.NamedBy(headers.Connection))

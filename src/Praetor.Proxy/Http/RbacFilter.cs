@@ -22,5 +22,5 @@ internal sealed class RbacFilter(RBAC? settings) : IRequestFilter
 
     /// <summary>Why the request is denied; null if it is allowed.</summary>
     public string? DenialOf(HttpCall call, RequestAttributes request) =>
-        _rules?.DenialOf(call.Downstream.DownstreamIdentity, call.Chain.Service, request);
+        _rules?.DenialOf(call.Downstream.Identity, call.Chain.Service, request);
 }

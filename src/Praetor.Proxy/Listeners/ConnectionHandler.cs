@@ -94,7 +94,7 @@ internal sealed class ConnectionHandler(
                     await ClientHello.PeekAsync(downstream.Connection, timeout.Token);
                 }
 
-                downstream.DownstreamIdentity = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
+                downstream.Identity = await tls.AcceptAsync(downstream.Connection.StartTls(), timeout.Token);
             }
 
             return downstream.Reauthorize(tables, chain) is { } denial ? LocalReply.Denied.Because(denial) : null;

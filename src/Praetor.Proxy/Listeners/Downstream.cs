@@ -43,7 +43,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <inheritdoc cref="ListenerTable.IsInbound"/>
     public bool IsInbound { get; set; }
 
-    public DownstreamIdentity DownstreamIdentity { get; set; } = DownstreamIdentity.Anonymous;
+    public DownstreamIdentity Identity { get; set; } = DownstreamIdentity.Anonymous;
 
     /// <summary>The newest chain that it fits; null before the handshake has ended.</summary>
     public FilterChainTable? Chain => _chain;
@@ -98,8 +98,8 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
             {
                 // The intentions for a peer go with its roots, so the default would decide from now on.
                 if (
-                    before.Tls?.HasDomainOf(DownstreamIdentity) == true
-                    && chain.Tls?.HasDomainOf(DownstreamIdentity) == false
+                    before.Tls?.HasDomainOf(Identity) == true
+                    && chain.Tls?.HasDomainOf(Identity) == false
                 )
                 {
                     return "the service is no longer exported to the client's cluster";
@@ -111,7 +111,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
                     call.Reauthorize(chain);
                 }
 
-                return chain.DenialOf(DownstreamIdentity);
+                return chain.DenialOf(Identity);
             }
 
             // Without a chain of its kind, no later deny could reach it. A connection of the application itself has

@@ -94,7 +94,7 @@ internal sealed partial class TrafficFormat
                 it.Downstream.Remote?.ToString(),
             "DOWNSTREAM_REMOTE_ADDRESS_WITHOUT_PORT" or "DOWNSTREAM_DIRECT_REMOTE_ADDRESS_WITHOUT_PORT" => static it =>
                 (it.Downstream.Remote as IPEndPoint)?.Address.ToString(),
-            "DOWNSTREAM_PEER_URI_SAN" => static it => NullIfEmpty(it.Downstream.DownstreamIdentity.Uri),
+            "DOWNSTREAM_PEER_URI_SAN" => static it => NullIfEmpty(it.Downstream.Identity.Uri),
             "DOWNSTREAM_LOCAL_URI_SAN" => static it => NullIfEmpty(it.Downstream.Chain?.Tls?.OwnUri),
             "REQUESTED_SERVER_NAME" => static it => NullIfEmpty(it.Downstream.ServerName),
             "HOSTNAME" => static _ => Dns.GetHostName(),

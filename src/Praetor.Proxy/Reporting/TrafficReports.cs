@@ -41,7 +41,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         }
 
         traffic.IsCounted = true;
-        var (caller, tls) = (traffic.Downstream.DownstreamIdentity, traffic.Downstream.Chain?.Tls);
+        var (caller, tls) = (traffic.Downstream.Identity, traffic.Downstream.Chain?.Tls);
         var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
         {
@@ -63,8 +63,8 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     {
         var downstream = traffic.Downstream;
         var (direction, source, destination) =
-            downstream.IsInbound || downstream.DownstreamIdentity.Service.Length > 0
-                ? ("inbound", downstream.DownstreamIdentity.Service, downstream.Chain?.Tls?.OwnService ?? service)
+            downstream.IsInbound || downstream.Identity.Service.Length > 0
+                ? ("inbound", downstream.Identity.Service, downstream.Chain?.Tls?.OwnService ?? service)
                 : ("outbound", service, traffic.Cluster?.Destination.Service ?? "");
         return new(
             direction,

@@ -35,20 +35,20 @@ internal sealed class ApiResources
     private readonly ServiceSpiffeId _own;
     private readonly CommonTlsContext _tls;
 
-    private ApiResources(AgentService sidecar, SidecarWatches attributes, ServiceSpiffeId own, CommonTlsContext tls) =>
+    private ApiResources(AgentService sidecar, SidecarWatches watches, ServiceSpiffeId own, CommonTlsContext tls) =>
         (_sidecar, _proxy, _watches, _own, _tls) = (
             sidecar,
             sidecar.Proxy ?? new AgentServiceProxy(),
-            attributes,
+            watches,
             own,
             tls
         );
 
     /// <summary>Null until the leaf and the roots have come.</summary>
-    public static ApiResources? Of(AgentService sidecar, SidecarWatches attributes, ProxyLog log)
+    public static ApiResources? Of(AgentService sidecar, SidecarWatches watches, ProxyLog log)
     {
         if (
-            attributes is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
+            watches is not { Leaf.Value: { } leaf, Roots.Value.Roots: { } roots }
             || !SpiffeUri.TryParse(leaf.ServiceURI, out var id, out _)
             || id is not ServiceSpiffeId own
         )
@@ -56,7 +56,7 @@ internal sealed class ApiResources
             return null;
         }
 
-        foreach (var (upstream, _) in attributes.Upstreams.Where(static it => it.Watch is null))
+        foreach (var (upstream, _) in watches.Upstreams.Where(static it => it.Watch is null))
         {
             log.Note(
                 $"the proxy opens no listener for the upstream {upstream.DestinationName}, because the upstream is in "
@@ -79,7 +79,7 @@ internal sealed class ApiResources
                 TrustedCa = new() { InlineString = string.Join('\n', roots.Select(static it => it.RootCert)) },
             },
         };
-        return new ApiResources(sidecar, attributes, own, tls);
+        return new ApiResources(sidecar, watches, own, tls);
     }
 
     /// <summary>By name; null for one whose facts have not come yet.</summary>

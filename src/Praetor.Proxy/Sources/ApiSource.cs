@@ -122,17 +122,17 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         var changes = Channel.CreateBounded<bool>(
             new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
         );
-        var attributes = new SidecarWatches(client, registration);
-        var watches = attributes.Watches.Select<IApiWatch, Func<CancellationToken, Task>>(it =>
+        var watches = new SidecarWatches(client, registration);
+        var loops = watches.Watches.Select<IApiWatch, Func<CancellationToken, Task>>(it =>
             token => it.RunAsync(() => changes.Writer.TryWrite(true), Retries, log, time, token)
         );
-        await UntilFirstEndsAsync([BuildAsync, .. watches], stopping);
+        await UntilFirstEndsAsync([BuildAsync, .. loops], stopping);
 
         async Task BuildAsync(CancellationToken ended)
         {
             while (await changes.Reader.ReadAsync(ended))
             {
-                if (ApiResources.Of(registration, attributes, log) is { } resources)
+                if (ApiResources.Of(registration, watches, log) is { } resources)
                 {
                     Replace(tables, TypeUrls.Clusters, resources.Clusters());
                     Replace(tables, TypeUrls.Listeners, resources.Listeners());

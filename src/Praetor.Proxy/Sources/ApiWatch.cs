@@ -18,8 +18,8 @@ internal interface IApiWatch
 /// time.
 /// </summary>
 /// <param name="subject">Names the answer in the log.</param>
-/// <param name="request">Throws <see cref="ApiException"/>.</param>
-internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> request)
+/// <param name="fetch">Throws <see cref="ApiException"/>.</param>
+internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> fetch)
     : IApiWatch
     where T : class
 {
@@ -41,13 +41,13 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     {
         var isPolled = false;
         var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking };
-        await follower.RunAsync(RequestAsync, stopping);
+        await follower.RunAsync(FetchAsync, stopping);
 
-        async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken ended)
+        async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken ended)
         {
             try
             {
-                (_value, index) = await request(new ReadOptions { WaitIndex = index }, ended);
+                (_value, index) = await fetch(new ReadOptions { WaitIndex = index }, ended);
                 isPolled = index == 0;
                 changed();
                 return index;

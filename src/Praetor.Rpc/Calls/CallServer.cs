@@ -13,12 +13,12 @@ namespace Praetor.Rpc.Calls;
 /// <param name="link">Answers the calls.</param>
 /// <param name="isOffered">Whether clients may call a method; the others are unknown to them.</param>
 /// <param name="admission">Limits what the requests hold, and how long they take to arrive.</param>
-/// <param name="responded">Told of each answer whether it is an error.</param>
+/// <param name="onResponse">Told of each answer whether it is an error.</param>
 internal sealed class CallServer(
     IServerLink link,
     Func<RpcMethod, bool> isOffered,
     CallAdmission admission,
-    Action<bool>? responded = null
+    Action<bool>? onResponse = null
 )
 {
     // A shorter reply is copied behind its header, which costs less than a second write.
@@ -85,7 +85,7 @@ internal sealed class CallServer(
 
         ValueTask RespondAsync(string errorText)
         {
-            responded?.Invoke(errorText.Length > 0);
+            onResponse?.Invoke(errorText.Length > 0);
             return SendAsync(
                 stream,
                 new ReplyHeader(Cut(errorText), header.Sequence, header.Method),

@@ -28,7 +28,7 @@ internal sealed class Subscription
     private readonly HashSet<string> _again = new(StringComparer.Ordinal);
 
     private Pending? _pending;
-    private bool _hasResponse;
+    private bool _hasResponded;
     private bool _isPaused;
 
     // The proxy's resources have changed since the pending response, so its rejection says nothing about them.
@@ -61,9 +61,9 @@ internal sealed class Subscription
 
     public void Receive(DeltaRequest request)
     {
-        if (_pending is { } responded && responded.Nonce == request.ResponseNonce)
+        if (_pending is { } pending && pending.Nonce == request.ResponseNonce)
         {
-            Conclude(responded, request.Rejection);
+            Conclude(pending, request.Rejection);
         }
 
         if (_wantsAll)
@@ -143,7 +143,7 @@ internal sealed class Subscription
         _settled = (resources, removes);
         var changed = resources.Values.Where(IsDue).ToList();
         var removed = removes ? _versions.Keys.Where(name => Wants(name) && !resources.ContainsKey(name)).ToList() : [];
-        if (changed.Count + removed.Count == 0 && (_hasResponse || (resources.Count == 0 && !isSentWhenEmpty)))
+        if (changed.Count + removed.Count == 0 && (_hasResponded || (resources.Count == 0 && !isSentWhenEmpty)))
         {
             // What was rejected may have been taken back.
             Rejection = null;
@@ -151,7 +151,7 @@ internal sealed class Subscription
         }
 
         _again.Clear();
-        (_hasResponse, _isPendingOutdated) = (true, false);
+        (_hasResponded, _isPendingOutdated) = (true, false);
         changed.ForEach(resource => SetVersion(resource.Name, resource.Version));
         _pending = new Pending(nextNonce(), changed.ConvertAll(static it => it.Name), removed);
         return new Update(_pending.Nonce, changed, removed);

@@ -23,7 +23,7 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 /// all of it for one route that is invalid or lacks its cluster; so a service whose entries are faulty keeps the last
 /// pair that fitted.
 /// </summary>
-internal sealed record BackendPart(UpstreamClusters Clusters) : Derived<Backend>
+internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backend>
 {
     public override string Subject => Clusters.Subject;
 

@@ -63,12 +63,12 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
             HealthCheck = check,
             RenamedServices = context.RenamedServices,
         };
-        var part = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
+        var clusters = new UpstreamClusters(target, Gateway.Name, Gateway.Style.FetchTimeout)
         {
             IsOfGateway = true,
             Place = Gateway.Place,
         };
-        return _backends[service] = new BackendPart(part).AddTo(Resources, context);
+        return _backends[service] = new DerivedBackend(clusters).AddTo(Resources, context);
     }
 
     /// <summary>

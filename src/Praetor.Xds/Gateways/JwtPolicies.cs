@@ -16,7 +16,7 @@ namespace Praetor.Xds.Gateways;
 /// </summary>
 internal sealed class JwtPolicies
 {
-    private readonly RenderContext _snapshot;
+    private readonly RenderContext _context;
     private readonly List<(string Name, Authn.JwtProvider Provider)> _providers;
     private readonly Dictionary<string, string> _issuers;
 
@@ -31,7 +31,7 @@ internal sealed class JwtPolicies
                 .Select(static it => it.Name)
                 .Distinct(StringComparer.Ordinal),
         ];
-        (_snapshot, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
+        (_context, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
         _issuers = JwtProviders.IssuersOf(_providers);
     }
 
@@ -75,7 +75,7 @@ internal sealed class JwtPolicies
     {
         if (requirements.Count > 0)
         {
-            var rules = new RbacRules(_snapshot, subject: "", _issuers).Requiring(requirements);
+            var rules = new RbacRules(_context, subject: "", _issuers).Requiring(requirements);
             route.TypedPerFilterConfig[RbacRules.HttpFilterName] = Basics.Pack(
                 new HttpRbac.RBACPerRoute { Rbac = new HttpRbac.RBAC { Rules = rules } }
             );

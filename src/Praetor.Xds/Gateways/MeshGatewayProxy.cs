@@ -64,19 +64,19 @@ internal static class MeshGatewayProxy
     /// </summary>
     private static void AddServices(RenderContext context, Gateway gateway, ResourceSet resources)
     {
-        var parts = (context.Read(new ServiceNamesQuery()) ?? []).Select(it =>
-            (Service: it, Derived: context.Read(new PassedService(gateway, it)))
+        var services = (context.Read(new ServiceNamesQuery()) ?? []).Select(it =>
+            (Service: it, Clusters: context.Read(new PassedService(gateway, it)))
         );
-        foreach (var (service, part) in parts.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
+        foreach (var (service, clusters) in services.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
         {
             if (
-                part?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is { } name
+                clusters?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is { } name
             )
             {
                 context.Note(ServerNames.TakenNote(service, name));
             }
 
-            resources.Add(part);
+            resources.Add(clusters);
         }
     }
 
@@ -129,7 +129,7 @@ internal static class MeshGatewayProxy
     }
 
     /// <summary>The clusters of a service and of its subsets; none while it has no instance in the mesh.</summary>
-    private sealed record PassedService(Gateway Gateway, string Service) : ResourcePart
+    private sealed record PassedService(Gateway Gateway, string Service) : DerivedResources
     {
         public override string Subject => $"the service {GoQuote.Quote(Service)}";
 

@@ -17,13 +17,13 @@ namespace Praetor.Xds.Gateways;
 /// </summary>
 internal sealed class ServerRoutes
 {
-    private readonly RenderContext _snapshot;
+    private readonly RenderContext _context;
     private readonly IReadOnlyList<string> _federated;
     private readonly List<string> _nodes;
 
     private ServerRoutes(RenderContext context)
     {
-        _snapshot = context;
+        _context = context;
         _federated = [.. (context.Read(new FederatedDatacentersQuery()) ?? []).Where(it => it != Own)];
         _nodes =
         [
@@ -39,7 +39,7 @@ internal sealed class ServerRoutes
         }
     }
 
-    private string Own => _snapshot.AgentSettings.Datacenter;
+    private string Own => _context.AgentSettings.Datacenter;
 
     /// <summary>Null for a gateway that does not expose servers.</summary>
     public static ServerRoutes? Of(RenderContext context, NodeService gateway) =>
@@ -65,7 +65,7 @@ internal sealed class ServerRoutes
                 NameOf(datacenter),
                 new FederatedGatewaysQuery(datacenter, AreForServers: true)
             );
-            var cluster = gateway.Reaching(_snapshot, gateways, resources);
+            var cluster = gateway.Reaching(_context, gateways, resources);
             cluster.UpstreamConnectionOptions = keepalive;
             resources.Add(cluster);
         }
@@ -96,12 +96,12 @@ internal sealed class ServerRoutes
             new()
             {
                 FilterChainMatch = new FilterChainMatch { ServerNames = { name } },
-                Filters = { style.Tcp(_snapshot, statPrefix, cluster) },
+                Filters = { style.Tcp(_context, statPrefix, cluster) },
             };
     }
 
     private string NameOf(string datacenter) =>
-        $"server.{datacenter}.{(_snapshot.AgentSettings.Domains is [var domain, ..] ? domain : "consul")}";
+        $"server.{datacenter}.{(_context.AgentSettings.Domains is [var domain, ..] ? domain : "consul")}";
 
     /// <summary>The server port of one node, or of all for null.</summary>
     private sealed record ServerAssignment(string Cluster, string? Node) : Assignment

@@ -13,7 +13,7 @@ internal interface IDerived
     /// new intentions and certificates from a proxy. It still waits for its own queries, for example while the servers
     /// are unreachable.
     /// </summary>
-    bool OmitsLateParts { get; }
+    bool OmitsLateInputs { get; }
 
     object? RenderValue(RenderContext context);
 }
@@ -32,7 +32,7 @@ internal abstract record Derived<T> : NodeKey<T>, IDerived
     /// </summary>
     public virtual long BytesMax => SizeLimits.Proxies.UpstreamBytes;
 
-    public virtual bool OmitsLateParts => false;
+    public virtual bool OmitsLateInputs => false;
 
     public object? RenderValue(RenderContext context) => Render(context);
 

@@ -8,7 +8,7 @@ namespace Praetor.Xds.Graph;
 /// <param name="requester">The scope of the token that needed the fact first.</param>
 internal sealed class GraphNode(NodeKey? key, Scope scope, Scope requester)
 {
-    public NodeKey? NodeKey => key;
+    public NodeKey? Key => key;
 
     public Scope Scope => scope;
 

@@ -54,7 +54,7 @@ internal sealed class RenderContext
     /// asked for together.
     /// </summary>
     public T? Read<T>(NodeKey<T> key)
-        where T : class => Take(key, waits: key is not IDerived || !Derived.OmitsLateParts);
+        where T : class => Take(key, waits: key is not IDerived || !Derived.OmitsLateInputs);
 
     /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
     public T? Require<T>(NodeKey<T> key)

@@ -81,9 +81,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         lock (_gate)
         {
             return query.Scope.QueryScopes is not { } queryScopes ? query.Scope
-                : query.Requester is { Leases: > 0, IsRefused: false } ? query.Requester
+                : query.Requester is { Leases: > 0, IsDenied: false } ? query.Requester
                 : queryScopes.Count > 0
-                    ? queryScopes.Find(static it => !it.IsRefused) ?? queryScopes[attempt % queryScopes.Count]
+                    ? queryScopes.Find(static it => !it.IsDenied) ?? queryScopes[attempt % queryScopes.Count]
                 : null;
         }
     }
@@ -92,7 +92,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <returns>How many streams were woken.</returns>
     public int Publish(GraphNode query, NodeState before, NodeState after)
     {
-        if (after.IsSameAs(before, query.NodeKey!)) // A query is a fact.
+        if (after.IsSameAs(before, query.Key!)) // A query is a fact.
         {
             return 0;
         }
@@ -143,7 +143,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <summary>The mark is cleared first: a change that comes meanwhile sets it again.</summary>
     private NodeState Refresh(GraphNode node, Scope requester)
     {
-        if (node.NodeKey is not IDerived)
+        if (node.Key is not IDerived)
         {
             return node.State!; // A query has one from its start.
         }
@@ -157,13 +157,13 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
                 (isStale, node.IsStale) = (node.IsStale, false);
             }
 
-            return node.State is { } state && !(isStale && HasNews(node, requester)) ? state : Render(node, requester);
+            return node.State is { } state && !(isStale && HasChangedInput(node, requester)) ? state : Render(node, requester);
         }
     }
 
-    private bool HasNews(GraphNode part, Scope requester)
+    private bool HasChangedInput(GraphNode node, Scope requester)
     {
-        foreach (var (input, seen) in part.Inputs)
+        foreach (var (input, seen) in node.Inputs)
         {
             if (Refresh(input, requester).Version != seen)
             {
@@ -174,9 +174,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         return false;
     }
 
-    private NodeState Render(GraphNode part, Scope requester)
+    private NodeState Render(GraphNode node, Scope requester)
     {
-        var (key, before) = (part.NodeKey!, part.State ?? Nothing); // A part is a fact.
+        var (key, before) = (node.Key!, node.State ?? Nothing); // A part is a fact.
         var inputs = new Dictionary<GraphNode, NodeState>();
         NodeState after;
         try
@@ -190,13 +190,13 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
             after = before.Failed(key, "unexpected exception; see the agent's log");
         }
 
-        after = part.State is not null && after.IsSameAs(before, key) ? before : after;
-        Replace(part, after, [.. inputs.Select(static it => KeyValuePair.Create(it.Key, it.Value.Version))]);
+        after = node.State is not null && after.IsSameAs(before, key) ? before : after;
+        Replace(node, after, [.. inputs.Select(static it => KeyValuePair.Create(it.Key, it.Value.Version))]);
         return after;
 
         NodeState Find(NodeKey read)
         {
-            var input = Link(part, read, requester);
+            var input = Link(node, read, requester);
             if (!inputs.TryGetValue(input, out var state))
             {
                 inputs[input] = state = Refresh(input, requester);
@@ -209,7 +209,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     private GraphNode Link(GraphNode reader, NodeKey key, Scope requester)
     {
         Invariant.Check(
-            !reader.IsShared || key.IsCommon || (key.IsRemote && reader.NodeKey is { IsRemote: true }),
+            !reader.IsShared || key.IsCommon || (key.IsRemote && reader.Key is { IsRemote: true }),
             "a shared part reads only facts that all its tokens share"
         );
         var scope = key switch
@@ -274,7 +274,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         var ended = new List<CancellationTokenSource>();
         lock (_gate)
         {
-            if (reader.NodeKey is not null && !ReferenceEquals(reader.State, state))
+            if (reader.Key is not null && !ReferenceEquals(reader.State, state))
             {
                 state.Version = ++_version;
             }
@@ -293,7 +293,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
             return;
         }
 
-        node.Scope.Nodes.Remove(node.NodeKey!); // Only facts are read.
+        node.Scope.Nodes.Remove(node.Key!); // Only facts are read.
         if (node.Ended is { } query)
         {
             ended.Add(query);

@@ -32,7 +32,7 @@ internal sealed class Scope(string token, Authorizer permissions)
     /// kept. Set without the lock:
     /// a late reader only tries the token once more.
     /// </summary>
-    public bool IsRefused { get; set; }
+    public bool IsDenied { get; set; }
 
     public Dictionary<NodeKey, GraphNode> Nodes { get; } = [];
 

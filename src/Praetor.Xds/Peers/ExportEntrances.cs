@@ -49,7 +49,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             IsExported = true,
             Place = gateway.Place,
         };
-        if (new BackendPart(clusters).AddTo(resources, context) is not { } backend)
+        if (new DerivedBackend(clusters).AddTo(resources, context) is not { } backend)
         {
             return null;
         }

@@ -14,7 +14,7 @@ namespace Praetor.Xds.Peers;
 /// <param name="Service">The imported service.</param>
 /// <param name="Keepalive">The gateway's setting for connections that leave the datacenter; null for none.</param>
 internal sealed record PassedImport(Gateway Gateway, PeerService Service, UpstreamConnectionOptions? Keepalive)
-    : ResourcePart
+    : DerivedResources
 {
     public override string Subject => $"the service {Service.Subject}";
 

@@ -15,7 +15,7 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var query = (IQuery)node.NodeKey!; // Only queries are asked.
+        var query = (IQuery)node.Key!; // Only queries are asked.
         var context = new QueryContext(agent, time, queryScope.Token, index)
         {
             SoleReader = node.IsShared ? null : queryScope.Permissions,

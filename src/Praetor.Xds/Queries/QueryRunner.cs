@@ -18,7 +18,7 @@ internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
 /// <summary>
 /// Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.
 /// </summary>
-internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time, Jitter jitter, ILogger logger)
+internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, Jitter jitter, ILogger logger)
 {
     // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other
     // work.
@@ -34,7 +34,7 @@ internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time,
     /// <summary>A <see cref="FollowQuery"/>.</summary>
     public async Task FollowAsync(RenderGraph graph, GraphNode node, CancellationToken cancellationToken)
     {
-        var (key, query, first) = (node.NodeKey!, (IQuery)node.NodeKey!, node.State!); // The node of a query has both.
+        var (key, query, first) = (node.Key!, (IQuery)node.Key!, node.State!); // The node of a query has both.
         var woken = 0;
         var tokens = new QueryTokens(graph, node, FetchOnceAsync);
         using var slow = query.MayBeSlow
@@ -96,13 +96,13 @@ internal sealed partial class QueryRunner(FetchQuery request, TimeProvider time,
     {
         try
         {
-            return await request(query, queryScope, index, cancellationToken);
+            return await fetch(query, queryScope, index, cancellationToken);
         }
         catch (Exception unexpected)
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
         {
             // The boundary of a request: the query must go on, or its proxies would wait for ever.
-            LogBug(logger, query.NodeKey!.Subject, unexpected); // A query is a fact.
+            LogBug(logger, query.Key!.Subject, unexpected); // A query is a fact.
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }
     }

@@ -7,7 +7,7 @@ namespace Praetor.Xds.Queries;
 /// Asks one query, for the loop that follows it. If tokens share the query, it tries them until one may read the whole
 /// answer: a token that has lost rights must not take anything from the others.
 /// </summary>
-internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery request)
+internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery fetch)
 {
     // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
     private const int TokensRetriedMax = 3;
@@ -34,12 +34,12 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
             _attempt++
         )
         {
-            retried += queryScope.IsRefused ? 1 : 0;
+            retried += queryScope.IsDenied ? 1 : 0;
 
             // The last answer may lack what its token could no longer read, so the next one must not wait for a change.
             index = queryScope == (_lastScope ?? queryScope) ? index : 0;
             _lastScope = queryScope;
-            var result = await request(query, queryScope, index, cancellationToken);
+            var result = await fetch(query, queryScope, index, cancellationToken);
             if (queryScope == query.Scope)
             {
                 return result;
@@ -50,10 +50,10 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
                 result.TryGet(out var queryResult, out _) && queryScope.Token.Length > 0 ? queryResult.SnapshotAt : 0;
             if (snapshotAt != 0 && snapshotAt != _confirmedSnapshotAt)
             {
-                result = await request(query, queryScope, index: 0, cancellationToken);
+                result = await fetch(query, queryScope, index: 0, cancellationToken);
             }
 
-            if (!(queryScope.IsRefused = LacksPermissions(result)))
+            if (!(queryScope.IsDenied = LacksPermissions(result)))
             {
                 _confirmedSnapshotAt = result.Error is null ? snapshotAt : 0;
                 return result;

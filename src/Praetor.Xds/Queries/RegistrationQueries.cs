@@ -27,28 +27,28 @@ internal sealed record LocalServicesQuery : Query<LocalServices>
     public override bool IsCommon => true;
 
     public override async ValueTask<RpcResult<QueryResult>> FetchAsync(
-        QueryContext queryContext,
+        QueryContext context,
         CancellationToken cancellationToken
     )
     {
-        var local = queryContext.Agent.Local;
+        var local = context.Agent.Local;
         var view =
-            queryContext.Index == 0
+            context.Index == 0
                 ? local.View
                 : await local.WaitForChangeAsync(
-                    (long)queryContext.Index - 1,
+                    (long)context.Index - 1,
                     TimeSpan.MaxValue,
-                    queryContext.Time,
+                    context.Time,
                     cancellationToken
                 );
         var locality = new Locality
         {
-            Region = queryContext.Agent.Config.Node.Region,
-            Zone = queryContext.Agent.Config.Node.Zone,
+            Region = context.Agent.Config.Node.Region,
+            Zone = context.Agent.Config.Node.Zone,
         };
         return new QueryResult(
             (ulong)view.Version + 1,
-            new LocalServices(view, queryContext.Agent.TokenOf, locality, queryContext.Agent.Config.Ports)
+            new LocalServices(view, context.Agent.TokenOf, locality, context.Agent.Config.Ports)
         );
     }
 
@@ -74,20 +74,20 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
     public override bool IsCommon => true;
 
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(
-        QueryContext queryContext,
+        QueryContext context,
         CancellationToken cancellationToken
     ) =>
-        queryContext.CallAsync(
+        context.CallAsync(
             CatalogMethods.NodeServiceList,
             new NodeSpecificRequest
             {
-                Datacenter = queryContext.Datacenter,
+                Datacenter = context.Datacenter,
                 Node = Node,
                 MergeCentralConfig = IsMerged,
                 AllowStale = true,
             },
             reply =>
-                Kept(reply.NodeServices.Services ?? [], queryContext.SoleReader)
+                Kept(reply.NodeServices.Services ?? [], context.SoleReader)
                     .Select(it => ProxyRegistration.Located(it, reply.NodeServices.Node?.Locality))
                     .ToDictionary(static it => it.ID, NameCase.Comparer),
             cancellationToken

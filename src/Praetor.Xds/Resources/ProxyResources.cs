@@ -26,7 +26,7 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
     /// </summary>
     public override long BytesMax => long.MaxValue;
 
-    public override bool OmitsLateParts => IsOverdue;
+    public override bool OmitsLateInputs => IsOverdue;
 
     protected override ResourceSet? Render(RenderContext context)
     {
@@ -41,13 +41,13 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
 }
 
 /// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>
-internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, bool IsOverdue) : ResourcePart
+internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, bool IsOverdue) : DerivedResources
 {
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
     public override long BytesMax => SizeLimits.Proxies.ConfigurationBytes;
 
-    public override bool OmitsLateParts => IsOverdue;
+    public override bool OmitsLateInputs => IsOverdue;
 
     /// <summary>
     /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not

@@ -108,15 +108,15 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 
     /// <summary>Adds all of a part; nothing for one that has no value.</summary>
-    public void Add(ResourceSet? part)
+    public void Add(ResourceSet? other)
     {
-        foreach (var resource in part?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
+        foreach (var resource in other?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
         {
             Add(resource);
         }
 
-        _assignments.AddRange(part?._assignments ?? []);
-        if (part?.Displaced is { } displaced)
+        _assignments.AddRange(other?._assignments ?? []);
+        if (other?.Displaced is { } displaced)
         {
             (Displaced ??= new(StringComparer.Ordinal)).UnionWith(displaced);
         }
@@ -187,7 +187,7 @@ internal sealed class ResourceSet(RenderBudget budget)
 }
 
 /// <summary>A part whose value is resources.</summary>
-internal abstract record ResourcePart : Derived<ResourceSet>
+internal abstract record DerivedResources : Derived<ResourceSet>
 {
     protected override bool IsSameValue(ResourceSet before, ResourceSet after) => before.IsSameAs(after);
 }

@@ -13,7 +13,7 @@ namespace Praetor.Xds.Sidecars;
 /// <summary>
 /// What leads to a sidecar's own application: the public listener, the listeners of exposed paths, and their clusters.
 /// </summary>
-internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : ResourcePart
+internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : DerivedResources
 {
     public const string LocalCluster = "local_app";
 

@@ -10,7 +10,7 @@ namespace Praetor.Xds.Sidecars;
 /// The listener at which an application reaches one upstream, with its routes. Sidecars with the same settings share
 /// it.
 /// </summary>
-internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle Style) : ResourcePart
+internal sealed record UpstreamListener(UpstreamTarget Upstream, ListenerStyle Style) : DerivedResources
 {
     /// <summary>Where the listener binds; empty for 127.0.0.1.</summary>
     public string Host { get; init; } = "";

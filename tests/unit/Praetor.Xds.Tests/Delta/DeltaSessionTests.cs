@@ -124,7 +124,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Nothing_is_removed_while_a_part_is_missing()
+    public void Nothing_is_removed_while_a_node_is_missing()
     {
         Settle(SetOf("db"));
 
@@ -169,7 +169,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_gateway_loses_a_listener_also_while_a_part_is_missing()
+    public void A_gateway_loses_a_listener_also_while_a_node_is_missing()
     {
         Settle(SetOf("db"));
 

@@ -46,7 +46,7 @@ public sealed class ProxyStreamTests : IAsyncStreamReader<DeltaRequest>
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Stream_releases_the_facts_of_a_proxy_that_is_gone(bool isDeregistered) =>
+    public async Task Stream_releases_the_graph_nodes_of_a_proxy_that_is_gone(bool isDeregistered) =>
         Assert.Equal((null, !isDeregistered), await AfterAnHourAsync(new Gateway { IsDeregistered = isDeregistered }));
 
     /// <summary>Bug: idle streams of deregistered proxies kept all others from the server.</summary>

@@ -35,11 +35,11 @@ public sealed class TerminatingProxyTests
             ConfigEntryKinds.ServiceResolver,
             "{'Name':'a','LoadBalancer':{'Policy':'least_request','LeastRequestConfig':{'ChoiceCount':1}}}"
         );
-        var keys = new GivenNodes([resolver]) { Links = Links("a", "b") };
-        var part = new LinkEntrances(new("gw", new(new(), "", default)), keys.Links[0]);
+        var given = new GivenNodes([resolver]) { Links = Links("a", "b") };
+        var entrances = new LinkEntrances(new("gw", new(new(), "", default)), given.Links[0]);
 
-        Assert.Empty(Assert.IsType<List<Entrance>>(keys.StateOf(part).Value));
-        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, keys)));
+        Assert.Empty(Assert.IsType<List<Entrance>>(given.StateOf(entrances).Value));
+        Assert.Equal([$"b{Ending}"], NamesOf(new RenderedGateway(Kind, given)));
     }
 
     [Fact]

@@ -145,7 +145,7 @@ public sealed class RenderGraphTests : IAsyncDisposable
     [Theory]
     [InlineData("refused")]
     [InlineData("bug")]
-    public async Task A_part_that_fails_keeps_its_value_and_says_why(string result)
+    public async Task A_derived_node_that_fails_keeps_its_value_and_says_why(string result)
     {
         using var lease = Follow("one", Authorizer.ManageAll);
         var (node, _) = await AskedAsync();

@@ -90,7 +90,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
 
         foreach (var isRefused in (bool[])[false, true, true, false])
         {
-            query.Requester.IsRefused = isRefused;
+            query.Requester.IsDenied = isRefused;
             await queryScopes.FetchAsync(index: 7, TestContext.Current.CancellationToken);
         }
 
@@ -186,7 +186,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         CancellationToken cancellationToken
     )
     {
-        var (query, token) = (node.NodeKey, queryScope.Token);
+        var (query, token) = (node.Key, queryScope.Token);
         if (query is MeshInstancesQuery { Service: "long" })
         {
             return RpcError.Of(WellKnownErrors.ReplyTooLong);

@@ -14,7 +14,7 @@ namespace Praetor.Xds.Tests.Resources;
 /// </summary>
 public sealed class ProxyResourcesTests
 {
-    private const int PartBytes = 4 * 1024 * 1024;
+    private const int NodeBytes = 4 * 1024 * 1024;
 
     private readonly AgentSettings _site = new("dc1", AllowsByDefault: false, []);
     private GivenNodes _watches = new([]) { Hosts = ["10.0.0.1"], Links = [LinkOf("evil"), LinkOf("good")] };
@@ -29,7 +29,7 @@ public sealed class ProxyResourcesTests
                 .Append("'DestinationName':'good'")
         );
 
-        var state = StateOf(proxy, (key, made) => key is LoadAssignment ? made with { Bytes = PartBytes } : made);
+        var state = StateOf(proxy, (key, made) => key is LoadAssignment ? made with { Bytes = NodeBytes } : made);
 
         Assert.Contains("good.default.dc1.internal.td.consul", NamesOf(state, ResourceType.Assignment));
     }
@@ -83,7 +83,7 @@ public sealed class ProxyResourcesTests
 
         var state = StateOf(
             new ProxyResources(new ProxyRegistration(gateway)) { IsOverdue = true },
-            static (key, made) => key is BackendPart ? made with { IsWaiting = true } : made
+            static (key, made) => key is DerivedBackend ? made with { IsWaiting = true } : made
         );
 
         Assert.Equal(["good:0.0.0.0:80"], NamesOf(state, ResourceType.Listener));

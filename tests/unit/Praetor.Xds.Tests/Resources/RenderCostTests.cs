@@ -36,7 +36,7 @@ public sealed class RenderCostTests
     }
 
     [Fact]
-    public void A_part_that_has_become_costly_is_news_for_its_readers() =>
+    public void A_derived_node_that_has_become_costly_renders_its_readers_again() =>
         Assert.False(new NodeState { Bytes = 1000 }.IsSameAs(new NodeState { Bytes = 4000 }, new RootsQuery()));
 
     [Fact]
