@@ -23,9 +23,18 @@ public static class TokenHeader
     /// either: the call would fail like one whose connection broke, and any client could make its agent change the
     /// server.
     /// </summary>
-    public static Metadata Of(string token) =>
-        token.Length == 0 ? []
-        : token.Length <= LengthMax && !token.AsSpan().ContainsAnyExceptInRange(' ', '~')
-            ? new Metadata { { Name, token } }
-        : new Metadata { { Name, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(token))) } };
+    public static Metadata Of(string token)
+    {
+        if (token.Length == 0)
+        {
+            return [];
+        }
+
+        if (token.Length <= LengthMax && !token.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        {
+            return new Metadata { { Name, token } };
+        }
+
+        return new Metadata { { Name, Convert.ToHexString(SHA256.HashData(Encoding.UTF8.GetBytes(token))) } };
+    }
 }

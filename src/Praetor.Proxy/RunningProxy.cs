@@ -61,14 +61,30 @@ internal sealed class RunningProxy : IDisposable
     }
 
     /// <summary>Why it is not ready for traffic; null if it is.</summary>
-    public string? FaultOf() =>
-        _isDraining ? $"{Id} is draining"
-        : !Tables.HasListeners ? $"{Id} has no listeners from its agent yet"
-        : Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused
-            ? $"{Id} has refused {refused.Key.Name}: {fault}"
-        : Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed
-            ? $"{Id} does not listen on {closed} yet"
-        : null;
+    public string? FaultOf()
+    {
+        if (_isDraining)
+        {
+            return $"{Id} is draining";
+        }
+
+        if (!Tables.HasListeners)
+        {
+            return $"{Id} has no listeners from its agent yet";
+        }
+
+        if (Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused)
+        {
+            return $"{Id} has refused {refused.Key.Name}: {fault}";
+        }
+
+        if (Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed)
+        {
+            return $"{Id} does not listen on {closed} yet";
+        }
+
+        return null;
+    }
 
     public void Dispose() => _client.Dispose();
 

@@ -246,13 +246,7 @@ internal sealed class Responder(
     /// </remarks>
     private void AddOwner(Question question, in Found found)
     {
-        var zone = question.Zone;
-        var name =
-            found.Node is { } node ? zone.RecordsOf(node).Name
-            : found.ServiceName is { } service
-                ? DnsName.FromText($"{service}.service.{_settings.Datacenter}.{zone.Text}")
-            : null;
-        if (name is not null)
+        if (OwnerNameOf(question.Zone, found) is { } name)
         {
             _plan.Add(new Record(RecordType.Ptr, 0, null, Name: name));
         }
@@ -268,6 +262,18 @@ internal sealed class Responder(
         {
             FailToRecurse();
         }
+    }
+
+    private byte[]? OwnerNameOf(Zone zone, in Found found)
+    {
+        if (found.Node is { } node)
+        {
+            return zone.RecordsOf(node).Name;
+        }
+
+        return found.ServiceName is { } service
+            ? DnsName.FromText($"{service}.service.{_settings.Datacenter}.{zone.Text}")
+            : null;
     }
 
     private void FailToRecurse()

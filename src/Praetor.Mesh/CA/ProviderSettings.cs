@@ -155,14 +155,33 @@ public static class ProviderSettings
     private static string? FaultOfLifetimes(CAProviderConfig settings)
     {
         var (root, intermediate, leaf) = (settings.RootCertTTL, settings.IntermediateCertTTL, settings.LeafCertTTL);
-        return root < intermediate
-                ? $"root cert TTL is set and is not greater than intermediate cert ttl. root cert ttl: {root}, intermediate cert ttl: {intermediate}"
-            : leaf < LeafTtlMin ? $"leaf cert TTL must be greater or equal than {LeafTtlMin}"
-            : leaf > LeafTtlMax ? $"leaf cert TTL must be less than {LeafTtlMax}"
-            : intermediate < IntermediateTtlMin ? "Intermediate Cert TTL must be greater or equal than 3h"
-            : new GoDuration(3 * leaf.Nanoseconds) is var least && intermediate < least
-                ? $"Intermediate Cert TTL must be greater or equal than 3 * LeafCertTTL (>={least})."
-            : null;
+        if (root < intermediate)
+        {
+            return $"root cert TTL is set and is not greater than intermediate cert ttl. root cert ttl: {root}, intermediate cert ttl: {intermediate}";
+        }
+
+        if (leaf < LeafTtlMin)
+        {
+            return $"leaf cert TTL must be greater or equal than {LeafTtlMin}";
+        }
+
+        if (leaf > LeafTtlMax)
+        {
+            return $"leaf cert TTL must be less than {LeafTtlMax}";
+        }
+
+        if (intermediate < IntermediateTtlMin)
+        {
+            return "Intermediate Cert TTL must be greater or equal than 3h";
+        }
+
+        var least = new GoDuration(3 * leaf.Nanoseconds);
+        if (intermediate < least)
+        {
+            return $"Intermediate Cert TTL must be greater or equal than 3 * LeafCertTTL (>={least}).";
+        }
+
+        return null;
     }
 
     private static string? FaultOfKey(CAProviderConfig settings) =>

@@ -119,12 +119,18 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         {
             Source = ends.Source,
             Destination = ends.Destination,
-            Action =
-                isUnknown ? "unknown"
-                : IsConditional(deciding) ? "conditional"
-                : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? "allow"
-                : "deny",
+            Action = isUnknown ? "unknown" : ActionOf(deciding),
             Intention = isUnknown || deciding is null ? null : [deciding.SourceName, deciding.DestinationName],
         };
+    }
+
+    private string ActionOf(Intention? deciding)
+    {
+        if (IsConditional(deciding))
+        {
+            return "conditional";
+        }
+
+        return IntentionSet.AllowsConnection(deciding, allowsByDefault) ? "allow" : "deny";
     }
 }

@@ -24,10 +24,22 @@ public static class CallSteps
             it.Service is { Kind: ServiceKinds.ConnectProxy, Proxy.Mode: not CentralConfig.Transparent }
             && UpstreamOf(it, destination) is null
         );
-        return callers.Count == 0 ? StepKinds.CallerMissing.About(source)
-            : lacking is not null ? StepKinds.CallerUndeclared.About(source, NameOf(lacking))
-            : callers.Any(IsGateway) ? StepKinds.CallerGateway.About(source)
-            : StepKinds.CallerDeclared.About(source);
+        if (callers.Count == 0)
+        {
+            return StepKinds.CallerMissing.About(source);
+        }
+
+        if (lacking is not null)
+        {
+            return StepKinds.CallerUndeclared.About(source, NameOf(lacking));
+        }
+
+        if (callers.Any(IsGateway))
+        {
+            return StepKinds.CallerGateway.About(source);
+        }
+
+        return StepKinds.CallerDeclared.About(source);
     }
 
     public static bool IsGateway(CheckServiceNode caller) =>
@@ -68,11 +80,20 @@ public static class CallSteps
             );
         }
 
-        var kind =
-            CallGraph.IsConditional(deciding) ? StepKinds.IntentionConditional
-            : IntentionSet.AllowsConnection(deciding, allowsByDefault) ? StepKinds.IntentionAllows
-            : StepKinds.IntentionDenies;
+        var kind = KindOf(deciding, allowsByDefault);
         return kind.About(service, Join($"{deciding.SourceName} => {deciding.DestinationName}", deciding.Description));
+    }
+
+    private static CallStep KindOf(Intention deciding, bool allowsByDefault)
+    {
+        if (CallGraph.IsConditional(deciding))
+        {
+            return StepKinds.IntentionConditional;
+        }
+
+        return IntentionSet.AllowsConnection(deciding, allowsByDefault)
+            ? StepKinds.IntentionAllows
+            : StepKinds.IntentionDenies;
     }
 
     public static CallStep OfInstances(ChainTarget target, IReadOnlyList<CheckServiceNode> instances)

@@ -41,14 +41,17 @@ internal static class SamenessChecks
     {
         var (stored, written) = groups;
         var both = $"groups {GoQuote.Quote(stored.Name)} and {GoQuote.Quote(written.Name)}";
-        return stored
-                .Clusters()
-                .Intersect(written.Clusters(), StringComparer.Ordinal)
-                .FirstOrDefault(static it => it.Length > 0)
-                is { } peer
-                ? $"members can only belong to a single sameness group, but cluster peer {GoQuote.Quote(peer)} is shared between {both}"
-            : stored.DefaultForFailover && written.DefaultForFailover
-                ? $"only one sameness group can be the default for failover, but {both} are"
-            : null;
+        var shared = stored.Clusters().Intersect(written.Clusters(), StringComparer.Ordinal);
+        if (shared.FirstOrDefault(static it => it.Length > 0) is { } peer)
+        {
+            return $"members can only belong to a single sameness group, but cluster peer {GoQuote.Quote(peer)} is shared between {both}";
+        }
+
+        if (stored.DefaultForFailover && written.DefaultForFailover)
+        {
+            return $"only one sameness group can be the default for failover, but {both} are";
+        }
+
+        return null;
     }
 }

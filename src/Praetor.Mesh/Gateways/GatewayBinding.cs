@@ -102,16 +102,24 @@ internal sealed class GatewayBinding
             )
             : Conditions.False(Conditions.Conflicted, ("NoConflict", "listener has no route conflicts"));
 
-    private EntryCondition ReferencesOf(ApiGatewayListener listener) =>
-        listener.Tls.Certificates?.LastOrDefault(it => !Exists(it)) is { } certificate
-            ? Conditions.False(
+    private EntryCondition ReferencesOf(ApiGatewayListener listener)
+    {
+        if (listener.Tls.Certificates?.LastOrDefault(it => !Exists(it)) is { } certificate)
+        {
+            return Conditions.False(
                 Conditions.ResolvedRefs,
                 (InvalidCertificate, $"certificate {GoQuote.Quote(certificate.Name)} not found")
-            )
-        : RouteBinding.MissingProviderOf(_entries, [listener.Default?.Jwt, listener.Override?.Jwt]) is { } provider
-            ? Conditions.False(
+            );
+        }
+
+        if (RouteBinding.MissingProviderOf(_entries, [listener.Default?.Jwt, listener.Override?.Jwt]) is { } provider)
+        {
+            return Conditions.False(
                 Conditions.ResolvedRefs,
                 ("InvalidJWTProviderRef", $"JWT provider {GoQuote.Quote(provider)} not found")
-            )
-        : Conditions.True(Conditions.ResolvedRefs, ("ResolvedRefs", "resolved refs"));
+            );
+        }
+
+        return Conditions.True(Conditions.ResolvedRefs, ("ResolvedRefs", "resolved refs"));
+    }
 }

@@ -36,14 +36,7 @@ internal sealed class RouteBinding
                 ?? (chain.Protocol == Protocol ? null : "route protocol does not match targeted service protocol")
             )
             .FirstOrDefault(static it => it is not null);
-        _accepted =
-            !Route.ServiceNames().Any()
-                ? Conditions.False(
-                    Conditions.Accepted,
-                    ("NoUpstreamServicesTargeted", "route must target at least one upstream service")
-                )
-            : fault is not null ? Conditions.False(Conditions.Accepted, ("InvalidDiscoveryChain", fault))
-            : Conditions.True(Conditions.Accepted, ("Accepted", "route is valid"));
+        _accepted = AcceptanceOf(Route, fault);
     }
 
     public ConfigEntry Entry { get; }
@@ -118,16 +111,48 @@ internal sealed class RouteBinding
             );
     }
 
+    private static EntryCondition AcceptanceOf(IGatewayRoute route, string? chainFault)
+    {
+        if (!route.ServiceNames().Any())
+        {
+            return Conditions.False(
+                Conditions.Accepted,
+                ("NoUpstreamServicesTargeted", "route must target at least one upstream service")
+            );
+        }
+
+        if (chainFault is not null)
+        {
+            return Conditions.False(Conditions.Accepted, ("InvalidDiscoveryChain", chainFault));
+        }
+
+        return Conditions.True(Conditions.Accepted, ("Accepted", "route is valid"));
+    }
+
     /// <summary>A listener of the other protocol is no fault unless the route names it.</summary>
     private string? FaultOf(GatewayBinding gateway, ApiGatewayListener listener, bool isNamed)
     {
         var name = gateway.Gateway.Name;
-        return !gateway.IsAccepted ? $"failed to bind route to gateway {name}: gateway has not been accepted"
-            : _accepted.Status != "True" ? $"failed to bind route to gateway {name}: route has not been accepted"
-            : _http?.HostsAt(listener).Any() == false
-                ? $"failed to bind route to gateway {name}: listener {listener.Name} is does not have any hostnames that match the route"
-            : isNamed && listener.Protocol != Protocol
-                ? $"failed to bind route {Route.Name} to gateway {name}: listener {listener.Name} is not a {Protocol} listener"
-            : null;
+        if (!gateway.IsAccepted)
+        {
+            return $"failed to bind route to gateway {name}: gateway has not been accepted";
+        }
+
+        if (_accepted.Status != "True")
+        {
+            return $"failed to bind route to gateway {name}: route has not been accepted";
+        }
+
+        if (_http?.HostsAt(listener).Any() == false)
+        {
+            return $"failed to bind route to gateway {name}: listener {listener.Name} is does not have any hostnames that match the route";
+        }
+
+        if (isNamed && listener.Protocol != Protocol)
+        {
+            return $"failed to bind route {Route.Name} to gateway {name}: listener {listener.Name} is not a {Protocol} listener";
+        }
+
+        return null;
     }
 }

@@ -64,10 +64,23 @@ internal sealed class AccessRules
         }
 
         var isAllowed = matches(request) == _allowsMatches;
-        return request.IsTooCostly ? "denied: the regular expressions of the intentions take too long for a request"
-            : isAllowed ? null
-            : caller == DownstreamIdentity.Anonymous ? "denied: the request lacks a valid JWT with the required claims"
-            : _allowsMatches ? $"denied: no intention allows {caller.Service} => {destination}"
+        if (request.IsTooCostly)
+        {
+            return "denied: the regular expressions of the intentions take too long for a request";
+        }
+
+        if (isAllowed)
+        {
+            return null;
+        }
+
+        if (caller == DownstreamIdentity.Anonymous)
+        {
+            return "denied: the request lacks a valid JWT with the required claims";
+        }
+
+        return _allowsMatches
+            ? $"denied: no intention allows {caller.Service} => {destination}"
             : $"denied by intention {caller.Service} => {destination}";
     }
 

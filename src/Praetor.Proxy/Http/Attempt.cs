@@ -22,7 +22,12 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
     // YARP takes these for fields of one hop, and applications need them.
     private static readonly string[] KeptRequestHeaders = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
-    private static readonly string[] KeptResponseHeaders = ["Alt-Svc", "Proxy-Authenticate", "Strict-Transport-Security"];
+    private static readonly string[] KeptResponseHeaders =
+    [
+        "Alt-Svc",
+        "Proxy-Authenticate",
+        "Strict-Transport-Security",
+    ];
 
     // The application gets the path that the intentions have seen, byte for byte.
     private static readonly UriCreationOptions Unchanged = new()

@@ -15,12 +15,7 @@ internal static class CallerHeader
     public static void Apply(HttpCall call)
     {
         var headers = call.Request.Headers;
-        switch
-            (
-                call.Table.Settings.ForwardClientCertDetails,
-                call.Downstream.Identity != DownstreamIdentity.Anonymous
-            )
-
+        switch (call.Table.Settings.ForwardClientCertDetails, call.Downstream.Identity != DownstreamIdentity.Anonymous)
         {
             case (CertificateMode.AlwaysForwardOnly, _) or (CertificateMode.ForwardOnly, true):
                 break;
@@ -48,10 +43,7 @@ internal static class CallerHeader
             var details = call.Table.Settings.SetCurrentClientCertDetails ?? new Details();
             call.Downstream.CallerHeader = known = new(
                 call.Chain,
-                string.Join(
-                    ';',
-                    PartsOf(call.Downstream.Identity, details).Prepend($"By={call.Chain.Tls?.OwnUri}")
-                )
+                string.Join(';', PartsOf(call.Downstream.Identity, details).Prepend($"By={call.Chain.Tls?.OwnUri}"))
             );
         }
 

@@ -44,13 +44,22 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     /// <summary>
     /// The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.
     /// </summary>
-    public static LocalReply? ReasonOfAbort(HttpCall call) =>
-        call.Denial is { } denial ? LocalReply.Denied.Because(denial)
-        : call.Deadline.IsOver
-            ? LocalReply.TimedOut.Because(
+    public static LocalReply? ReasonOfAbort(HttpCall call)
+    {
+        if (call.Denial is { } denial)
+        {
+            return LocalReply.Denied.Because(denial);
+        }
+
+        if (call.Deadline.IsOver)
+        {
+            return LocalReply.TimedOut.Because(
                 $"{call.Cluster?.Destination.Description} did not respond within {call.Route?.Timeout.TotalSeconds} s"
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     /// <summary>Null if the client has the upstream's answer, or has left.</summary>
     /// <exception cref="OperationCanceledException">The call is aborted.</exception>

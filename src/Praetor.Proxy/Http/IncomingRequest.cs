@@ -63,22 +63,56 @@ internal static class IncomingRequest
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";
 
-    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes) =>
-        HttpProtocol.IsHttp10(request.Protocol)
-            ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client uses HTTP/1.0, which is not supported")
-        : !Methods.Contains(attributes.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
-        : request.Headers.Host is not [{ Length: > 0 }] ? LocalReply.Malformed.Because("a request has no host")
-        : attributes.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
-        || attributes.Target.Contains('#', StringComparison.Ordinal)
-            ? LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL")
-        : attributes.Method == "CONNECT" || !attributes.Target.StartsWith('/')
-            ? LocalReply.NoRoute.Because("a request has no path")
-        : request.Headers.TransferEncoding is not { Count: > 0 } codings ? null
-        // Kestrel has renamed the length.
-        : request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null
-            ? LocalReply.Malformed.Because("a request has both Content-Length and chunked Transfer-Encoding")
-        : "chunked".Equals(codings, StringComparison.OrdinalIgnoreCase) ? null
-        : new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
+    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes)
+    {
+        if (HttpProtocol.IsHttp10(request.Protocol))
+        {
+            return new LocalReply(426, "Upgrade Required", "DPE").Because(
+                "a client uses HTTP/1.0, which is not supported"
+            );
+        }
+
+        if (!Methods.Contains(attributes.Method))
+        {
+            return LocalReply.Malformed.Because("a request has an unknown method");
+        }
+
+        if (request.Headers.Host is not [{ Length: > 0 }])
+        {
+            return LocalReply.Malformed.Because("a request has no host");
+        }
+
+        if (
+            attributes.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
+            || attributes.Target.Contains('#', StringComparison.Ordinal)
+        )
+        {
+            return LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL");
+        }
+
+        if (attributes.Method == "CONNECT" || !attributes.Target.StartsWith('/'))
+        {
+            return LocalReply.NoRoute.Because("a request has no path");
+        }
+
+        if (request.Headers.TransferEncoding is not { Count: > 0 } codings)
+        {
+            return null;
+        }
+
+        // Kestrel renames Content-Length to X-Content-Length in a chunked request.
+        if (request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null)
+        {
+            return LocalReply.Malformed.Because("a request has both Content-Length and chunked Transfer-Encoding");
+        }
+
+        if ("chunked".Equals(codings, StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        return new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
+    }
 
     /// <summary>
     /// Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.

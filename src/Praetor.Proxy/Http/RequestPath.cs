@@ -50,11 +50,20 @@ internal static class RequestPath
         return "/" + string.Join('/', segments[^1] is "." or ".." ? kept.Append("") : kept);
     }
 
-    public static string WithSlashesMerged(string path) =>
-        !path.Contains("//", StringComparison.Ordinal) ? path
-        : path.Split('/', StringSplitOptions.RemoveEmptyEntries) is { Length: > 0 } segments
-            ? $"/{string.Join('/', segments)}{(path[^1] == '/' ? "/" : "")}"
-        : "/";
+    public static string WithSlashesMerged(string path)
+    {
+        if (!path.Contains("//", StringComparison.Ordinal))
+        {
+            return path;
+        }
+
+        if (path.Split('/', StringSplitOptions.RemoveEmptyEntries) is not { Length: > 0 } segments)
+        {
+            return "/";
+        }
+
+        return $"/{string.Join('/', segments)}{(path[^1] == '/' ? "/" : "")}";
+    }
 
     private static string? WithUnreservedDecoded(string path)
     {

@@ -97,10 +97,7 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
             )
             {
                 // The intentions for a peer go with its roots, so the default would decide from now on.
-                if (
-                    before.Tls?.HasDomainOf(Identity) == true
-                    && chain.Tls?.HasDomainOf(Identity) == false
-                )
+                if (before.Tls?.HasDomainOf(Identity) == true && chain.Tls?.HasDomainOf(Identity) == false)
                 {
                     return "the service is no longer exported to the client's cluster";
                 }

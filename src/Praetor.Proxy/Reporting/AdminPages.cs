@@ -15,11 +15,20 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
     private static readonly JsonSerializerOptions Indented = new() { WriteIndented = true };
 
     /// <summary><c>/ready</c> alone: for the check of an ingress gateway, whose port any client reaches.</summary>
-    public Task ServeReadinessAsync(HttpContext context) =>
-        context.Request.Path != "/ready" ? RespondAsync(context, 404, "")
-        : proxies.Select(static it => it.FaultOf()).OfType<string>().ToList() is { Count: > 0 } faults
-            ? RespondAsync(context, 503, string.Join('\n', faults) + "\n")
-        : RespondAsync(context, 200, "LIVE\n");
+    public Task ServeReadinessAsync(HttpContext context)
+    {
+        if (context.Request.Path != "/ready")
+        {
+            return RespondAsync(context, 404, "");
+        }
+
+        if (proxies.Select(static it => it.FaultOf()).OfType<string>().ToList() is { Count: > 0 } faults)
+        {
+            return RespondAsync(context, 503, string.Join('\n', faults) + "\n");
+        }
+
+        return RespondAsync(context, 200, "LIVE\n");
+    }
 
     /// <summary>Also <c>/metrics</c>, under Envoy's name too.</summary>
     public Task ServeMetricsAsync(HttpContext context) =>
@@ -31,19 +40,30 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
     /// Also <c>/config</c>, and a list of the pages. A web page that points its own name at the loopback address gets
     /// nothing.
     /// </summary>
-    public Task ServeAllAsync(HttpContext context) =>
-        context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _)
-            ? RespondAsync(context, 403, "Use localhost or an IP address.\n")
-        : context.Request.Path == "/config"
-            ? RespondAsync(context, 200, Configuration().ToJsonString(Indented) + "\n", "application/json")
-        : context.Request.Path == "/"
-            ? RespondAsync(
+    public Task ServeAllAsync(HttpContext context)
+    {
+        if (context.Request.Host.Host != "localhost" && !IPAddress.TryParse(context.Request.Host.Host, out _))
+        {
+            return RespondAsync(context, 403, "Use localhost or an IP address.\n");
+        }
+
+        if (context.Request.Path == "/config")
+        {
+            return RespondAsync(context, 200, Configuration().ToJsonString(Indented) + "\n", "application/json");
+        }
+
+        if (context.Request.Path == "/")
+        {
+            return RespondAsync(
                 context,
                 200,
                 "/ready    200 if all listeners are open, "
                     + "otherwise the reason\n/config   the active xDS resources\n/metrics  metrics in Prometheus format\n"
-            )
-        : ServeMetricsAsync(context);
+            );
+        }
+
+        return ServeMetricsAsync(context);
+    }
 
     private static Task RespondAsync(
         HttpContext context,

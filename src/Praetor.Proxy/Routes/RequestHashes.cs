@@ -63,9 +63,20 @@ internal sealed class RequestHashes(IEnumerable<HashPolicy> policies)
     /// <summary>
     /// Null for a cookie that the proxy does not set. A time of zero lasts for the browser's session.
     /// </summary>
-    private static string? AttributesOf(HashPolicy.Types.Cookie? cookie) =>
-        cookie?.Ttl is not { } time ? null
-        : (cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~')
-            ? throw new RefusedResourceException("a cookie contains a character that is not allowed in a header")
-        : $"{(time.Seconds > 0 ? $"; Max-Age={time.Seconds}" : "")}{(cookie.Path.Length > 0 ? $"; Path={cookie.Path}" : "")}; HttpOnly";
+    private static string? AttributesOf(HashPolicy.Types.Cookie? cookie)
+    {
+        if (cookie?.Ttl is not { } time)
+        {
+            return null;
+        }
+
+        if ((cookie.Name + cookie.Path).AsSpan().ContainsAnyExceptInRange(' ', '~'))
+        {
+            throw new RefusedResourceException("a cookie contains a character that is not allowed in a header");
+        }
+
+        var maxAge = time.Seconds > 0 ? $"; Max-Age={time.Seconds}" : "";
+        var path = cookie.Path.Length > 0 ? $"; Path={cookie.Path}" : "";
+        return $"{maxAge}{path}; HttpOnly";
+    }
 }

@@ -198,14 +198,27 @@ internal sealed class ApiResources
         };
     }
 
-    private Address ApplicationAddress() =>
-        Setting(_proxy.Config, "local_service_address") is { } both
-        && both.LastIndexOf(':') is >= 0 and var colon
-        && int.TryParse(both.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
-            ? AddressOf(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port)
-        : _proxy.LocalServiceSocketPath.Length > 0
-            ? new Address { Pipe = new() { Path = _proxy.LocalServiceSocketPath } }
-        : AddressOf(_proxy.LocalServiceAddress is "" ? Loopback : _proxy.LocalServiceAddress, _proxy.LocalServicePort);
+    private Address ApplicationAddress()
+    {
+        if (
+            Setting(_proxy.Config, "local_service_address") is { } both
+            && both.LastIndexOf(':') is >= 0 and var colon
+            && int.TryParse(both.AsSpan(colon + 1), CultureInfo.InvariantCulture, out var port)
+        )
+        {
+            return AddressOf(colon == 0 ? Loopback : both[..colon].Trim('[', ']'), port);
+        }
+
+        if (_proxy.LocalServiceSocketPath.Length > 0)
+        {
+            return new Address { Pipe = new() { Path = _proxy.LocalServiceSocketPath } };
+        }
+
+        return AddressOf(
+            _proxy.LocalServiceAddress is "" ? Loopback : _proxy.LocalServiceAddress,
+            _proxy.LocalServicePort
+        );
+    }
 
     private Cluster ClusterOf(AgentUpstream upstream, UpstreamInstances found)
     {

@@ -96,10 +96,17 @@ internal sealed class DownstreamTls
             throw untrusted;
         }
 
-        return !RequiresCertificate ? DownstreamIdentity.Anonymous
-            : stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.UrisOf(shown) is [var uri]
-                ? new DownstreamIdentity(uri, shown)
-            : throw new AuthenticationException("the client's certificate does not have exactly one URI");
+        if (!RequiresCertificate)
+        {
+            return DownstreamIdentity.Anonymous;
+        }
+
+        if (stream.RemoteCertificate is X509Certificate2 shown && CertificateTrust.UrisOf(shown) is [var uri])
+        {
+            return new DownstreamIdentity(uri, shown);
+        }
+
+        throw new AuthenticationException("the client's certificate does not have exactly one URI");
     }
 
     /// <summary>Only the roots of a trust domain vouch for its identities.</summary>

@@ -52,14 +52,23 @@ internal sealed class TlsMaterials
     }
 
     /// <summary>The roots of each trust domain, for a listener that peers call; null for any other.</summary>
-    public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context) =>
-        context.ValidationContext?.CustomValidatorConfig is not { } validator ? null
-        : ResourceReader.Unpack(validator.TypedConfig) is SPIFFECertValidatorConfig spiffe
-            // Envoy refuses a domain that is named twice, and agents send none.
-            ? spiffe
-                .TrustDomains.DistinctBy(static it => it.Name)
-                .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle))
-        : throw RefusedResourceException.Unsupported(validator.Name);
+    public Dictionary<string, CertificateTrust>? DomainsOf(CommonTlsContext context)
+    {
+        if (context.ValidationContext?.CustomValidatorConfig is not { } validator)
+        {
+            return null;
+        }
+
+        if (ResourceReader.Unpack(validator.TypedConfig) is not SPIFFECertValidatorConfig spiffe)
+        {
+            throw RefusedResourceException.Unsupported(validator.Name);
+        }
+
+        // Envoy rejects a domain that is named twice, and agents never send such a list.
+        return spiffe
+            .TrustDomains.DistinctBy(static it => it.Name)
+            .ToDictionary(static it => it.Name, it => TrustOf(it.TrustBundle));
+    }
 
     /// <summary>Null if the context names no authorities.</summary>
     public CertificateTrust? TrustOf(CommonTlsContext context) =>
@@ -91,18 +100,36 @@ internal sealed class TlsMaterials
 #pragma warning restore CA5397
 
     /// <summary>The suites of TLS 1.2; null for the library's choice.</summary>
-    public static CipherSuitesPolicy? SuitesOf(TlsParameters? parameters) =>
-        parameters is not { CipherSuites.Count: > 0 } ? null
-        : OperatingSystem.IsWindows()
-            ? throw RefusedResourceException.Unsupported("a choice of cipher suites on Windows")
-        : TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
+    public static CipherSuitesPolicy? SuitesOf(TlsParameters? parameters)
+    {
+        if (parameters is not { CipherSuites.Count: > 0 })
+        {
+            return null;
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            throw RefusedResourceException.Unsupported("a choice of cipher suites on Windows");
+        }
+
+        return TlsProfile.PolicyOf([.. parameters.CipherSuites.Select(SuiteOf)]);
+    }
 
     /// <summary>Null if there are none for ALPN.</summary>
-    public static List<SslApplicationProtocol>? ProtocolsOf(CommonTlsContext context) =>
-        context.AlpnProtocols.Count == 0 ? null
-        : context.AlpnProtocols.All(static it => it.Length is > 0 and < 64)
-            ? [.. context.AlpnProtocols.Select(static it => new SslApplicationProtocol(it))]
-        : throw new RefusedResourceException("a protocol for ALPN is empty or too long");
+    public static List<SslApplicationProtocol>? ProtocolsOf(CommonTlsContext context)
+    {
+        if (context.AlpnProtocols.Count == 0)
+        {
+            return null;
+        }
+
+        if (context.AlpnProtocols.All(static it => it.Length is > 0 and < 64))
+        {
+            return [.. context.AlpnProtocols.Select(static it => new SslApplicationProtocol(it))];
+        }
+
+        throw new RefusedResourceException("a protocol for ALPN is empty or too long");
+    }
 
     private static TlsCipherSuite SuiteOf(string name) =>
         CipherSuiteNames.SuiteOf(name) ?? throw RefusedResourceException.Unsupported($"the cipher suite {name}");

@@ -297,11 +297,14 @@ internal sealed class CallServer(
     private string UnknownText(string name)
     {
         var dot = name.LastIndexOf('.');
-        return dot < 0 ? $"rpc: service/method request ill-formed: {name}"
-            : ServerMethods.All.Any(method =>
-                isOffered(method) && method.Name.StartsWith(name[..(dot + 1)], StringComparison.Ordinal)
-            )
-                ? $"rpc: can't find method {name}"
-            : $"rpc: can't find service {name}";
+        if (dot < 0)
+        {
+            return $"rpc: service/method request ill-formed: {name}";
+        }
+
+        var isServiceKnown = ServerMethods.All.Any(method =>
+            isOffered(method) && method.Name.StartsWith(name[..(dot + 1)], StringComparison.Ordinal)
+        );
+        return isServiceKnown ? $"rpc: can't find method {name}" : $"rpc: can't find service {name}";
     }
 }

@@ -55,11 +55,25 @@ internal sealed class CallerPatterns(string trustDomain, TrustedPeers peers)
     /// <remarks>
     /// The dot of a trust domain is not escaped, as in Consul; <see cref="TrustedPeers.IsUsable"/> makes that safe.
     /// </remarks>
-    public string? OriginOf(Intention intention) =>
-        intention.SourcePeer.Length == 0 ? _ownDomain
-        : peers.Find(intention.SourcePeer) is not { } peer ? null
-        : peer.Partition is "" or SpiffeId.Default ? peer.TrustDomain
-        : $"{peer.TrustDomain}/ap/{Matchers.Quoted(peer.Partition)}";
+    public string? OriginOf(Intention intention)
+    {
+        if (intention.SourcePeer.Length == 0)
+        {
+            return _ownDomain;
+        }
+
+        if (peers.Find(intention.SourcePeer) is not { } peer)
+        {
+            return null;
+        }
+
+        if (peer.Partition is "" or SpiffeId.Default)
+        {
+            return peer.TrustDomain;
+        }
+
+        return $"{peer.TrustDomain}/ap/{Matchers.Quoted(peer.Partition)}";
+    }
 
     /// <summary>The source has opened the connection itself.</summary>
     public Principal ByCertificate(Intention intention) => Authenticated($"^{IdOf(intention)}$");

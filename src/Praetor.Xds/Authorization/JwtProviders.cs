@@ -155,14 +155,25 @@ internal sealed record JwtProviders : Derived<KnownProviders>
         }
         else if (entry.JsonWebKeySet?.Local is { } local)
         {
-            provider.LocalJwks =
-                local.Filename.Length > 0 ? new DataSource { Filename = local.Filename }
-                : Base64.IsValid(local.Jwks)
-                    ? Basics.Inline(Encoding.UTF8.GetString(Convert.FromBase64String(local.Jwks)))
-                : throw new RenderException("its keys are not in base64");
+            provider.LocalJwks = LocalOf(local);
         }
 
         return provider;
+    }
+
+    private static DataSource LocalOf(LocalKeySet local)
+    {
+        if (local.Filename.Length > 0)
+        {
+            return new DataSource { Filename = local.Filename };
+        }
+
+        if (!Base64.IsValid(local.Jwks))
+        {
+            throw new RenderException("its keys are not in base64");
+        }
+
+        return Basics.Inline(Encoding.UTF8.GetString(Convert.FromBase64String(local.Jwks)));
     }
 
     private static Authn.RemoteJwks RemoteOf(string name, RemoteKeySet remote) =>

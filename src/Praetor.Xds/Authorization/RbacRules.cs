@@ -167,12 +167,21 @@ internal sealed class RbacRules(RenderContext context, string subject, IReadOnly
             var token = RequirementOf<Principal>(intention.Jwt, PrincipalOf, Some);
             var exceptions = hasPermissions ? PermissionsOf(intention.Permissions ?? []) : [];
             var principal = _allowsByDefault || token is null ? caller : All([caller, token]);
-            return (
-                _allowsByDefault ? (token is null ? null : All([caller, Not(token)]))
-                : hasPermissions ? null
-                : principal,
-                exceptions.Count == 0 ? null : new Policy { Permissions = { exceptions }, Principals = { principal } }
-            );
+            var perRequest =
+                exceptions.Count == 0 ? null : new Policy { Permissions = { exceptions }, Principals = { principal } };
+            if (_allowsByDefault)
+            {
+                // The rules deny. Apart from its permissions, the intention denies only requests that lack the JWT.
+                return (token is null ? null : All([caller, Not(token)]), perRequest);
+            }
+
+            // The rules allow. An intention with permissions allows only the requests that they select.
+            if (hasPermissions)
+            {
+                return (null, perRequest);
+            }
+
+            return (principal, null);
         }
         catch (RenderException fault)
         {

@@ -68,23 +68,35 @@ internal sealed class DeltaSession
     public void Withdraw() => Hold(null);
 
     /// <summary>The next response, which then counts as sent; null if none is due.</summary>
-    public DeltaResponse? Next() =>
-        _resources is not { } resources
-            ? null
-            : Next(resources, ResourceType.Cluster, removes: false)
-                ?? Next(resources, ResourceType.Assignment, removes: false)
-                ?? Next(resources, ResourceType.Secret, removes: false)
-                ?? (
-                    Of(ResourceType.Cluster)?.IsPending == true || Of(ResourceType.Assignment)?.IsPending == true
-                        ? null
-                        : Next(resources, ResourceType.Listener, removes: !_keepsAll || resources.HasAllListeners)
-                            ?? Next(resources, ResourceType.Route, removes: false)
-                            ?? Next(
-                                resources,
-                                ResourceType.Cluster,
-                                removes: HasTooManyClusters() || (!_keepsAll && HasCurrentListeners(resources))
-                            )
-                );
+    public DeltaResponse? Next()
+    {
+        if (_resources is not { } resources)
+        {
+            return null;
+        }
+
+        var response =
+            Next(resources, ResourceType.Cluster, removes: false)
+            ?? Next(resources, ResourceType.Assignment, removes: false)
+            ?? Next(resources, ResourceType.Secret, removes: false);
+        if (response is not null)
+        {
+            return response;
+        }
+
+        if (Of(ResourceType.Cluster)?.IsPending == true || Of(ResourceType.Assignment)?.IsPending == true)
+        {
+            return null;
+        }
+
+        return Next(resources, ResourceType.Listener, removes: !_keepsAll || resources.HasAllListeners)
+            ?? Next(resources, ResourceType.Route, removes: false)
+            ?? Next(
+                resources,
+                ResourceType.Cluster,
+                removes: HasTooManyClusters() || (!_keepsAll && HasCurrentListeners(resources))
+            );
+    }
 
     private void Hold(ResourceSet? resources)
     {

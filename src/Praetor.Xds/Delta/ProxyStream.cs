@@ -225,12 +225,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             .. _session.Rejections.Select(static it => $"the proxy has rejected its {it.Type.Plural()}: {it.Reason}"),
         ];
         var notes = rejections.Count > 0 ? [.. rejections, .. proxy.Notes] : proxy.Notes;
-        var state =
-            isWaiting ? ProxyStatus.Waiting
-            : rejections.Count > 0 ? ProxyStatus.Rejecting
-            : _session.IsPending ? ProxyStatus.Updating
-            : ProxyStatus.Current;
-        Publish(proxy, state, notes);
+        Publish(proxy, StateOf(isWaiting, isRejecting: rejections.Count > 0), notes);
 
         if (isWaiting != _waitsSince.HasValue)
         {
@@ -250,5 +245,20 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
             _logged = notes;
         }
+    }
+
+    private string StateOf(bool isWaiting, bool isRejecting)
+    {
+        if (isWaiting)
+        {
+            return ProxyStatus.Waiting;
+        }
+
+        if (isRejecting)
+        {
+            return ProxyStatus.Rejecting;
+        }
+
+        return _session.IsPending ? ProxyStatus.Updating : ProxyStatus.Current;
     }
 }

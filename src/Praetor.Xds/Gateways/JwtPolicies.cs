@@ -47,14 +47,18 @@ internal sealed class JwtPolicies
         var own = Set([rule.Filters.Jwt, .. (rule.Services ?? []).Select(static it => it.Filters.Jwt)]);
         return
         [
-            .. route
-                .Listeners.SelectMany(listener =>
-                    Set([listener.Override?.Jwt]) is { Count: > 0 } overriding ? overriding
-                    : own.Count > 0 ? own
-                    : Set([listener.Default?.Jwt])
-                )
-                .Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance),
+            .. route.Listeners.SelectMany(RequirementsAt).Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance),
         ];
+
+        List<JwtRequirement> RequirementsAt(ApiGatewayListener listener)
+        {
+            if (Set([listener.Override?.Jwt]) is { Count: > 0 } overriding)
+            {
+                return overriding;
+            }
+
+            return own.Count > 0 ? own : Set([listener.Default?.Jwt]);
+        }
 
         static List<JwtRequirement> Set(JwtRequirement?[] policies) =>
             [.. policies.OfType<JwtRequirement>().Where(static it => it.Providers?.Count > 0)];

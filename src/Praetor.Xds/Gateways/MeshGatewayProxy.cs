@@ -67,10 +67,13 @@ internal static class MeshGatewayProxy
         var services = (context.Read(new ServiceNamesQuery()) ?? []).Select(it =>
             (Service: it, Clusters: context.Read(new PassedService(gateway, it)))
         );
-        foreach (var (service, clusters) in services.OrderByDescending(static it => it.Service.Count(static c => c == '.')))
+        foreach (
+            var (service, clusters) in services.OrderByDescending(static it => it.Service.Count(static c => c == '.'))
+        )
         {
             if (
-                clusters?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is { } name
+                clusters?[ResourceType.Cluster].Keys.FirstOrDefault(resources[ResourceType.Cluster].ContainsKey) is
+                { } name
             )
             {
                 context.Note(ServerNames.TakenNote(service, name));

@@ -80,11 +80,22 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     {
         lock (_gate)
         {
-            return query.Scope.QueryScopes is not { } queryScopes ? query.Scope
-                : query.Requester is { Leases: > 0, IsDenied: false } ? query.Requester
-                : queryScopes.Count > 0
-                    ? queryScopes.Find(static it => !it.IsDenied) ?? queryScopes[attempt % queryScopes.Count]
-                : null;
+            if (query.Scope.QueryScopes is not { } queryScopes)
+            {
+                return query.Scope;
+            }
+
+            if (query.Requester is { Leases: > 0, IsDenied: false })
+            {
+                return query.Requester;
+            }
+
+            if (queryScopes.Count == 0)
+            {
+                return null;
+            }
+
+            return queryScopes.Find(static it => !it.IsDenied) ?? queryScopes[attempt % queryScopes.Count];
         }
     }
 
@@ -157,7 +168,9 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
                 (isStale, node.IsStale) = (node.IsStale, false);
             }
 
-            return node.State is { } state && !(isStale && HasChangedInput(node, requester)) ? state : Render(node, requester);
+            return node.State is { } state && !(isStale && HasChangedInput(node, requester))
+                ? state
+                : Render(node, requester);
         }
     }
 

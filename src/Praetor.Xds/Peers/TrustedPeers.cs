@@ -36,11 +36,7 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
                     byDomain[bundle.TrustDomain].All(it => it.Roots.Contains(root, StringComparer.Ordinal))
                 ),
             ];
-            var fault =
-                !IsUsable(bundle) ? "it has sent no root certificates, or no valid trust domain"
-                : NameCase.Same(bundle.TrustDomain, own.TrustDomain) ? "it has the trust domain of this cluster"
-                : roots.Length == 0 ? "another peer has the same trust domain with different root certificates"
-                : null;
+            var fault = FaultOf(bundle, roots, own);
             if (fault is null)
             {
                 trusted.Add(bundle with { Roots = roots });
@@ -54,6 +50,26 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
         }
 
         return new(trusted);
+    }
+
+    private static string? FaultOf(PeerBundle bundle, string[] agreedRoots, TrustRoots own)
+    {
+        if (!IsUsable(bundle))
+        {
+            return "it has sent no root certificates, or no valid trust domain";
+        }
+
+        if (NameCase.Same(bundle.TrustDomain, own.TrustDomain))
+        {
+            return "it has the trust domain of this cluster";
+        }
+
+        if (agreedRoots.Length == 0)
+        {
+            return "another peer has the same trust domain with different root certificates";
+        }
+
+        return null;
     }
 
     /// <summary>The trust domain becomes a part of patterns and of the names of clusters.</summary>

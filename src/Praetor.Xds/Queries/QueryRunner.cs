@@ -126,15 +126,21 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
     /// lose what it has. They go on without the fact if the servers refuse, so that one upstream cannot keep a proxy
     /// from all its configuration.
     /// </summary>
-    private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key) =>
-        before.Failed(key, error.Text) is var failed && before.Value is not null
-            ? failed
-            : error.Kind switch
-            {
-                RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
-                RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
-                _ => failed with { IsWaiting = !((IQuery)key).MayBeSlow },
-            };
+    private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key)
+    {
+        var failed = before.Failed(key, error.Text);
+        if (before.Value is not null)
+        {
+            return failed;
+        }
+
+        return error.Kind switch
+        {
+            RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
+            RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
+            _ => failed with { IsWaiting = !((IQuery)key).MayBeSlow },
+        };
+    }
 
     [LoggerMessage(
         EventId = 16002,

@@ -53,12 +53,22 @@ internal static class ChainNames
                 ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}")
                 : "";
 
-        string NameOf(ChainTarget target) =>
-            isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)
-            : target.Peer.Length == 0 ? target.Name
-            : new PeerService(target.Service, target.Peer).ClusterIn(
+        string NameOf(ChainTarget target)
+        {
+            if (isExported)
+            {
+                return ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name);
+            }
+
+            if (target.Peer.Length == 0)
+            {
+                return target.Name;
+            }
+
+            return new PeerService(target.Service, target.Peer).ClusterIn(
                 ImportedService.BundleOf(context, target.Peer)?.TrustDomain ?? "unknown"
             );
+        }
     }
 
     /// <summary>

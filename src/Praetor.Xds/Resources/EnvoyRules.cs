@@ -109,12 +109,30 @@ internal static class EnvoyRules
         : map.Count == 0 ? null
         : FaultOfItems(map.Keys, rules?.Keys, unpacks) ?? FaultOfItems(map.Values, rules?.Values, unpacks);
 
-    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks) =>
-        (ulong)list.Count < rules?.MinItems ? ": has too few items"
-        : list.Count == 0 ? null
-        : rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems ? ": has too many items"
-        : rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count ? ": has a duplicate item"
-        : FaultOfItems(list, rules?.Items, unpacks);
+    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks)
+    {
+        if ((ulong)list.Count < rules?.MinItems)
+        {
+            return ": has too few items";
+        }
+
+        if (list.Count == 0)
+        {
+            return null;
+        }
+
+        if (rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems)
+        {
+            return ": has too many items";
+        }
+
+        if (rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count)
+        {
+            return ": has a duplicate item";
+        }
+
+        return FaultOfItems(list, rules?.Items, unpacks);
+    }
 
     private static string? FaultOfItems(ICollection items, FieldRules? rules, bool unpacks)
     {

@@ -52,15 +52,7 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         var isAnyHealthy = instances?.Any(IsHealthy) == true;
         if (isKnown && !MayBeEmpty && (!isAnyHealthy || called is []))
         {
-            context.Note(
-                instances is [] && Query is MeshInstancesQuery { IsBehindGateway: true }
-                    ? $"{Query.Subject}: there is none"
-                : instances is [] && Query is ImportedInstancesQuery
-                    ? $"{Query.Subject}: the peer does not export it for the mesh, or has no mesh gateway"
-                : instances is [] ? $"{Query.Subject}: there is none in the mesh"
-                : !isAnyHealthy ? $"{Query.Subject}: none is healthy"
-                : $"{Gateways?.Subject}: there is none"
-            );
+            context.Note(NoteOfNoEndpoint(hasInstances: instances is not [], isAnyHealthy));
         }
 
         var endpoints = new List<(int Distance, LbEndpoint Endpoint)>();
@@ -92,6 +84,22 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
         return XdsResource.Of(ResourceType.Assignment, Cluster, assignment, context.Budget) with
         {
             IsPlaceholder = !isKnown,
+        };
+    }
+
+    private string NoteOfNoEndpoint(bool hasInstances, bool isAnyHealthy)
+    {
+        if (hasInstances)
+        {
+            return isAnyHealthy ? $"{Gateways?.Subject}: there is none" : $"{Query.Subject}: none is healthy";
+        }
+
+        return Query switch
+        {
+            MeshInstancesQuery { IsBehindGateway: true } => $"{Query.Subject}: there is none",
+            ImportedInstancesQuery =>
+                $"{Query.Subject}: the peer does not export it for the mesh, or has no mesh gateway",
+            _ => $"{Query.Subject}: there is none in the mesh",
         };
     }
 

@@ -14,7 +14,8 @@ namespace Praetor.Xds.Resources;
 /// <param name="Upstream">What is called, and how.</param>
 /// <param name="Caller">The service whose leaf is shown.</param>
 /// <param name="FetchTimeout">See <see cref="ListenerStyle"/>.</param>
-internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout) : DerivedResources
+internal sealed record UpstreamClusters(UpstreamTarget Upstream, string Caller, GoDuration FetchTimeout)
+    : DerivedResources
 {
     /// <summary>How the names of the members of a failover begin.</summary>
     public const string MemberPrefix = "failover-target~";

@@ -60,21 +60,51 @@ internal static class ValueRules
         !(rules.DefinedOnly && !System.Enum.IsDefined(member.GetType(), member))
         && !rules.NotIn.Contains(Convert.ToInt32(member, CultureInfo.InvariantCulture));
 
-    private static string? FaultOf(string text, StringRules rules) =>
-        (ulong)text.Length < rules.MinLen ? "is empty or too short"
-        : rules.HasMaxBytes && (ulong)Encoding.UTF8.GetByteCount(text) > rules.MaxBytes ? "is too long"
-        : rules.In.Count > 0 && !rules.In.Contains(text) ? "is not one of the allowed values"
-        : rules.HasPattern && GoPattern.TryRead(rules.Pattern, out var pattern, out _) && !pattern.IsMatch(text)
-            ? $"does not match {rules.Pattern}"
-        : rules.HasWellKnownRegex && !IsHeaderText(text, rules) ? "has characters that HTTP does not allow there"
-        : null;
+    private static string? FaultOf(string text, StringRules rules)
+    {
+        if ((ulong)text.Length < rules.MinLen)
+        {
+            return "is empty or too short";
+        }
 
-    private static bool IsHeaderText(string text, StringRules rules) =>
-        !rules.Strict ? !text.AsSpan().ContainsAny('\0', '\n', '\r')
-        : rules.WellKnownRegex == KnownRegex.HttpHeaderValue
-            ? !text.Any(static c => c is (< ' ' and not '\t') or '\x7f')
-        : text.AsSpan(text.StartsWith(':') ? 1 : 0) is { IsEmpty: false } name
+        if (rules.HasMaxBytes && (ulong)Encoding.UTF8.GetByteCount(text) > rules.MaxBytes)
+        {
+            return "is too long";
+        }
+
+        if (rules.In.Count > 0 && !rules.In.Contains(text))
+        {
+            return "is not one of the allowed values";
+        }
+
+        if (rules.HasPattern && GoPattern.TryRead(rules.Pattern, out var pattern, out _) && !pattern.IsMatch(text))
+        {
+            return $"does not match {rules.Pattern}";
+        }
+
+        if (rules.HasWellKnownRegex && !IsHeaderText(text, rules))
+        {
+            return "has characters that HTTP does not allow there";
+        }
+
+        return null;
+    }
+
+    private static bool IsHeaderText(string text, StringRules rules)
+    {
+        if (!rules.Strict)
+        {
+            return !text.AsSpan().ContainsAny('\0', '\n', '\r');
+        }
+
+        if (rules.WellKnownRegex == KnownRegex.HttpHeaderValue)
+        {
+            return !text.Any(static c => c is (< ' ' and not '\t') or '\x7f');
+        }
+
+        return text.AsSpan(text.StartsWith(':') ? 1 : 0) is { IsEmpty: false } name
             && !name.ContainsAnyExcept(NameCharacters);
+    }
 
     private static (bool IsSet, double Value) Seconds(Duration? time) =>
         time is null ? default : (true, time.Seconds + (time.Nanos / 1e9));
@@ -85,12 +115,30 @@ internal static class ValueRules
         (bool IsSet, double Value) min,
         (bool IsSet, double Value) below,
         (bool IsSet, double Value) max
-    ) =>
-        above.IsSet && !(number > above.Value) ? Bound("above", above.Value)
-        : min.IsSet && !(number >= min.Value) ? Bound("at least", min.Value)
-        : below.IsSet && !(number < below.Value) ? Bound("below", below.Value)
-        : max.IsSet && !(number <= max.Value) ? Bound("at most", max.Value)
-        : null;
+    )
+    {
+        if (above.IsSet && !(number > above.Value))
+        {
+            return Bound("above", above.Value);
+        }
+
+        if (min.IsSet && !(number >= min.Value))
+        {
+            return Bound("at least", min.Value);
+        }
+
+        if (below.IsSet && !(number < below.Value))
+        {
+            return Bound("below", below.Value);
+        }
+
+        if (max.IsSet && !(number <= max.Value))
+        {
+            return Bound("at most", max.Value);
+        }
+
+        return null;
+    }
 
     private static string Bound(string relation, double bound) =>
         string.Create(CultureInfo.InvariantCulture, $"must be {relation} {bound}");

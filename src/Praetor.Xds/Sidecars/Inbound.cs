@@ -39,12 +39,7 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
 
         var resources = new ResourceSet(context.Budget) { TrafficKey = TrafficKey.Inbound };
         resources.Add(listener, routes: []);
-        resources.Add(
-            settings.Text("envoy_local_cluster_json") is { Length: > 0 } json ? EnvoyJson.Parse<Cluster>(json)
-            : settings.Flag("local_use_downstream_protocol")
-                ? ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).SpeakingAsCaller()
-            : ApplicationCluster(LocalCluster, settings, Config.LocalServicePort).Speaking(protocol)
-        );
+        resources.Add(LocalClusterOf(settings, protocol));
         resources.TrafficKey = null;
         foreach (var path in (Config.Expose.Paths ?? []).Concat(Config.Expose.Checks ? Proxy.CheckPaths : []))
         {
@@ -59,6 +54,18 @@ internal sealed record Inbound(ProxyRegistration Proxy, ListenerStyle Style) : D
         }
 
         return resources;
+    }
+
+    private Cluster LocalClusterOf(FreeSettings settings, string protocol)
+    {
+        if (settings.Text("envoy_local_cluster_json") is { Length: > 0 } json)
+        {
+            return EnvoyJson.Parse<Cluster>(json);
+        }
+
+        var speaksAsCaller = settings.Flag("local_use_downstream_protocol");
+        var cluster = ApplicationCluster(LocalCluster, settings, Config.LocalServicePort);
+        return speaksAsCaller ? cluster.SpeakingAsCaller() : cluster.Speaking(protocol);
     }
 
     private Cluster ApplicationCluster(string name, FreeSettings settings, int port)
