@@ -11,8 +11,8 @@ using Praetor.Proxy.Sources;
 namespace Praetor.Proxy;
 
 /// <summary>
-/// One sidecar or gateway: its source, its tables, its ports and its connections. After each change of the listeners it
-/// compares ports and connections with them.
+/// Runs one sidecar or gateway, and owns its configuration source, tables, ports and connections. When the listeners
+/// change, it opens and closes ports to match them, and authorizes the open connections again.
 /// </summary>
 internal sealed class RunningProxy : IDisposable
 {
@@ -60,7 +60,7 @@ internal sealed class RunningProxy : IDisposable
         _requests.Drain();
     }
 
-    /// <summary>Why it is not ready for traffic; null if it is.</summary>
+    /// <summary>Returns why the proxy is not ready for traffic, or null if it is ready.</summary>
     public string? FaultOf()
     {
         if (_isDraining)

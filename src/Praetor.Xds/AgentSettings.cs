@@ -2,8 +2,8 @@ using System.Net;
 
 namespace Praetor.Xds;
 
-/// <summary>What the configuration of every proxy takes from the agent that serves it.</summary>
-/// <param name="Datacenter">The agent's.</param>
+/// <summary>The settings of the agent that affect the configuration of every proxy that it serves.</summary>
+/// <param name="Datacenter">The agent's datacenter.</param>
 /// <param name="AllowsByDefault">Whether a call is allowed if no intention decides.</param>
 /// <param name="CheckSources">The networks from which the agent's checks reach a proxy.</param>
 internal sealed record AgentSettings(

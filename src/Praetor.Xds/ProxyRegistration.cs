@@ -9,7 +9,7 @@ using Praetor.Xds.Sidecars;
 namespace Praetor.Xds;
 
 /// <summary>
-/// One version of a proxy's registration, with config entries merged in. Facts that contain it compare it by identity.
+/// One version of a proxy's registration, merged with the config entries. Node keys compare it by reference.
 /// </summary>
 internal sealed class ProxyRegistration(NodeService service)
 {
@@ -19,8 +19,8 @@ internal sealed class ProxyRegistration(NodeService service)
     public string Identity => IdentityOf(service);
 
     /// <summary>
-    /// The secret that it was registered with on this agent; null for a proxy of the catalog, for which the stream's
-    /// token asks.
+    /// The secret of the ACL token that registered the proxy with this agent. Null for a proxy from the catalog, whose
+    /// queries use the stream's token.
     /// </summary>
     public string? Token { get; init; }
 
@@ -46,7 +46,9 @@ internal sealed class ProxyRegistration(NodeService service)
         && Service.SameContent(other.Service);
 }
 
-/// <summary>The registration of the proxy that a stream names; no value while there is none.</summary>
+/// <summary>
+/// Finds the registration of the proxy that a stream names. The node has no value while the proxy is not registered.
+/// </summary>
 /// <param name="Id">The ID of its service.</param>
 /// <param name="Node">Its node in the catalog; empty for a proxy of this agent.</param>
 internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRegistration>
@@ -88,8 +90,8 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
 
     private ProxyRegistration? OfCatalog(RenderContext context)
     {
-        // Servers refuse to merge too much for one node. Each proxy then asks for its own settings, so that no service
-        // can stop the others.
+        // Servers reject the request if the merged services of one node are too large. Each proxy then requests its own
+        // settings, so that no service can block the others.
         var isMerged = !context.IsInvalid(new NodeServicesQuery(Node, IsMerged: true));
         var services = context.Read(new NodeServicesQuery(Node, isMerged));
         var service = services?.GetValueOrDefault(Id);

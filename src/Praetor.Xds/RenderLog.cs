@@ -4,8 +4,8 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Xds;
 
 /// <summary>
-/// Logs why proxies lack something. A cause that thousands of proxies share is one line, with the first of them. From
-/// any thread.
+/// Logs why the configuration of a proxy is incomplete. If thousands of proxies share a cause, the log has one line,
+/// which names the first proxy. Thread-safe.
 /// </summary>
 internal sealed partial class RenderLog(TimeProvider time, ILogger logger)
 {

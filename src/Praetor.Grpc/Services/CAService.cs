@@ -9,8 +9,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Grpc.Services;
 
 /// <summary>
-/// Gives dataplanes the roots of the mesh, and signs their leaves. Servers of Consul forward such a request to the
-/// leader with it.
+/// Serves the mesh's root certificates to dataplanes, and signs their leaf certificates. Consul servers also use this
+/// service to forward a signing request to the leader.
 /// </summary>
 internal sealed class CAService(IServerLink link, IDataplaneCalls calls)
     : ConnectCAService.ConnectCAServiceBase,

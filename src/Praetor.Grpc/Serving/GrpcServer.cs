@@ -8,14 +8,14 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Grpc.Serving;
 
 /// <summary>
-/// Serves gRPC on connections that a port hands over. Kestrel speaks HTTP/2 on them. It and the gRPC library are
-/// started for the first connection, since many servers never get one.
+/// Serves gRPC on the connections that a port hands over, with Kestrel as the HTTP/2 server. Kestrel and the gRPC
+/// library start at the first connection, because many servers never get one.
 /// </summary>
-/// <param name="services">What it serves. Enumerated for the first connection.</param>
+/// <param name="services">The gRPC services. They are enumerated at the first connection.</param>
 /// <param name="queue">Divides the processors and the memory among the clients.</param>
-/// <param name="time">For the time that a request may take to arrive, and a reply to be taken.</param>
-/// <param name="loggers">Where it logs.</param>
-/// <param name="meters">Where measurements go; null if none are reported.</param>
+/// <param name="time">The clock for the timeouts of reading a request and writing a reply.</param>
+/// <param name="loggers">Creates the loggers for Kestrel and for the calls.</param>
+/// <param name="meters">Creates the meter. Null if no metrics are reported.</param>
 public sealed class GrpcServer(
     IEnumerable<IGrpcService> services,
     FairQueue queue,
@@ -32,10 +32,10 @@ public sealed class GrpcServer(
     private KestrelServer? _kestrel;
     private Task? _started;
 
-    /// <summary>How long a connection without a call stays open; by default as long as Kestrel lets it.</summary>
+    /// <summary>How long a connection without a call stays open. Null selects Kestrel's default.</summary>
     public TimeSpan? IdleTimeout { get; init; }
 
-    /// <summary>Serves a connection; completes when it has ended.</summary>
+    /// <summary>Serves a connection, and completes when the connection has closed.</summary>
     public async Task ServeAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
         await StartedAsync();
@@ -83,19 +83,19 @@ public sealed class GrpcServer(
     {
         var options = new KestrelServerOptions { AddServerHeader = false };
 
-        // TLS has ended before Kestrel gets a connection, and its clients still say https.
+        // TLS is terminated before Kestrel gets a connection, but clients still send the scheme https.
         options.AllowAlternateSchemes = true;
         options.Limits.KeepAliveTimeout = IdleTimeout ?? options.Limits.KeepAliveTimeout;
-        // A client agent has one stream for each service that its clients wait for: as many as a yamux session may
-        // have.
+        // A client agent has one stream for each service that its clients watch. The limit is the same as for a yamux
+        // session.
         options.Limits.Http2.MaxStreamsPerConnection = 8192;
         options.Limits.Http2.KeepAlivePingDelay = TimeSpan.FromSeconds(30);
         options.Limits.Http2.KeepAlivePingTimeout = TimeSpan.FromSeconds(20);
 
-        // A stream may last for days: RequestReader limits each message.
+        // A stream can last for days, so its total size is unlimited. RequestReader limits each message.
         options.Limits.MaxRequestBodySize = null;
 
-        // A path and a token.
+        // The headers need room only for a path and an ACL token.
         options.Limits.MaxRequestHeadersTotalSize = GrpcMethods.SmallLengthMax;
 
         // The port limits connections itself.

@@ -7,10 +7,10 @@ using Praetor.Model.Rpc;
 namespace Praetor.Mesh.CA;
 
 /// <summary>
-/// Decides what the authority of one datacenter signs. The caller checks the rights for the identity between the two
-/// steps.
+/// Decides which leaf certificates the CA of one datacenter signs. Between the two steps, the caller checks the ACL
+/// permissions for the requested identity.
 /// </summary>
-/// <param name="TrustDomain">The cluster's, in lower case.</param>
+/// <param name="TrustDomain">The cluster's trust domain, in lower case.</param>
 /// <param name="Datacenter">The datacenter that signs.</param>
 /// <param name="Domain">
 /// The DNS domain of the agents, which is part of the names in the certificates of servers.

@@ -9,8 +9,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Mesh.CA;
 
 /// <summary>
-/// Reads and checks the keys of the built-in provider and those that all providers have, with Consul's defaults and
-/// error texts.
+/// Parses and validates the settings of the built-in CA provider, and the settings that all providers share. It uses
+/// Consul's defaults and error texts.
 /// </summary>
 public static class ProviderSettings
 {

@@ -6,7 +6,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Mesh.CA;
 
 /// <summary>
-/// Computes the list of roots that replaces the stored one. Records that stay keep the fields that only Consul knows.
+/// Computes the list of root certificates that replaces the stored list. A record that stays in the list keeps the
+/// fields that only Consul knows.
 /// </summary>
 public static class RootList
 {

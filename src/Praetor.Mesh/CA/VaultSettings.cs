@@ -5,7 +5,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Mesh.CA;
 
-/// <summary>Reads and checks the keys that only the provider <c>vault</c> has, with Consul's error texts.</summary>
+/// <summary>
+/// Parses and validates the settings that only the CA provider <c>vault</c> has, with Consul's error texts.
+/// </summary>
 public static class VaultSettings
 {
     // Of Vault's own client.

@@ -5,9 +5,9 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Chains;
 
 /// <summary>
-/// Makes the splitter nodes of one chain, in three passes: <see cref="Add"/> follows the entries,
-/// <see cref="CheckCycles"/> looks for a splitter that leads to itself, and <see cref="Flatten"/> replaces splits that
-/// lead to splitters.
+/// Builds the splitter nodes of one discovery chain, in three passes. <see cref="Add"/> follows the config entries,
+/// <see cref="CheckCycles"/> looks for a splitter that leads to itself, and <see cref="Flatten"/> replaces the splits
+/// that lead to other splitters.
 /// </summary>
 /// <remarks>
 /// The first two passes use no recursion, because a committed log entry can nest splitters to any depth.
@@ -17,12 +17,12 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     private readonly Dictionary<string, ChainNode> _nested = new(StringComparer.Ordinal);
     private readonly Dictionary<string, ChainNode> _flat = new(StringComparer.Ordinal);
 
-    /// <summary>Whether a key that <see cref="Add"/> returned is that of a splitter.</summary>
+    /// <summary>Whether a key that <see cref="Add"/> returned belongs to a splitter.</summary>
     public bool Has(string key) => _nested.ContainsKey(key);
 
     /// <summary>
-    /// Adds the splitter of the target's service, or its resolver if it has none or the target is a subset. Returns the
-    /// node's key.
+    /// Adds the splitter of the target's service, and returns the node's key. If the service has no splitter or the
+    /// target is a subset, it adds the resolver instead.
     /// </summary>
     public string Add(TargetName target)
     {
@@ -43,7 +43,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         return key;
     }
 
-    /// <summary>The node of a splitter, whose splits can still lead to other splitters.</summary>
+    /// <summary>Returns the node of a splitter, whose splits can still lead to other splitters.</summary>
     public ChainNode NodeOf(string key) => _nested[key];
 
     /// <summary>
@@ -65,7 +65,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         var name = $"{target.Service}.{TargetName.Default}.{TargetName.Default}";
         var key = $"splitter:{name}";
 
-        // The node is noted before its splits are followed, so that a cycle ends here.
+        // The node is recorded before its splits are followed, so that the traversal of a cycle stops here.
         if (!compilation.HasFailed && _nested.TryAdd(key, new ChainNode { Type = "splitter", Name = name }))
         {
             open.Push(new OpenSplitter(key, splitter.Splits ?? [], target.Service));
@@ -102,11 +102,11 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     }
 
     /// <summary>
-    /// Fails if a splitter leads to itself. The search goes from the last node to the first, so that it names the cycle
-    /// that Consul names.
+    /// Fails the compilation if a splitter leads to itself. The search goes from the last node to the first, so that
+    /// the error names the same cycle as Consul's error.
     /// </summary>
     /// <param name="keys">The nodes at which the search begins.</param>
-    /// <param name="path">The keys that lead to them: that of the router, or none.</param>
+    /// <param name="path">The keys that lead to those nodes: the router's key, or none.</param>
     public void CheckCycles(IEnumerable<string> keys, List<string> path)
     {
         var finished = new HashSet<string>(StringComparer.Ordinal);
@@ -139,7 +139,8 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     }
 
     /// <summary>
-    /// The node of a splitter with splits that all lead to resolvers. Only for a bounded chain without cycles.
+    /// Returns the node of a splitter in which all splits lead to resolvers. Call it only for a chain that is within
+    /// the limits and has no cycle.
     /// </summary>
     /// <remarks>
     /// It visits the splitters in the order of <see cref="Add"/>, which has checked the depth of this recursion.
@@ -162,7 +163,8 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     }
 
     /// <summary>
-    /// A request passes the outer split first and its response passes it last; the later change of a header wins.
+    /// Combines two nested splits. A request passes the outer split first, and its response passes the outer split
+    /// last. If both splits change a header, the later change wins.
     /// </summary>
     private ChainSplit Join(ChainSplit outer, ChainSplit inner)
     {
@@ -171,7 +173,8 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         var responses = (last.ResponseHeaders, first.ResponseHeaders);
         compilation.StopsConsul |= HeaderMerge.StopsConsul(requests) || HeaderMerge.StopsConsul(responses);
 
-        // Both inputs count, and not the result: the merge drops repeated headers, and has still read them.
+        // The limit counts both inputs instead of the result, because the merge also reads the repeated headers that it
+        // drops.
         compilation.Counted(outer);
         return compilation.Counted(inner) with
         {

@@ -10,12 +10,13 @@ using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersW
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Refuses what Kestrel accepts and an application could read in another way, and brings the rest into the one form
-/// that routes and intentions see and that is sent on.
+/// Rejects the requests that Kestrel accepts but that an application could interpret differently. It normalizes all
+/// other requests, so that routes, intentions and the application see the same request.
 /// </summary>
 internal static class IncomingRequest
 {
-    // Those that Envoy knows. .NET's client would send `get` as GET, past an intention on that method.
+    // These are the methods that Envoy knows. .NET's client would send `get` as GET, which would bypass an intention on
+    // that method.
     private static readonly FrozenSet<string> Methods = (
         "ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND "
         + "PROPPATCH PURGE PUT REBIND REPORT SEARCH SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE"
@@ -25,13 +26,14 @@ internal static class IncomingRequest
 
     private static readonly char[] Blanks = [' ', '\t'];
 
-    // RFC 9110, section 5.5. Some applications take these for white space.
+    // See RFC 9110, section 5.5. Some applications treat these characters as white space.
     private static readonly SearchValues<char> Controls = SearchValues.Create([
         .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
     ]);
 
     /// <summary>
-    /// Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.
+    /// Sets the call's <see cref="HttpCall.Request"/>. Returns the reply for a rejected request, or null if the request
+    /// may continue.
     /// </summary>
     public static LocalReply? Prepare(HttpCall call)
     {
@@ -50,14 +52,14 @@ internal static class IncomingRequest
             ?? TakePath(call);
         if (rejection is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
         {
-            // What follows on the connection may be a part of this request.
+            // The next bytes on the connection could belong to this request, so the connection is not reused.
             call.Downstream.Retire();
         }
 
         return rejection;
     }
 
-    /// <summary>The path and the query, also of an absolute target.</summary>
+    /// <summary>Returns the path and the query string, even if the target is an absolute URL.</summary>
     private static string TargetOf(string raw) =>
         raw.StartsWith('/') || raw.Split("://", 2) is not [_, var rest] ? raw
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
@@ -115,7 +117,8 @@ internal static class IncomingRequest
     }
 
     /// <summary>
-    /// Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.
+    /// Only a WebSocket may take over a connection, because any other protocol could carry requests that bypass the
+    /// intentions.
     /// </summary>
     private static LocalReply? TakeUpgrade(HttpCall call, string? tunnel)
     {
@@ -138,16 +141,16 @@ internal static class IncomingRequest
 
         headers.Remove("Upgrade");
 
-        // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS
-        // (RFC 2817).
+        // Clients offer these upgrades on their own, and expect a server to ignore them. For example, Apache's
+        // HttpClient 5.4 offers TLS (RFC 2817).
         return tunnel is null && (protocol is "" or "h2c" || protocol.StartsWith("TLS/", StringComparison.Ordinal))
             ? null
             : new LocalReply(403, "", "").Because("a request asks for an upgrade to a protocol other than WebSocket");
     }
 
     /// <summary>
-    /// Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and
-    /// HTTP/1.1 does not.
+    /// Gives each header the single value that the application will read. HTTP/2 keeps the white space around a value,
+    /// and HTTP/1.1 does not.
     /// </summary>
     private static LocalReply? TakeValues(IHeaderDictionary headers)
     {
@@ -177,7 +180,8 @@ internal static class IncomingRequest
     }
 
     /// <summary>
-    /// Removes the fields of this hop before the intentions, so that these decide on what the application gets.
+    /// Removes the hop-by-hop headers before the intentions are evaluated, so that the intentions see the headers that
+    /// the application gets.
     /// </summary>
     private static LocalReply? TakeHeaders(HttpCall call)
     {
@@ -247,14 +251,15 @@ internal static class IncomingRequest
             };
         }
 
-        // With two slashes at its start, the location would name another host.
+        // A location that starts with two slashes would name another host.
         return slashes == SlashAction.UnescapeAndRedirect
             ? new LocalReply(307, "", "") { Location = "/" + call.Request.Target.TrimStart('/', '\\') }
             : null;
     }
 
     /// <summary>
-    /// A UUID of version 4. It is no secret, and <see cref="Guid.NewGuid"/> would ask the system for each.
+    /// Returns a version 4 UUID. The ID is not a secret, and <see cref="Guid.NewGuid"/> would make a system call for
+    /// each request.
     /// </summary>
     private static string NewRequestId()
     {

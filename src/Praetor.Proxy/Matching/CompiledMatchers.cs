@@ -14,8 +14,8 @@ namespace Praetor.Proxy.Matching;
 internal delegate bool TextCondition(string text, RequestAttributes? request);
 
 /// <summary>
-/// Compiles the conditions that routes and intentions share. Each throws <see cref="RefusedResourceException"/> for one
-/// that is invalid.
+/// Compiles Envoy's matchers, which routes and intentions share, into delegates. Each method throws
+/// <see cref="RefusedResourceException"/> for an invalid matcher.
 /// </summary>
 internal static class CompiledMatchers
 {

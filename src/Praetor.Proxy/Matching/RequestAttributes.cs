@@ -5,7 +5,7 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Proxy.Matching;
 
-/// <summary>What routes, intentions and logs read of a request.</summary>
+/// <summary>The attributes of an HTTP request that routes, intentions and access logs read.</summary>
 /// <param name="Target">The path with the query, as it is sent on: normalized, and still escaped.</param>
 /// <param name="Headers">Each byte of a value is one character.</param>
 internal sealed record RequestAttributes(string Method, string Target, IHeaderDictionary Headers)

@@ -1,6 +1,6 @@
 namespace Praetor.Proxy.Resources;
 
-/// <summary>The URLs by which xDS names the four types of resources that the proxy takes.</summary>
+/// <summary>The xDS type URLs of the four resource types that the proxy accepts.</summary>
 internal static class TypeUrls
 {
     public const string Clusters = "type.googleapis.com/envoy.config.cluster.v3.Cluster";

@@ -6,18 +6,17 @@ using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>A loop that keeps one answer of the HTTP API up to date.</summary>
+/// <summary>A loop that keeps one response of the HTTP API up to date.</summary>
 internal interface IApiWatch
 {
-    /// <param name="changed">Called after each answer.</param>
+    /// <param name="changed">Called after each response.</param>
     Task RunAsync(Action changed, Backoff retries, ProxyLog log, TimeProvider time, CancellationToken stopping);
 }
 
 /// <summary>
-/// Asks with blocking queries. An answer without an index, as that of a prepared query, is asked for again after a
-/// time.
+/// Repeats a blocking query. If the response has no index, as for a prepared query, the watch polls instead.
 /// </summary>
-/// <param name="subject">Names the answer in the log.</param>
+/// <param name="subject">Names the watched data in the log.</param>
 /// <param name="fetch">Throws <see cref="ApiException"/>.</param>
 internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> fetch)
     : IApiWatch
@@ -28,7 +27,7 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
 
     private volatile T? _value;
 
-    /// <summary>The last answer; null before the first.</summary>
+    /// <summary>The last response, or null before the first.</summary>
     public T? Value => _value;
 
     public async Task RunAsync(

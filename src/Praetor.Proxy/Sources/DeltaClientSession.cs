@@ -6,11 +6,12 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Sources;
 
 /// <summary>
-/// The client's side of one stream of incremental xDS: it applies each response, and says what to send for it.
+/// Implements the client side of one incremental xDS stream. It applies each response, and returns the requests to send
+/// next.
 /// </summary>
 /// <remarks>
-/// It asks for all clusters and listeners, and by name for the endpoints and routes that those refer to. See
-/// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds.
+/// The session subscribes to all clusters and listeners, and by name to the endpoints and routes that they refer to.
+/// See https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds.
 /// </remarks>
 internal sealed class DeltaClientSession(ProxyTables tables)
 {

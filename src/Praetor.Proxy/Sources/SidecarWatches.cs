@@ -17,7 +17,7 @@ internal sealed record CallerVerdicts(bool AllowsOthers, IReadOnlyList<string> E
 /// <param name="Datacenter">Empty for the proxy's own.</param>
 internal sealed record UpstreamInstances(string Service, string Datacenter, IReadOnlyList<CheckServiceNode> Instances);
 
-/// <summary>The answers of the HTTP API that a sidecar's configuration is made of.</summary>
+/// <summary>Watches the endpoints of the HTTP API from whose responses a sidecar's configuration is built.</summary>
 internal sealed class SidecarWatches
 {
     private readonly ApiClient _client;

@@ -5,7 +5,8 @@ using Praetor.Mesh.Spiffe;
 namespace Praetor.Proxy.Tls;
 
 /// <summary>
-/// The verified identity at the other end of an accepted connection. What requests need of it is computed once.
+/// The verified identity of the client of an accepted connection. The values that requests need are computed once for
+/// the connection.
 /// </summary>
 internal sealed class DownstreamIdentity
 {

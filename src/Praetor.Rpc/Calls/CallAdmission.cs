@@ -6,9 +6,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>Why a token may not send a large request; null if it may.</summary>
-/// <param name="token">The request's token.</param>
-/// <param name="cancellationToken">Ends the resolution of the token.</param>
+/// <summary>Returns why an ACL token may not send a large request, or null if it may.</summary>
+/// <param name="token">The secret of the request's ACL token.</param>
+/// <param name="cancellationToken">Cancels the resolution of the token.</param>
 public delegate ValueTask<RpcError?> LargeRequestCheck(string token, CancellationToken cancellationToken);
 
 /// <summary>
@@ -16,7 +16,7 @@ public delegate ValueTask<RpcError?> LargeRequestCheck(string token, Cancellatio
 /// </summary>
 /// <param name="Address">The client's address.</param>
 /// <param name="DenialOfLarge">Null if every token may send large requests.</param>
-/// <param name="Time">For the deadline of a request's arrival.</param>
+/// <param name="Time">The clock for the deadline by which a request must have arrived.</param>
 internal sealed record CallAdmission(
     FairQueue Queue,
     IPAddress Address,
@@ -24,12 +24,13 @@ internal sealed record CallAdmission(
     TimeProvider Time
 )
 {
-    // A request is kept as it arrived, and decoded with its texts as UTF-16. A write is also encoded for the log and
-    // decoded again to be applied. A read also keeps the keys that it watches.
+    // A request is kept as it arrived, and is decoded into UTF-16 strings. A write is also encoded for the Raft log,
+    // and decoded again when it is applied. A read also keeps the keys that it watches.
     private const int Copies = 5;
 
     /// <summary>
-    /// The client that a stream and its buffers count for, because a token is known only when a request has arrived.
+    /// The client that is charged for a stream and its buffers. It is identified by its address, because the token is
+    /// known only after a request has arrived.
     /// </summary>
     public QueueClient ClientOfAddress => Queue.ClientOf(ClientId.OfAddress(Address));
 
@@ -84,8 +85,8 @@ internal sealed record CallAdmission(
     }
 
     /// <summary>
-    /// The change of a configuration entry is one string, each byte of which may be a value. Null for any other
-    /// request.
+    /// Estimates the decoded size of a request that changes a config entry. Such a request is wrapped in one string,
+    /// and each byte of the string can be a value. Returns null for any other request.
     /// </summary>
     private static DecodedSize? SizeOfWrapped(ReadOnlySpan<byte> request) =>
         !request.IsEmpty && new MsgPackReader(request).NextKind == MsgPackKind.Raw
@@ -93,7 +94,8 @@ internal sealed record CallAdmission(
             : null;
 
     /// <summary>
-    /// Finds the token without decoding the other fields. Empty if there is none, or if it is longer than any secret.
+    /// Finds the ACL token without decoding the other fields. Returns an empty string if there is no token, or if the
+    /// token is longer than any secret.
     /// </summary>
     private static string TokenOf(ReadOnlySpan<byte> request)
     {
@@ -102,7 +104,7 @@ internal sealed record CallAdmission(
             var reader = new MsgPackReader(request);
             if (reader.NextKind == MsgPackKind.Raw)
             {
-                // The change of a configuration entry is a string with its kind and the request.
+                // A request that changes a config entry is a string that contains the kind and then the request.
                 reader = new MsgPackReader(reader.ReadRaw());
                 reader.Skip();
             }
@@ -121,7 +123,7 @@ internal sealed record CallAdmission(
         }
         catch (WireFormatException)
         {
-            // It is decided as an anonymous request. If that passes, decoding says what is wrong with it.
+            // The request is treated as anonymous. If it is admitted, the decoder reports the error.
         }
 
         return "";

@@ -9,11 +9,11 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
 
-/// <summary>Answers the calls that arrive on a stream, one after another, as Go's net/rpc with msgpack does.</summary>
-/// <param name="link">Answers the calls.</param>
-/// <param name="isOffered">Whether clients may call a method; the others are unknown to them.</param>
-/// <param name="admission">Limits what the requests hold, and how long they take to arrive.</param>
-/// <param name="onResponse">Told of each answer whether it is an error.</param>
+/// <summary>Serves the calls that arrive on a stream, one after another, as Go's net/rpc with msgpack does.</summary>
+/// <param name="link">Executes the calls.</param>
+/// <param name="isOffered">Whether clients may call a method. Any other method is reported as unknown.</param>
+/// <param name="admission">Limits the memory of requests, and the time that they take to arrive.</param>
+/// <param name="onResponse">Called for each response, with true if the response is an error.</param>
 internal sealed class CallServer(
     IServerLink link,
     Func<RpcMethod, bool> isOffered,
@@ -27,11 +27,14 @@ internal sealed class CallServer(
     private static readonly byte[] EmptyMap = [0x80];
 
     /// <summary>
-    /// Set for a client without a certificate, which gets one small call. Called when its request has arrived.
+    /// Called when the first request has arrived. It is set for a client without a certificate, which may make only one
+    /// small call.
     /// </summary>
     public Action? FirstCallArrived { get; init; }
 
-    /// <summary>Answers until the stream ends or stopping. A call whose caller disconnects is cancelled.</summary>
+    /// <summary>
+    /// Serves calls until the stream closes or the server stops. A call is cancelled if its client disconnects.
+    /// </summary>
     /// <exception cref="IOException">
     /// The stream failed, or a request or reply took too long or too much memory.
     /// </exception>
@@ -99,7 +102,9 @@ internal sealed class CallServer(
 
     private int Limited(int bytesMax) => FirstCallArrived is null ? bytesMax : CallLimits.FirstCallBytesMax;
 
-    /// <summary>Reads a message of a call that has begun. Most are there already, and cost no timer.</summary>
+    /// <summary>
+    /// Reads a message of a call that has begun. Most messages are already buffered, and need no timer.
+    /// </summary>
     private static async ValueTask<ReadOnlyMemory<byte>> ReadAsync(
         MessageReader messages,
         int bytesMax,
@@ -125,7 +130,10 @@ internal sealed class CallServer(
         }
     }
 
-    /// <summary>Answers a call that is part of a trace. Calls of agents' own loops are not, and begin none.</summary>
+    /// <summary>
+    /// Serves a call that belongs to a trace. Calls from an agent's background loops have no trace, and do not start
+    /// one.
+    /// </summary>
     private async ValueTask<RpcError?> TraceAsync(
         string parent,
         RpcMethod method,
@@ -152,7 +160,8 @@ internal sealed class CallServer(
         var client = admission.ClientOf(request.Span);
         var kind = CallAdmission.KindOf(method, request.Length, client);
 
-        // A read can wait for minutes, so that of an anonymous client must not stay in the memory of normal clients.
+        // A read can wait for minutes, so the read of an anonymous client must not stay charged to the memory budget of
+        // normal clients.
         using var anonymous = client.IsAnonymous ? client.NewClaim(CallLimits.FreeBytes) : null;
         if (
             await admission.ClaimAsync(
@@ -187,7 +196,7 @@ internal sealed class CallServer(
             return call.Error;
         }
 
-        // Closing a write would leave its client in doubt about the outcome.
+        // Only a read may be closed under overload. Closing a write would leave its client in doubt about the outcome.
         served.CountFor(kind == RequestKind.Read ? client : null);
         await WatchClientAsync(running.AsTask(), served.Messages, served.Deadline, gone);
         served.CountForAddress();
@@ -216,8 +225,9 @@ internal sealed class CallServer(
             return;
         }
 
-        // No client sends before it has its reply. Such bytes count for the budget of requests, and hide the end of the
-        // stream behind them. So they get the time of any request that has begun to arrive.
+        // A correct client sends nothing before it has its reply. Early bytes count toward the budget of requests, and
+        // hide a disconnect that follows them. They therefore get the same deadline as any request that has begun to
+        // arrive.
         late.Restart(CallLimits.ArrivalTimeMax);
         try
         {
@@ -230,7 +240,7 @@ internal sealed class CallServer(
         }
     }
 
-    /// <summary>Writes a reply. Most are taken at once, and cost no timer.</summary>
+    /// <summary>Writes a reply. Most writes complete immediately, and need no timer.</summary>
     private static async ValueTask SendAsync(
         Stream stream,
         ReplyHeader header,

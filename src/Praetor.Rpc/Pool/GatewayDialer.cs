@@ -9,14 +9,14 @@ namespace Praetor.Rpc.Pool;
 
 /// <summary>
 /// Opens connections to the servers of other datacenters through mesh gateways. Such a connection begins with a TLS
-/// handshake between the two servers: gateways route it by the server's name in it, and the server learns its kind from
-/// <see cref="ApplicationProtocols"/>.
+/// handshake between the two servers. The gateways route the connection by its server name (SNI), and the remote server
+/// learns the kind of connection from <see cref="ApplicationProtocols"/>.
 /// </summary>
-/// <param name="datacenter">This server's.</param>
+/// <param name="datacenter">This server's datacenter.</param>
 /// <param name="gatewaysTo">The gateways to try for a datacenter, in order.</param>
-/// <param name="tls">How TLS is used at the moment.</param>
+/// <param name="tls">Returns the current TLS settings.</param>
 /// <param name="source">The agent's <c>bind_addr</c>.</param>
-/// <param name="time">For timeouts.</param>
+/// <param name="time">The clock for timeouts.</param>
 public sealed class GatewayDialer(
     string datacenter,
     Func<string, IReadOnlyList<DnsEndPoint>> gatewaysTo,
@@ -28,24 +28,25 @@ public sealed class GatewayDialer(
     // Linux's TCP_USER_TIMEOUT.
     private const int UserTimeout = 18;
 
-    // Packets are never answered on their own connection, and keep-alive probes wait behind unacknowledged data.
-    // Without this limit, packets would be sent to a gateway whose machine is gone for a quarter of an hour.
+    // Gossip packets get no response on their own connection, and keep-alive probes wait behind unacknowledged data.
+    // Without this limit, a server would keep sending packets for 15 minutes to a gateway whose host is gone.
     private const int UnacknowledgedMillisecondsMax = 10_000;
 
-    // For each gateway: two connections and a handshake between continents take a second.
+    // The timeout applies to each gateway. Two connections and a handshake between continents take about a second.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// Whether the servers of a datacenter are reached through gateways. An empty name is this server's own.
+    /// Whether the servers of a datacenter are reached through gateways. An empty name means this server's datacenter.
     /// </summary>
     public bool LeadsTo(string name) => name.Length > 0 && name != datacenter;
 
     /// <summary>Connects through the first gateway that reaches the server. The caller owns the stream.</summary>
     /// <param name="server">
-    /// Its name and datacenter count, its address does not. The name <c>*</c> is any server of the datacenter.
+    /// Only the server's name and datacenter are used, not its address. The name <c>*</c> means any server of the
+    /// datacenter.
     /// </param>
-    /// <param name="kind">What for.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="kind">The protocol that the connection will carry.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <exception cref="IOException">No gateway reaches the server, or the handshake failed.</exception>
     public async ValueTask<Stream> DialAsync(
         ServerAddress server,
@@ -69,8 +70,8 @@ public sealed class GatewayDialer(
                 LimitLoss(connection.Socket, kind);
                 return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
             }
-            // Names of servers and gateways come from gossip and the catalog, and the framework refuses some as
-            // arguments.
+            // The names of servers and gateways come from gossip and the catalog, and .NET rejects some names with an
+            // ArgumentException.
             catch (Exception failure)
                 when (failure is IOException or SocketException or OperationCanceledException or ArgumentException)
             {
@@ -89,7 +90,7 @@ public sealed class GatewayDialer(
         );
     }
 
-    /// <summary>The name of a load balancer has changing addresses, so it is resolved for each connection.</summary>
+    /// <summary>The addresses of a load balancer change, so the name is resolved for each connection.</summary>
     private async ValueTask<NetworkStream> ConnectAsync(DnsEndPoint gateway, CancellationToken cancellationToken)
     {
         var found = IPAddress.TryParse(gateway.Host, out var literal)

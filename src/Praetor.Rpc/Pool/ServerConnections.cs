@@ -12,13 +12,14 @@ using Praetor.Rpc.Port;
 namespace Praetor.Rpc.Pool;
 
 /// <summary>
-/// Calls other servers, over one connection to each, and further ones while that is full. Idle connections are closed.
+/// Calls other servers. It keeps one connection to each server, opens more while that connection is full, and closes
+/// idle connections.
 /// </summary>
 /// <param name="dialer">Opens the connections.</param>
-/// <param name="grpc">Makes the calls that Consul's servers answer by gRPC only.</param>
-/// <param name="callTimeout">How long an answer may take, beside the time that a blocking query waits.</param>
-/// <param name="time">For timeouts.</param>
-/// <param name="logger">Receives lines about connections that broke.</param>
+/// <param name="grpc">Makes the calls that Consul's servers offer only over gRPC.</param>
+/// <param name="callTimeout">How long a response may take, in addition to the wait time of a blocking query.</param>
+/// <param name="time">The clock for timeouts.</param>
+/// <param name="logger">Logs the calls that failed because their connection broke.</param>
 public sealed partial class ServerConnections(
     ServerDialer dialer,
     IRemoteServers grpc,
@@ -28,21 +29,21 @@ public sealed partial class ServerConnections(
 ) : IRemoteServers, IAsyncDisposable
 {
     /// <summary>
-    /// To one server. The last takes no blocking queries: anyone can send those, and writes and the resolution of
-    /// tokens must go on.
+    /// The maximum number of connections to one server. The last connection takes no blocking queries, because any
+    /// client can send those, and writes and token resolution must keep working.
     /// </summary>
     internal const int ConnectionsMax = 16;
 
     /// <summary>
-    /// With this many calls that do not block, a connection has a backlog. So few replies of a usual size delay no
-    /// other call.
+    /// A connection has a backlog when it carries this many non-blocking calls. Fewer replies of a usual size do not
+    /// delay other calls.
     /// </summary>
     internal const int BacklogMin = 8;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
 
-    // Consul's wait of a blocking query that does not say how long.
+    // This is Consul's default wait time for a blocking query.
     private static readonly TimeSpan WaitDefault = TimeSpan.FromMinutes(5);
 
     // Guards the fields below.
@@ -52,12 +53,13 @@ public sealed partial class ServerConnections(
     private bool _isDisposed;
 
     /// <summary>
-    /// How long an answer may take, beside the time that a blocking query waits. May change at any time.
+    /// How long a response may take, in addition to the wait time of a blocking query. It can change at any time.
     /// </summary>
     public TimeSpan CallTimeout { get; set; } = callTimeout;
 
     /// <summary>
-    /// Half of the streams of a connection: that of a finished call counts until both ends have closed it.
+    /// The limit is half of a connection's streams, because the stream of a finished call counts until both ends have
+    /// closed it.
     /// </summary>
     internal int CallsPerConnectionMax { get; init; } = 4096;
 
@@ -71,7 +73,7 @@ public sealed partial class ServerConnections(
             ? SendAsync(server, method, request, cancellationToken)
             : TraceAsync(server, method, request, cancellationToken);
 
-    /// <summary>Closes connections that were not used for a while, until stopping.</summary>
+    /// <summary>Closes idle connections periodically, until it is cancelled.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         while (true)
@@ -84,7 +86,7 @@ public sealed partial class ServerConnections(
         }
     }
 
-    /// <summary>Closes all connections; calls in progress fail.</summary>
+    /// <summary>Closes all connections. Calls in progress fail.</summary>
     public async ValueTask DisposeAsync()
     {
         Entry[] entries;
@@ -174,7 +176,7 @@ public sealed partial class ServerConnections(
         }
         catch (IOException)
         {
-            // It was never connected.
+            // The connection was never established, so there is nothing to close.
         }
     }
 
@@ -209,8 +211,8 @@ public sealed partial class ServerConnections(
     }
 
     /// <summary>
-    /// Takes the first connection that has room. The confirmation of an agent's views skips a connection with a
-    /// backlog: the reads in that backlog stop coming only after a confirmation has got through.
+    /// Takes the first connection that has room. A call that confirms an agent's views skips a connection with a
+    /// backlog, because the agent keeps adding reads to that backlog until a confirmation gets through.
     /// </summary>
     private Call BeginCall<TRequest>(ServerAddress server, TRequest request)
     {
@@ -245,14 +247,14 @@ public sealed partial class ServerConnections(
                 return present;
             }
 
-            // Closed by RunAsync: calls on it are about to fail.
+            // RunAsync closes the old connection later. Its calls are about to fail.
             _replaced.Add(present);
         }
 
         return _servers[key] = new Entry(ConnectAsync(server));
     }
 
-    // Not with a caller's token: others wait for the same connection.
+    // This method takes no cancellation token, because other callers wait for the same connection.
     private async Task<ServerSession> ConnectAsync(ServerAddress server)
     {
         // The connection is shared, so its loops must not queue for the seats of the request that happens to open it.
@@ -297,7 +299,7 @@ public sealed partial class ServerConnections(
         public void Dispose() => connection?.CountCalls(-1, waits);
     }
 
-    /// <summary>A connection that exists or is being made.</summary>
+    /// <summary>A connection that is open or is being opened.</summary>
 #pragma warning disable VSTHRD002 // Only tasks that have completed are read.
     private sealed class Entry(Task<ServerSession> session)
     {
@@ -306,7 +308,7 @@ public sealed partial class ServerConnections(
 
         public int Calls => Volatile.Read(ref _calls);
 
-        /// <summary>The calls that are no blocking queries.</summary>
+        /// <summary>The number of calls that are not blocking queries.</summary>
         public int Backlog => Volatile.Read(ref _backlog);
 
         public Task<ServerSession> Session => session;

@@ -4,12 +4,13 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// The incremental xDS protocol of one stream: what the proxy has asked for, what it has, and what is sent next. Pure.
+/// Implements the incremental xDS protocol for one stream. It tracks which resources the proxy has subscribed to and
+/// which it has, and decides what to send next. Pure.
 /// </summary>
 /// <remarks>
-/// So that nothing refers to what the proxy does not have, responses go in this order: 1. clusters; 2. load assignments
-/// and secrets; and when the first two are acknowledged 3. listeners; 4. routes; 5. the removal of clusters. At most
-/// one response of a type is unacknowledged.
+/// No resource may refer to a resource that the proxy lacks, so responses are sent in this order: 1. clusters; 2. load
+/// assignments and secrets; then, after the proxy has acknowledged the clusters and load assignments, 3. listeners; 4.
+/// routes; 5. the removal of clusters. At most one response of each type is unacknowledged. See
 /// https://www.envoyproxy.io/docs/envoy/latest/api-docs/xds_protocol#incremental-xds
 /// </remarks>
 internal sealed class DeltaSession
@@ -19,17 +20,17 @@ internal sealed class DeltaSession
     private bool _keepsAll;
     private uint _nonce;
 
-    /// <summary>The memory of the names that the proxy has sent or was sent, roughly.</summary>
+    /// <summary>The approximate memory of the resource names that the proxy has sent or received.</summary>
     public long Bytes => _subscriptions.Sum(static it => it?.Bytes ?? 0);
 
-    /// <summary>Whether a response is not yet acknowledged.</summary>
+    /// <summary>Whether the proxy has yet to acknowledge a response.</summary>
     public bool IsPending => Array.Exists(_subscriptions, static it => it is { IsPending: true });
 
-    /// <summary>The types of which the proxy has rejected its last response, each with the proxy's reason.</summary>
+    /// <summary>The resource types whose last response the proxy has rejected, each with the proxy's reason.</summary>
     public IEnumerable<(ResourceType Type, string Reason)> Rejections =>
         ResourceTypes.All.Where(type => Of(type)?.Rejection is not null).Select(type => (type, Of(type)!.Rejection!)); // Just tested.
 
-    /// <summary>Takes a request. One for a type that is not served is ignored.</summary>
+    /// <summary>Processes a request from the proxy. A request for an unsupported type is ignored.</summary>
     public void Receive(DeltaRequest request)
     {
         if (request.ResponseNonce.Length == 0 && request.Rejection is null)
@@ -43,14 +44,14 @@ internal sealed class DeltaSession
         }
     }
 
-    /// <summary>Sets what the proxy should have.</summary>
-    /// <param name="resources">All of it.</param>
+    /// <summary>Sets the resources that the proxy should have.</summary>
+    /// <param name="resources">The proxy's complete configuration.</param>
     /// <param name="isPartial">
     /// Whether some resources are missing because of an error, so that the proxy should keep those that it has.
     /// </param>
     public void Offer(ResourceSet resources, bool isPartial)
     {
-        // A registration that gets its virtual IP, for example, is rendered again to the same resources.
+        // A new rendering can produce the same resources, for example when a registration gets its virtual IP.
         if (
             resources != _resources
             && Array.Exists(_subscriptions, static it => it is { IsPending: true } or { Rejection: not null })
@@ -64,10 +65,10 @@ internal sealed class DeltaSession
         Hold(resources);
     }
 
-    /// <summary>Releases the resources while the proxy waits or is not registered.</summary>
+    /// <summary>Releases the resources while the proxy waits for its configuration or is not registered.</summary>
     public void Withdraw() => Hold(null);
 
-    /// <summary>The next response, which then counts as sent; null if none is due.</summary>
+    /// <summary>Returns the next response, which then counts as sent. Returns null if no response is due.</summary>
     public DeltaResponse? Next()
     {
         if (_resources is not { } resources)
@@ -108,11 +109,12 @@ internal sealed class DeltaSession
     }
 
     /// <summary>
-    /// A part can be missing or a route rejected for ever, while another service adds clusters with ever new names.
+    /// Outdated clusters stay while a node is missing or a route is rejected, which can last for ever. Meanwhile,
+    /// another service could keep adding clusters with new names.
     /// </summary>
     private bool HasTooManyClusters() => Of(ResourceType.Cluster)?.ReconnectLength > ReconnectRequest.KeptLengthMax;
 
-    /// <summary>A listener that could not be replaced yet may still use a cluster that is gone.</summary>
+    /// <summary>A listener or route that has not been replaced yet can still use an outdated cluster.</summary>
     private bool HasCurrentListeners(ResourceSet resources) =>
         Of(ResourceType.Listener)?.IsBehind(resources[ResourceType.Listener]) != true
         && Of(ResourceType.Route)?.IsBehind(resources[ResourceType.Route]) != true;
@@ -140,7 +142,8 @@ internal sealed class DeltaSession
         {
             response.Resources.Add(resource.Message);
 
-            // Envoy does not use a changed cluster or listener before it gets its children, even if it has them.
+            // Envoy does not use a changed cluster or listener until it receives the endpoints or routes again, even if
+            // they are unchanged.
             children?.SendAgain(resource.Children);
         }
 
@@ -150,8 +153,8 @@ internal sealed class DeltaSession
     private string NextNonce() => (++_nonce).ToString("x8", CultureInfo.InvariantCulture);
 
     /// <summary>
-    /// Not after an acknowledgement: a rejected cluster brings its load assignment, whose acknowledgement would bring
-    /// the cluster.
+    /// Do not call this after an acknowledgement. A rejected cluster is sent with its load assignment, and the
+    /// acknowledgement of that assignment would send the cluster again, in an endless loop.
     /// </summary>
     private void OfferRejectedAgain(bool isChange) => Array.ForEach(_subscriptions, it => it?.Resume(isChange));
 

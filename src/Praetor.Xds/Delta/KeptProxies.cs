@@ -3,8 +3,8 @@ using Praetor.Xds.Graph;
 namespace Praetor.Xds.Delta;
 
 /// <summary>
-/// Goes on following the facts of this agent's proxies for a while after their streams have ended. So a proxy that
-/// restarts while the servers are away gets its configuration. From any thread.
+/// Keeps the graph nodes of this agent's proxies up to date for a while after their streams have closed. A proxy that
+/// restarts while the servers are unreachable thus still gets its configuration. Thread-safe.
 /// </summary>
 internal sealed class KeptProxies(TimeProvider time)
 {

@@ -134,7 +134,7 @@ internal static class ExtensionPass
     private sealed record DecodedExtension(EnvoyExtension Extension, IExtensionArguments? Arguments, string Fault);
 
     /// <summary>
-    /// A part of its own, so that a megabyte of arguments is not decoded again for each change of an intention.
+    /// This is a separate node, so that a megabyte of arguments is not decoded again for each change of an intention.
     /// </summary>
     private sealed record DecodedExtensions(ProxyRegistration Proxy) : Derived<IReadOnlyList<DecodedExtension>>
     {

@@ -20,8 +20,8 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 
 /// <summary>
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects
-/// all of it for one route that is invalid or lacks its cluster; so a service whose entries are faulty keeps the last
-/// pair that fitted.
+/// the whole configuration if one route is invalid or lacks its cluster. A service with faulty config entries therefore
+/// keeps its last matching routes and clusters.
 /// </summary>
 internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backend>
 {

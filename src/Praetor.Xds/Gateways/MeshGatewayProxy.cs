@@ -12,8 +12,9 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// Puts together the resources of a mesh gateway. By the name in the TLS handshake it passes a connection to a proxy of
-/// this datacenter, or to a gateway of another. It ends TLS only for the HTTP services that are exported to peers.
+/// Renders the resources of a mesh gateway. The gateway routes each connection by the server name (SNI) in its TLS
+/// handshake, either to a proxy in this datacenter or to a gateway of another datacenter. It terminates TLS only for
+/// the HTTP services that are exported to peers.
 /// </summary>
 internal static class MeshGatewayProxy
 {
@@ -59,8 +60,8 @@ internal static class MeshGatewayProxy
     }
 
     /// <summary>
-    /// The subset <c>a</c> of <c>b</c> has the SNI of the service <c>a.b</c>. That service has more dots, is added
-    /// first, and keeps the SNI.
+    /// The subset <c>a</c> of the service <c>b</c> has the same SNI as the service <c>a.b</c>. Services with more dots
+    /// are added first, so <c>a.b</c> keeps the SNI.
     /// </summary>
     private static void AddServices(RenderContext context, Gateway gateway, ResourceSet resources)
     {
@@ -111,7 +112,8 @@ internal static class MeshGatewayProxy
     }
 
     /// <summary>
-    /// For connections to other datacenters; null unless the settings ask for it. Times are in seconds.
+    /// Returns the TCP keepalive options for connections to other datacenters, or null if the settings do not enable
+    /// them. Times are in seconds.
     /// </summary>
     private static UpstreamConnectionOptions? KeepaliveOf(FreeSettings settings)
     {
@@ -131,7 +133,10 @@ internal static class MeshGatewayProxy
             settings.Number($"envoy_gateway_remote_tcp_keepalive_{name}") is > 0 and var value ? (uint)value : null;
     }
 
-    /// <summary>The clusters of a service and of its subsets; none while it has no instance in the mesh.</summary>
+    /// <summary>
+    /// Renders the clusters of a service and of its subsets. There are none while the service has no instance in the
+    /// mesh.
+    /// </summary>
     private sealed record PassedService(Gateway Gateway, string Service) : DerivedResources
     {
         public override string Subject => $"the service {GoQuote.Quote(Service)}";
@@ -165,7 +170,7 @@ internal static class MeshGatewayProxy
                 EntriesQuery.One<ServiceResolver>(context, ConfigEntryKinds.ServiceResolver, Service)
                 ?? ServiceResolver.Empty;
 
-            // The gateway sees no request to hash.
+            // The gateway does not see HTTP requests, so it has nothing to hash.
             var balancer = resolver.LoadBalancer?.IsHashBased() == true ? null : resolver.LoadBalancer;
             foreach (var (name, subset) in ServerNames.OfService(Service, resolver, context.AgentSettings, roots))
             {

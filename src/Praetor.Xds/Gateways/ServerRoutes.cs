@@ -11,9 +11,9 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 namespace Praetor.Xds.Gateways;
 
 /// <summary>
-/// What a mesh gateway with <c>-expose-servers</c> has for the connections between servers. They name
-/// <c>node.server.dc.consul</c>, which a filter chain matches, or <c>server.dc.consul</c> for any server, which is the
-/// name of a cluster.
+/// Renders the resources with which a mesh gateway with <c>-expose-servers</c> carries the connections between servers.
+/// A connection to one server has the SNI <c>node.server.dc.consul</c>, which a filter chain matches. A connection to
+/// any server has the SNI <c>server.dc.consul</c>, which is the name of a cluster.
 /// </summary>
 internal sealed class ServerRoutes
 {
@@ -41,18 +41,20 @@ internal sealed class ServerRoutes
 
     private string Own => _context.AgentSettings.Datacenter;
 
-    /// <summary>Null for a gateway that does not expose servers.</summary>
+    /// <summary>Returns null for a gateway that does not expose servers.</summary>
     public static ServerRoutes? Of(RenderContext context, NodeService gateway) =>
         MetadataRules.ExposesServers(gateway) ? new ServerRoutes(context) : null;
 
     /// <summary>
-    /// The datacenters that the WAN pool knows, and those that it will know once the gateways connect them.
+    /// Takes the datacenters that the WAN pool knows, and adds the datacenters that it will know once the gateways
+    /// connect them.
     /// </summary>
     public IEnumerable<string> With(IEnumerable<string> datacenters) =>
         datacenters.Union(_federated, StringComparer.Ordinal).Order(StringComparer.Ordinal);
 
     /// <summary>
-    /// Finds the gateways of another datacenter without a call to it; null if it has no federation state with gateways.
+    /// Returns a query that finds the gateways of another datacenter without calling that datacenter. Returns null if
+    /// the datacenter has no federation state with gateways.
     /// </summary>
     public InstancesQuery? GatewaysOf(string datacenter) =>
         _federated.Contains(datacenter) ? new FederatedGatewaysQuery(datacenter, AreForServers: false) : null;
@@ -81,7 +83,7 @@ internal sealed class ServerRoutes
         }
     }
 
-    /// <summary>The chains of the listener that has this name among the gateway's addresses.</summary>
+    /// <summary>Renders the filter chains for the listener on the gateway's address that has this name.</summary>
     public IEnumerable<FilterChain> Chains(ListenerStyle style, string listener)
     {
         return
@@ -103,7 +105,7 @@ internal sealed class ServerRoutes
     private string NameOf(string datacenter) =>
         $"server.{datacenter}.{(_context.AgentSettings.Domains is [var domain, ..] ? domain : "consul")}";
 
-    /// <summary>The server port of one node, or of all for null.</summary>
+    /// <summary>Renders the server port of one node as an endpoint, or of all servers if the node is null.</summary>
     private sealed record ServerAssignment(string Cluster, string? Node) : Assignment
     {
         public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
@@ -120,7 +122,8 @@ internal sealed class ServerRoutes
                 select new LbEndpoint
                 {
                     Endpoint = new Endpoint { Address = Basics.AddressOf(server.Port.Host, server.Port.Port) },
-                    // Who names a server gets it, whatever its health: the WAN pool judges for itself.
+                    // A connection to a named server ignores the server's health, because the WAN pool detects failures
+                    // itself.
                     HealthStatus =
                         Node is null && server.Port.Health == HealthStatus.Critical
                             ? EnvoyHealth.Unhealthy

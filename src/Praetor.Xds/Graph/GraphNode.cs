@@ -1,11 +1,12 @@
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// A fact that is in use, in the graph of who reads what; or the reader at the top, which stands for a stream.
+/// A node that is in use, with its edges in the <see cref="RenderGraph"/>. Each lease also has a top node, which has no
+/// key and represents the xDS stream.
 /// </summary>
-/// <param name="key">Null for the reader at the top.</param>
-/// <param name="scope">Where it is found.</param>
-/// <param name="requester">The scope of the token that needed the fact first.</param>
+/// <param name="key">Null for the top node of a lease.</param>
+/// <param name="scope">The scope that contains the node.</param>
+/// <param name="requester">The scope of the token that needed the node first.</param>
 internal sealed class GraphNode(NodeKey? key, Scope scope, Scope requester)
 {
     public NodeKey? Key => key;
@@ -17,23 +18,25 @@ internal sealed class GraphNode(NodeKey? key, Scope scope, Scope requester)
     /// <summary>Whether other tokens than the requester's may read it.</summary>
     public bool IsShared => scope != requester;
 
-    /// <summary>Held while a part is brought up to date, so that the streams which share it render it once.</summary>
+    /// <summary>
+    /// Held while a derived node is refreshed, so that the streams which share the node render it once.
+    /// </summary>
     public Lock Rendering { get; } = new();
 
-    /// <summary>Null until a part is rendered for the first time.</summary>
+    /// <summary>Null until a derived node is rendered for the first time.</summary>
     public NodeState? State { get; set; }
 
-    /// <summary>Whether something below it has changed since it was last brought up to date.</summary>
+    /// <summary>Whether a direct or indirect input has changed since the node was last refreshed.</summary>
     public bool IsStale { get; set; }
 
-    /// <summary>What it has read, in that order, each with the version that it saw.</summary>
+    /// <summary>The nodes that this node has read, in that order, each with the version that it saw.</summary>
     public KeyValuePair<GraphNode, long>[] Inputs { get; set; } = [];
 
     public HashSet<GraphNode> Readers { get; } = [];
 
-    /// <summary>Ends a query's task. Not disposed: it has no timer.</summary>
+    /// <summary>Cancels the task of a query. It has no timer, so it need not be disposed.</summary>
     public CancellationTokenSource? Ended { get; init; }
 
-    /// <summary>Of the reader at the top: tells its stream that it is stale. Does not wait.</summary>
+    /// <summary>Set for a top node. It tells the stream that the node is stale, and must not block.</summary>
     public Action? Wake { get; init; }
 }

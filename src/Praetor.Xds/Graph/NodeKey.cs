@@ -1,42 +1,45 @@
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// Names something that the configuration of a proxy is made from: the answer to a query, or a
-/// rendered <see cref="Derived{T}"/>. Proxies that need equal facts share one value, so a fact is a record of plain
-/// values, and its value is never changed.
+/// Identifies a node of the <see cref="RenderGraph"/>. A node is either a query, whose value comes from the servers or
+/// the agent, or a <see cref="Derived{T}"/>, whose value is rendered. Proxies that need equal keys share one value. A
+/// key must therefore be a record of plain values, and a node's value must be immutable.
 /// </summary>
 internal abstract record NodeKey
 {
-    /// <summary>What it is, as the subject of a note: <c>the instances of "db"</c>.</summary>
+    /// <summary>Describes the node at the start of a note, for example <c>the instances of "db"</c>.</summary>
     public abstract string Subject { get; }
 
     /// <summary>
     /// Whether the value is the same for every token that may read all services and nodes of this datacenter. Such
-    /// tokens then share it. A common part reads only common facts.
+    /// tokens share the value. A common node may read only common nodes.
     /// </summary>
     public virtual bool IsCommon => false;
 
     /// <summary>
-    /// Whether it would be common but for instances of another datacenter. Tokens that may read the same there share
-    /// it; see <see cref="SharedScopes"/>. A remote part reads only remote and common facts.
+    /// Whether the node would be common, except that it depends on instances in another datacenter. Tokens with the
+    /// same permissions in that datacenter share the value; see <see cref="SharedScopes"/>. A remote node may read only
+    /// remote and common nodes.
     /// </summary>
     public virtual bool IsRemote => false;
 
     /// <summary>
-    /// Whether a proxy that does not wait for it gets its last value. Never for a fact that contains intentions.
+    /// Whether a reader that does not wait for this node gets the node's last value. This must be false for a node that
+    /// contains intentions.
     /// </summary>
     public virtual bool ServesWhileLate => false;
 
     /// <summary>
-    /// The length of the texts in it that many facts may repeat. Each read hashes them, and is charged for that.
+    /// The length of the strings in this key that many keys can repeat. Each read of the node hashes these strings, so
+    /// the reader's budget is charged for their length.
     /// </summary>
     public virtual long TextLength => 0;
 
-    /// <summary>Whether a new value is no news for the parts that read the old one.</summary>
+    /// <summary>Whether two values are equivalent, so that the node's readers need not be rendered again.</summary>
     public abstract bool IsSame(object before, object after);
 }
 
-/// <summary>A fact with the type of its value.</summary>
+/// <summary>The key of a node whose value has the type <typeparamref name="T"/>.</summary>
 internal abstract record NodeKey<T> : NodeKey
     where T : class
 {

@@ -1,6 +1,8 @@
 namespace Praetor.Xds.Graph;
 
-/// <summary>What is known of a fact at one moment. It is replaced only by one that differs.</summary>
+/// <summary>
+/// The value and the status of a node at one moment. The graph replaces a state only if the new state differs.
+/// </summary>
 internal sealed record NodeState
 {
     // A note may quote what a client has written.
@@ -10,7 +12,7 @@ internal sealed record NodeState
     public object? Value { get; init; }
 
     /// <summary>
-    /// Whether an answer that it needs is still to come. Nothing that depends on it is sent meanwhile.
+    /// Whether the node still waits for the result of a query. Nothing that depends on the node is sent meanwhile.
     /// </summary>
     public bool IsWaiting { get; init; }
 
@@ -22,14 +24,15 @@ internal sealed record NodeState
     /// <summary>Whether the servers have called the last query invalid, so that waiting does not help.</summary>
     public bool IsInvalid { get; init; }
 
-    /// <summary>What an operator should know about it and about all that it has read.</summary>
+    /// <summary>The messages for the operator about this node and about all nodes that it has read.</summary>
     public IReadOnlyList<string> Notes { get; init; } = [];
 
-    /// <summary>Its size with all that it has read.</summary>
+    /// <summary>The size of the node, including all nodes that it has read.</summary>
     public long Bytes { get; init; }
 
     /// <summary>
-    /// Set by the graph. A reader remembers this and not the state, whose value it would keep in memory.
+    /// The graph sets the version. A reader remembers the version instead of the state, because the state would keep
+    /// the old value in memory.
     /// </summary>
     public long Version { get; set; }
 
@@ -52,7 +55,9 @@ internal sealed record NodeState
             Notes = [Shorten($"{key.Subject}: {cause}")],
         };
 
-    /// <summary>A cost that has doubled is news: the readers would otherwise go on counting the old one.</summary>
+    /// <summary>
+    /// A state also differs if its size has doubled. The readers would otherwise keep counting the old size.
+    /// </summary>
     public bool IsSameAs(NodeState other, NodeKey key) =>
         (IsWaiting, IsPartial) == (other.IsWaiting, other.IsPartial)
         && long.Log2(Bytes) == long.Log2(other.Bytes)

@@ -4,8 +4,8 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// Bounds what one rendering makes: a few small entries can describe gigabytes. It is charged before or while things
-/// are made.
+/// Limits the size of one rendering, because a few small config entries can describe gigabytes of resources. Charge the
+/// budget before or while you create the resources.
 /// </summary>
 /// <param name="bytesMax">The fixed limit.</param>
 /// <param name="outer">A budget that also pays for each charge that succeeds.</param>
@@ -39,7 +39,8 @@ internal sealed class RenderBudget(long bytesMax, RenderBudget? outer = null)
 }
 
 /// <summary>
-/// A part cannot be rendered from what users have written. It ends that rendering only, from any depth of it.
+/// Reports that a node cannot be rendered from the configuration that users have written. The exception aborts only the
+/// rendering of that node.
 /// </summary>
 internal class RenderException(string message) : Exception(message);
 

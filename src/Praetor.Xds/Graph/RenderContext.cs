@@ -1,15 +1,15 @@
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// What a part reads its facts from while it is rendered, and where it leaves notes. Pure: it is given the states of
-/// the facts.
+/// Gives a derived node access to its inputs while the node is rendered, and collects its notes. Pure: the caller
+/// supplies the states of the inputs.
 /// </summary>
 internal sealed class RenderContext
 {
-    // More would not be read, and a transparent proxy may have thousands of upstreams without instances.
+    // An operator would not read more notes, and a transparent proxy can have thousands of upstreams without instances.
     private const int NotesMax = 32;
 
-    // What following one more fact costs.
+    // The memory that the graph needs to track one more input.
     private const int BytesPerRead = 256;
 
     private readonly NodeKey _key;
@@ -36,11 +36,11 @@ internal sealed class RenderContext
 
     private IDerived Derived => (IDerived)_key;
 
-    /// <summary>The next state of a part, from the present states of what it reads.</summary>
+    /// <summary>Computes the next state of a derived node from the current states of its inputs.</summary>
     /// <param name="key">A <see cref="Derived{T}"/>.</param>
-    /// <param name="agentSettings">The agent.</param>
-    /// <param name="find">Gives the state of each fact that the part reads.</param>
-    /// <param name="before">The part's last state, whose value stays if rendering fails.</param>
+    /// <param name="agentSettings">The settings of the agent that serves the proxies.</param>
+    /// <param name="find">Returns the state of each input that the node reads.</param>
+    /// <param name="before">The node's last state, whose value stays if the rendering fails.</param>
     public static NodeState Render(
         NodeKey key,
         AgentSettings agentSettings,
@@ -49,14 +49,14 @@ internal sealed class RenderContext
     ) => new RenderContext(key, agentSettings, find).Render(before);
 
     /// <summary>
-    /// The value of a fact. Null if it has failed, and the part may go on without it; or if it is still to come, and
-    /// whatever the part returns is dropped. A part should read all that it can before it returns: the answers are then
-    /// asked for together.
+    /// Returns the value of an input. Returns null if the input has failed, in which case the node may continue without
+    /// it. Also returns null if the input is still waiting, in which case the node's result is discarded. A node should
+    /// read all the inputs that it can before it returns, so that their queries run concurrently.
     /// </summary>
     public T? Read<T>(NodeKey<T> key)
         where T : class => Take(key, waits: key is not IDerived || !Derived.OmitsLateInputs);
 
-    /// <summary>The value of a fact without which the proxy gets nothing new.</summary>
+    /// <summary>Returns the value of a mandatory input. While it has no value, the proxy gets no update.</summary>
     public T? Require<T>(NodeKey<T> key)
         where T : class
     {
@@ -69,8 +69,8 @@ internal sealed class RenderContext
     public bool IsInvalid(NodeKey query) => _find(query).IsInvalid;
 
     /// <summary>
-    /// Renders a piece that the part can do without. Null, with a note, if the piece fails; a budget that is used up
-    /// still fails the part.
+    /// Renders an optional piece of the node. If the piece fails, the method adds a note and returns null. An exhausted
+    /// budget still fails the whole node.
     /// </summary>
     /// <param name="consequence">Begins the note: <c>the service "db" is left out</c>.</param>
     /// <param name="render">May throw a <see cref="RenderException"/>.</param>
@@ -88,7 +88,7 @@ internal sealed class RenderContext
         }
     }
 
-    /// <summary>The same for a piece whose fault the caller has caught.</summary>
+    /// <summary>Adds the note for an optional piece whose exception the caller has caught.</summary>
     public void LeaveOut(string consequence, RenderException fault)
     {
         Budget.ThrowIfUsedUp();
@@ -101,9 +101,9 @@ internal sealed class RenderContext
     public void Note(string note) => Add(NodeState.Shorten(note), isFirst: false);
 
     /// <summary>
-    /// Discards a rendering that has used up its budget, so that the part can render less. The result counts as
-    /// partial, so the proxy keeps its other resources. The facts that were read stay inputs of the part, so it is
-    /// rendered again when they shrink.
+    /// Discards a rendering that has used up its budget, so that the node can render less. The result counts as
+    /// partial, so the proxy keeps its other resources. The nodes that were read stay inputs, so the node is rendered
+    /// again when they shrink.
     /// </summary>
     public void Restart(string note)
     {
@@ -132,7 +132,7 @@ internal sealed class RenderContext
                     IsPartial = _isPartial,
                     Notes = notes,
 
-                    // A part can catch the error of its budget. The charge that failed was not spent.
+                    // A node can catch the exception of its budget. The charge that failed was not spent.
                     Bytes = Math.Min(Budget.Spent, Derived.BytesMax),
                 };
         }

@@ -5,32 +5,36 @@ using Praetor.Foundation.Loops;
 
 namespace Praetor.Xds.Graph;
 
-/// <summary>Follows a query for a node until the token is cancelled, and publishes its states in the graph.</summary>
+/// <summary>Runs the query of a node, and publishes each new state in the graph, until it is cancelled.</summary>
 internal delegate Task FollowQuery(RenderGraph graph, GraphNode node, CancellationToken cancellationToken);
 
 /// <summary>
-/// The facts that the proxies of this agent need, each once, with who reads what. From any thread.
+/// The graph of memoized computations from which the configuration of all proxies of this agent is rendered. It holds
+/// each node once for each scope, and records which nodes read which. Thread-safe. See docs/internals/xds.md for an
+/// example.
 /// </summary>
 /// <remarks>
 /// <list type="number">
-/// <item>A new answer marks all that depends on it as stale, and wakes those streams. Nothing else is touched.</item>
 /// <item>
-/// A stream brings its own fact up to date, on its own thread. A stale part is rendered only if something that it read
-/// differs.
+/// A new query result marks all nodes that depend on it as stale, and wakes their streams. Nothing is rendered yet.
 /// </item>
-/// <item>A fact that is no longer read is dropped, and its query ends.</item>
+/// <item>
+/// Each stream refreshes its own node, on its own thread. A stale node is rendered again only if one of its inputs
+/// really differs.
+/// </item>
+/// <item>A node that has no reader any more is removed, and its query is cancelled.</item>
 /// </list>
 /// </remarks>
-/// <param name="agentSettings">The agent.</param>
-/// <param name="follow">Asks the queries.</param>
-/// <param name="logger">For bugs.</param>
+/// <param name="agentSettings">The settings of the agent that serves the proxies.</param>
+/// <param name="follow">Runs each query for as long as the query has a reader.</param>
+/// <param name="logger">Receives the unexpected exceptions of renderings.</param>
 internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQuery follow, ILogger logger)
 {
     private static readonly NodeState Nothing = new();
 
     private readonly ChildTasks _queries = new(logger);
 
-    // Guards the fields below, the scopes, and the nodes but for the rendering of a part.
+    // Guards the fields below, the scopes and the nodes. It is not held while a node is rendered.
     private readonly Lock _gate = new();
     private readonly Dictionary<string, Scope> _scopes = new(StringComparer.Ordinal);
     private readonly SharedScopes _shared = new();
@@ -42,12 +46,14 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <summary>Runs the queries until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _queries.RunAsync(stopping);
 
-    /// <summary>Follows a fact until the result is disposed.</summary>
-    /// <param name="key">What is needed.</param>
-    /// <param name="token">The secret to ask with.</param>
-    /// <param name="permissions">Its present rights. The caller disposes the lease when they change.</param>
+    /// <summary>Keeps a node up to date until the returned lease is disposed.</summary>
+    /// <param name="key">The node that the caller needs.</param>
+    /// <param name="token">The secret of the ACL token for the queries.</param>
+    /// <param name="permissions">
+    /// The token's current permissions. The caller must dispose the lease when they change.
+    /// </param>
     /// <param name="wake">
-    /// Called, on any thread, when <see cref="NodeLease.Read"/> may give something new. Must not wait.
+    /// Called on any thread when <see cref="NodeLease.Read"/> may return a new state. It must not block.
     /// </param>
     public NodeLease Follow(NodeKey key, string token, Authorizer permissions, Action wake)
     {
@@ -103,7 +109,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     /// <returns>How many streams were woken.</returns>
     public int Publish(GraphNode query, NodeState before, NodeState after)
     {
-        if (after.IsSameAs(before, query.Key!)) // A query is a fact.
+        if (after.IsSameAs(before, query.Key!)) // Only a top node has no key.
         {
             return 0;
         }
@@ -151,15 +157,17 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         }
     }
 
-    /// <summary>The mark is cleared first: a change that comes meanwhile sets it again.</summary>
+    /// <summary>
+    /// Brings a node up to date. It clears the stale flag first, so that a concurrent change sets the flag again.
+    /// </summary>
     private NodeState Refresh(GraphNode node, Scope requester)
     {
         if (node.Key is not IDerived)
         {
-            return node.State!; // A query has one from its start.
+            return node.State!; // A query has a state from its start.
         }
 
-        // Locks are taken from readers down to what they read, and no fact reads itself.
+        // Locks are taken from a reader down to its inputs, and no node reads itself, so they cannot deadlock.
         lock (node.Rendering)
         {
             bool isStale;
@@ -189,7 +197,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
 
     private NodeState Render(GraphNode node, Scope requester)
     {
-        var (key, before) = (node.Key!, node.State ?? Nothing); // A part is a fact.
+        var (key, before) = (node.Key!, node.State ?? Nothing); // Only a top node has no key.
         var inputs = new Dictionary<GraphNode, NodeState>();
         NodeState after;
         try
@@ -198,7 +206,8 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         }
         catch (Exception unexpected) when (unexpected is not InvariantException)
         {
-            // The boundary of a part: what one service has written must not end the streams of others.
+            // The exception stops at this node, because the configuration of one service must not close the streams of
+            // other services.
             LogBug(logger, key.Subject, unexpected);
             after = before.Failed(key, "unexpected exception; see the agent's log");
         }
@@ -223,7 +232,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
     {
         Invariant.Check(
             !reader.IsShared || key.IsCommon || (key.IsRemote && reader.Key is { IsRemote: true }),
-            "a shared part reads only facts that all its tokens share"
+            "a shared node reads only nodes that all its tokens share"
         );
         var scope = key switch
         {
@@ -270,14 +279,14 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(released, stopping);
         try
         {
-            // The loop that starts all queries must not wait for the first answer of this one.
+            // The loop that starts all queries must not wait for the first result of this query.
             await Task.Yield();
             ended.Token.ThrowIfCancellationRequested();
             await follow(this, query, ended.Token);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
-            // No part reads it any more, or the agent stops.
+            // The query has no reader any more, or the agent is stopping.
         }
     }
 
@@ -306,7 +315,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
             return;
         }
 
-        node.Scope.Nodes.Remove(node.Key!); // Only facts are read.
+        node.Scope.Nodes.Remove(node.Key!); // A top node has no readers.
         if (node.Ended is { } query)
         {
             ended.Add(query);

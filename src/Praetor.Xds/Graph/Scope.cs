@@ -3,12 +3,13 @@ using Praetor.Acl.Authorizer;
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// The facts that are known with one set of rights. A value never passes from one scope to another, so no proxy sees
-/// what its token may not read. The lock of the <see cref="RenderGraph"/> guards it.
+/// Contains the nodes that were computed with one set of ACL permissions. A value never passes from one scope to
+/// another, so no proxy sees data that its token may not read. The lock of the <see cref="RenderGraph"/> guards the
+/// scope.
 /// </summary>
-/// <param name="token">The secret with which its queries are asked.</param>
+/// <param name="token">The secret of the ACL token that the scope's queries are sent with.</param>
 /// <param name="permissions">
-/// What the token had when the scope was made. With other rights it gets another scope.
+/// The token's permissions when the scope was created. If they change, the token gets a new scope.
 /// </param>
 internal sealed class Scope(string token, Authorizer permissions)
 {
@@ -16,21 +17,23 @@ internal sealed class Scope(string token, Authorizer permissions)
 
     public Authorizer Permissions => permissions;
 
-    /// <summary>Where it finds the facts that are <see cref="NodeKey.IsCommon"/>; null if it has them itself.</summary>
+    /// <summary>
+    /// The scope for the nodes that are <see cref="NodeKey.IsCommon"/>. Null if this scope contains them itself.
+    /// </summary>
     public Scope? Common { get; init; }
 
     /// <summary>The same for <see cref="NodeKey.IsRemote"/>.</summary>
     public Scope? Remote { get; init; }
 
     /// <summary>
-    /// The scopes that share this one, if its queries are asked with their tokens; null if it has a token itself.
+    /// The scopes that share this scope and lend their tokens to its queries. Null if this scope has its own token.
     /// </summary>
     public List<Scope>? QueryScopes { get; init; }
 
     /// <summary>
-    /// Whether the last shared query with its token was refused. A scope outlives a deleted token while its proxy is
-    /// kept. Set without the lock:
-    /// a late reader only tries the token once more.
+    /// Whether the servers denied the last shared query that used this token. For example, a scope outlives a deleted
+    /// token while its proxy is kept. The property is set without the lock, because an outdated value only causes one
+    /// more attempt with the token.
     /// </summary>
     public bool IsDenied { get; set; }
 

@@ -3,12 +3,13 @@ using Praetor.Acl.Authorizer;
 namespace Praetor.Xds.Graph;
 
 /// <summary>
-/// Decides which tokens share facts. Only those do that may read all services and nodes of this datacenter.
+/// Decides which ACL tokens share nodes of the graph. A token shares only if it may read all services and all catalog
+/// nodes of this datacenter.
 /// </summary>
 /// <remarks>
-/// They all share the common facts. For remote facts there are two groups: the tokens whose rights hold in all
-/// datacenters, and local tokens, which are anonymous in every other datacenter. Any other token has its own remote
-/// facts.
+/// All such tokens share the common nodes. Two groups share remote nodes: the tokens whose permissions apply in all
+/// datacenters, and the local tokens, which are anonymous in every other datacenter. Any other token has its own remote
+/// nodes.
 /// </remarks>
 internal sealed class SharedScopes
 {
@@ -23,7 +24,9 @@ internal sealed class SharedScopes
         _anonymous = new Scope("", Authorizer.DenyAll) { Common = _common };
     }
 
-    /// <summary>Completes when a further token may ask for others. Read without the lock.</summary>
+    /// <summary>
+    /// Completes when another token becomes available for shared queries. It is read without the lock.
+    /// </summary>
     public Task NextQueryScope => _nextScope.Task;
 
     /// <summary>An empty scope for a token, which refers to the scopes that it shares.</summary>
@@ -32,7 +35,7 @@ internal sealed class SharedScopes
             ? new Scope(token, permissions) { Common = _common, Remote = RemoteOf(permissions) }
             : new Scope(token, permissions);
 
-    /// <summary>Lets a scope that is now in use ask for the scopes that it shares.</summary>
+    /// <summary>Makes the token of a scope that is now in use available for shared queries.</summary>
     public void Add(Scope scope)
     {
         if (scope.Common?.QueryScopes is { } queryScopes)
@@ -50,12 +53,12 @@ internal sealed class SharedScopes
         scope.Remote?.QueryScopes?.Remove(scope);
     }
 
-    /// <summary>Whether a token with these rights gets the whole answer of a query that it asks for others.</summary>
+    /// <summary>Whether a token with these permissions gets the complete result of a shared query.</summary>
     public static bool MayQuery(Authorizer permissions, NodeKey query) =>
         ReadsAll(permissions) && (query.IsCommon || permissions.HoldsInAllDatacenters);
 
     private static bool ReadsAll(Authorizer permissions) =>
-        // Servers do not tell the anonymous token that an answer was filtered.
+        // Servers do not tell the anonymous token that a response was filtered.
         permissions.AllowsEverything
         || (
             !permissions.IsAnonymous

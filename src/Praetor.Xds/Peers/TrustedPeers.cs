@@ -5,20 +5,21 @@ using Praetor.Xds.Queries;
 namespace Praetor.Xds.Peers;
 
 /// <summary>
-/// The peers whose services a listener accepts. It is compared by value, so that the listener's roots and its
-/// intentions are made from the same.
+/// The cluster peers whose services a listener accepts. The record is compared by value, so that the listener's root
+/// certificates and its intentions are rendered from the same list.
 /// </summary>
 /// <remarks>
-/// A peer chooses its trust domain, and could choose another's. One with our own domain is left out. Peers with one
-/// domain, as the datacenters of a federation have, are trusted with the roots that all of them have sent; so none of
-/// them can vouch for the services of another.
+/// A peer chooses its own trust domain, so it could claim the domain of another cluster. A peer that claims our domain
+/// is left out. Several peers can have the same domain, as the datacenters of a federation do. Such peers are trusted
+/// only with the root certificates that all of them have sent, so that no peer can sign certificates for the services
+/// of another peer.
 /// </remarks>
-/// <param name="All">By the name of the peer.</param>
+/// <param name="All">The trust bundles, sorted by the name of the peer.</param>
 internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
 {
     public static TrustedPeers None { get; } = new([]);
 
-    /// <summary>None if the servers refuse the query.</summary>
+    /// <summary>Returns no peers if the servers reject the query.</summary>
     public static TrustedPeers Of(RenderContext context, CallerBundlesQuery query)
     {
         if (context.Read(query) is not { Count: > 0 } bundles || context.Require(new RootsQuery()) is not { } own)
@@ -72,11 +73,13 @@ internal sealed record TrustedPeers(IReadOnlyList<PeerBundle> All)
         return null;
     }
 
-    /// <summary>The trust domain becomes a part of patterns and of the names of clusters.</summary>
+    /// <summary>
+    /// Validates a bundle, whose trust domain is inserted into regular expressions and cluster names.
+    /// </summary>
     /// <remarks>
-    /// Patterns have the dot unescaped, as in Consul, so the one for <c>id.consul</c> also matches the domain
-    /// <c>idxconsul</c>, and <c>id</c> with the path <c>/consul</c>. It matches no other domain that has exactly one
-    /// dot.
+    /// As in Consul, the regular expressions do not escape the dot. The expression for <c>id.consul</c> therefore also
+    /// matches the domain <c>idxconsul</c>, and the domain <c>id</c> with the path <c>/consul</c>. It matches no other
+    /// domain that has exactly one dot.
     /// </remarks>
     public static bool IsUsable(PeerBundle bundle) =>
         bundle.Roots.Count > 0 && IsHostName(bundle.TrustDomain) && HasOneDot(bundle.TrustDomain);

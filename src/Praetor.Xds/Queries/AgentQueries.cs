@@ -4,10 +4,10 @@ using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Queries;
 
-/// <summary>Asks queries through the agent, with the token of a scope.</summary>
+/// <summary>Executes queries through the agent, with the ACL token of a scope.</summary>
 internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
 {
-    /// <summary>An <see cref="FetchQuery"/>.</summary>
+    /// <summary>A <see cref="FetchQuery"/>.</summary>
     public ValueTask<RpcResult<QueryResult>> FetchAsync(
         GraphNode node,
         Scope queryScope,
@@ -15,7 +15,7 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
         CancellationToken cancellationToken
     )
     {
-        var query = (IQuery)node.Key!; // Only queries are asked.
+        var query = (IQuery)node.Key!; // Only the nodes of queries are fetched.
         var context = new QueryContext(agent, time, queryScope.Token, index)
         {
             SoleReader = node.IsShared ? null : queryScope.Permissions,
@@ -26,8 +26,8 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
     }
 
     /// <summary>
-    /// A denial once the token may no longer read all answers: a subscription would omit new instances without saying
-    /// so.
+    /// Returns a denial as soon as the token may no longer read all results. A subscription would otherwise omit new
+    /// instances without reporting it.
     /// </summary>
     private async ValueTask<RpcResult<QueryResult>> FetchWhileTokenSharesAsync(
         InstancesQuery query,
@@ -49,7 +49,7 @@ internal sealed class AgentQueries(LocalAgent agent, TimeProvider time)
             }
             catch (OperationCanceledException) when (watch.Changed.IsCancellationRequested)
             {
-                // The new rights decide whether the token goes on.
+                // The new permissions decide whether the query continues with this token.
                 context = context with
                 {
                     Index = 0,

@@ -10,7 +10,9 @@ using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Queries;
 
-/// <summary>The config entries of a kind, or the one of a name. No entry is an empty list.</summary>
+/// <summary>
+/// Watches all config entries of a kind, or the config entry with one name. The list is empty if there is none.
+/// </summary>
 /// <param name="Kind">One of <see cref="ConfigEntryKinds"/>.</param>
 /// <param name="Name">Empty for all.</param>
 internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IReadOnlyList<ConfigEntry>>
@@ -20,7 +22,7 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
     public override string Subject =>
         Name.Length > 0 ? $"the {Kind} entry {GoQuote.Quote(Name)}" : $"the {Kind} entries";
 
-    /// <summary>Other kinds need further rights.</summary>
+    /// <summary>Other kinds need additional permissions.</summary>
     public override bool IsCommon =>
         Kind
             is ConfigEntryKinds.Mesh
@@ -63,7 +65,7 @@ internal sealed record EntriesQuery(string Kind, string Name = "") : Query<IRead
         );
 }
 
-/// <summary>What config entries say about one proxy.</summary>
+/// <summary>Watches the settings that config entries define for one proxy.</summary>
 internal sealed record CentralSettingsQuery(ProxyQuery Proxy) : Query<ServiceConfigResponse>
 {
     public override string Subject => $"the central settings of {GoQuote.Quote(Proxy.Request.Name)}";
@@ -86,7 +88,7 @@ internal sealed record CentralSettingsQuery(ProxyQuery Proxy) : Query<ServiceCon
         );
 }
 
-/// <summary>The discovery chain of a service, with what an upstream overrides.</summary>
+/// <summary>Watches the discovery chain of a service, compiled with the overrides of an upstream.</summary>
 internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
 {
     // Consul gathers all changes for this long.
@@ -140,14 +142,16 @@ internal sealed record ChainQuery(string Service) : Query<DiscoveryChain>
     protected override bool IsSameValue(DiscoveryChain before, DiscoveryChain after) => before.SameContent(after);
 }
 
-/// <summary>The names of the services that intentions let a service call.</summary>
+/// <summary>Watches the names of the services that intentions allow a service to call.</summary>
 /// <param name="Service">The caller.</param>
-/// <param name="AreDestinations">Whether those outside the catalog are meant.</param>
+/// <param name="AreDestinations">Whether the query lists destinations outside the catalog instead of services.</param>
 internal sealed record AllowedUpstreamsQuery(string Service, bool AreDestinations) : Query<IReadOnlyList<string>>
 {
     public override string Subject => $"the upstreams that intentions allow {GoQuote.Quote(Service)}";
 
-    /// <summary>Servers ask only for the right to read each name, not for one on the caller or on intentions.</summary>
+    /// <summary>
+    /// Servers require only the permission to read each name, and none for the caller or for intentions.
+    /// </summary>
     public override bool IsCommon => true;
 
     public override ValueTask<RpcResult<QueryResult>> FetchAsync(

@@ -5,11 +5,12 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Queries;
 
 /// <summary>
-/// The mesh gateways of another datacenter, from the federation states of this one. <see cref="MeshGatewaysQuery"/>
-/// asks that datacenter, which servers that federate through gateways can only do once the gateways know each other.
+/// Finds the mesh gateways of another datacenter in the local federation states. <see cref="MeshGatewaysQuery"/>
+/// queries that datacenter instead. If servers federate through gateways, such a query works only after the gateways
+/// know each other.
 /// </summary>
 /// <param name="Datacenter">Not the agent's own.</param>
-/// <param name="AreForServers">Whether only those are meant that carry the traffic of servers.</param>
+/// <param name="AreForServers">Whether to list only the gateways that carry the traffic of servers.</param>
 internal sealed record FederatedGatewaysQuery(string Datacenter, bool AreForServers) : InstancesQuery(Datacenter)
 {
     public override string Subject => $"the mesh gateways{Place}{(AreForServers ? " that expose servers" : "")}";

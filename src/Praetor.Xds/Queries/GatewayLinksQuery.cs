@@ -5,7 +5,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Queries;
 
 /// <summary>
-/// The services of an ingress or terminating gateway that the token may read, with wildcards replaced; by name.
+/// Watches the services of an ingress or terminating gateway that the token may read. Wildcards are expanded, and the
+/// list is sorted by name.
 /// </summary>
 internal sealed record GatewayLinksQuery(string Gateway) : Query<IReadOnlyList<GatewayService>>
 {

@@ -7,12 +7,12 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Xds.Queries;
 
-/// <summary>The roots that proxies trust, and their trust domain.</summary>
-/// <param name="TrustDomain">The host of the mesh's SPIFFE IDs; empty before there is an authority.</param>
+/// <summary>The root certificates that proxies trust, and their trust domain.</summary>
+/// <param name="TrustDomain">The host of the mesh's SPIFFE IDs. It is empty until the CA is initialized.</param>
 /// <param name="Pem">All root certificates.</param>
 internal sealed record TrustRoots(string TrustDomain, string Pem);
 
-/// <summary>The roots of the mesh's authority.</summary>
+/// <summary>Watches the root certificates of the mesh's CA.</summary>
 internal sealed record RootsQuery : Query<TrustRoots>
 {
     public override string Subject => "the root certificates";
@@ -40,11 +40,14 @@ internal sealed record RootsQuery : Query<TrustRoots>
 }
 
 /// <summary>
-/// The leaf of a service with its key, from the agent's cache, which renews it while this query waits.
+/// Watches the leaf certificate and the key of a service. They come from the agent's cache, which renews them while
+/// this query waits.
 /// </summary>
 internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 {
-    /// <summary>The DNS names beside the SPIFFE ID, with blanks between them: a fact is compared by value.</summary>
+    /// <summary>
+    /// The DNS names in addition to the SPIFFE ID. They are one string with spaces, because keys are compared by value.
+    /// </summary>
     public string DnsNames { get; init; } = "";
 
     public override string Subject => $"the leaf certificate of {GoQuote.Quote(Service)}";
@@ -67,7 +70,8 @@ internal sealed record ServiceLeafQuery(string Service) : Query<IssuedCert>
 }
 
 /// <summary>
-/// The leaf with which the mesh gateways of this datacenter end the TLS of peers. It needs <c>mesh:write</c>.
+/// Watches the leaf certificate with which the mesh gateways of this datacenter terminate the TLS connections of peers.
+/// The query needs <c>mesh:write</c>.
 /// </summary>
 internal sealed record MeshGatewayLeafQuery : Query<IssuedCert>
 {

@@ -11,7 +11,9 @@ namespace Praetor.Xds.Queries;
 /// <param name="Datacenter">Empty for the agent's own; see <see cref="DatacenterOf"/>.</param>
 internal abstract record InstancesQuery(string Datacenter) : Query<Instances>
 {
-    /// <summary>A token may have other rights in another datacenter: a local one has none there.</summary>
+    /// <summary>
+    /// A token can have other permissions in another datacenter. For example, a local token has none there.
+    /// </summary>
     public override bool IsCommon => Datacenter.Length == 0;
 
     public override bool IsRemote => Datacenter.Length > 0 && !IsCommon;
@@ -42,7 +44,7 @@ internal sealed record MeshInstancesQuery(string Service, string Datacenter, str
         $"the instances of {GoQuote.Quote(Service)}{Place}{(Filter.Length > 0 ? $" where {Filter}" : "")}";
 
     /// <summary>
-    /// The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the answer tells
+    /// The service's owner chooses what its filters cost. A gateway's cluster has no endpoints until the result shows
     /// its type.
     /// </summary>
     public override bool MayBeSlow => base.MayBeSlow || Filter.Length > 0;
@@ -116,7 +118,7 @@ internal sealed record DestinationGatewaysQuery(string Service) : InstancesQuery
 }
 
 /// <summary>
-/// What a prepared query finds. Servers cannot wait for a change of that, so it is executed at intervals.
+/// Finds the instances of a prepared query. Prepared queries cannot block, so this query is repeated at intervals.
 /// </summary>
 internal sealed record PreparedInstancesQuery(string Name, string Datacenter) : InstancesQuery(Datacenter)
 {

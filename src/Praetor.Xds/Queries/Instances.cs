@@ -35,8 +35,8 @@ internal sealed record Instances(string Service, string Datacenter, IReadOnlyLis
 }
 
 /// <summary>
-/// What proxies use of an instance. Most changes in the catalog, such as the output of a check, leave it equal and wake
-/// no stream.
+/// Holds the fields of an instance that proxies use. Most changes in the catalog, such as a new check output, leave
+/// this record equal and wake no stream.
 /// </summary>
 internal sealed record Instance
 {

@@ -26,7 +26,7 @@ internal sealed record ServiceNamesQuery : Query<IReadOnlyList<string>>
 }
 
 /// <summary>
-/// The sorted names of all datacenters. Servers cannot wait for a change of them, so they are asked at intervals.
+/// Lists the sorted names of all datacenters. The request cannot block, so it is repeated at intervals.
 /// </summary>
 internal sealed record DatacentersQuery : Query<IReadOnlyList<string>>
 {

@@ -8,8 +8,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Xds.Queries;
 
 /// <summary>
-/// A query about peers, whose answer is a sorted list of plain values. It is empty while the servers have peering
-/// switched off.
+/// A query about cluster peers, whose result is a sorted list of plain values. The list is empty while peering is
+/// disabled on the servers.
 /// </summary>
 internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
 {
@@ -68,7 +68,9 @@ internal sealed record PeerBundle(string Peer, string TrustDomain, string Partit
     public override int GetHashCode() => HashCode.Combine(Peer, TrustDomain, Roots.Count);
 }
 
-/// <summary>The bundle of one peer; none before its stream has brought it.</summary>
+/// <summary>
+/// Watches the trust bundle of one peer. The list is empty until the peering stream has delivered the bundle.
+/// </summary>
 internal sealed record PeerBundleQuery(string Peer) : PeerListQuery<PeerBundle>
 {
     public override string Subject => $"the root certificates of the peer {GoQuote.Quote(Peer)}";
@@ -119,7 +121,7 @@ internal sealed record PeerService(string Service, string Peer)
     /// <summary>The name of its cluster at a proxy that calls it.</summary>
     public string ClusterIn(string trustDomain) => $"{Service}.default.{Peer}.external.{trustDomain}";
 
-    /// <summary>The SNI by which the peer asks for our service.</summary>
+    /// <summary>The SNI with which the peer connects to our service.</summary>
     public string ServerNameIn(TrustRoots own) => $"{Service}.default.default.{Peer}.external.{own.TrustDomain}";
 
     public static PeerService[] Sorted(IEnumerable<PeerService> all) =>
@@ -152,8 +154,8 @@ internal sealed record ImportsQuery : PeerListQuery<PeerService>
 }
 
 /// <summary>
-/// The services that are exported for the mesh, once for each peer. Not stale: a server that is cut off would keep an
-/// export open.
+/// Watches the services that are exported for the mesh, with one item for each peer. The read is not stale, because a
+/// partitioned server would keep a withdrawn export open.
 /// </summary>
 internal sealed record ExportsQuery : PeerListQuery<PeerService>
 {
@@ -258,9 +260,9 @@ internal sealed record ImportedInstancesQuery(PeerService Import) : InstancesQue
         );
 }
 
-/// <summary>What a peer says about how its service is called.</summary>
+/// <summary>The settings that a peer sends for calls to its service.</summary>
 /// <param name="ServerName">The SNI.</param>
-/// <param name="Identities">The SPIFFE IDs that may answer.</param>
+/// <param name="Identities">The SPIFFE IDs that the service may present.</param>
 /// <param name="Protocol">Empty for TCP.</param>
 internal sealed record PeerTerms(string ServerName, IReadOnlyList<string> Identities, string Protocol)
 {

@@ -3,7 +3,8 @@ using Praetor.Model.Catalog;
 namespace Praetor.Xds.Queries;
 
 /// <summary>
-/// The locality of a proxy or an instance, as a plain value for facts. The region is empty if it is not known.
+/// The locality of a proxy or an instance, as a plain value that a node key can contain. The region is empty if the
+/// locality is unknown.
 /// </summary>
 internal sealed record Place(string Region, string Zone)
 {

@@ -7,23 +7,26 @@ using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Queries;
 
-/// <summary>A query, whatever the type of its answer.</summary>
+/// <summary>Lets the runner execute a <see cref="Query{T}"/> without knowing the type of its value.</summary>
 internal interface IQuery
 {
     /// <summary>
-    /// Whether another datacenter may have to answer, or a filter may be costly. Proxies do not wait long for it, and
-    /// go on without it.
+    /// Whether the query may go to another datacenter, or may have a costly filter. Proxies wait only briefly for such
+    /// a query, and then continue without it.
     /// </summary>
     bool MayBeSlow { get; }
 
     /// <summary>How long a new value is held back, because another one is known to follow it.</summary>
     TimeSpan DelayOf(object before, object after);
 
-    /// <summary>Answers at once for the index 0, and otherwise when there is news.</summary>
+    /// <summary>Returns immediately if the index is 0. Otherwise it blocks until the data changes.</summary>
     ValueTask<RpcResult<QueryResult>> FetchAsync(QueryContext context, CancellationToken cancellationToken);
 }
 
-/// <summary>A fact that comes from the servers or the agent, and is followed for as long as a part reads it.</summary>
+/// <summary>
+/// The key of a node whose value comes from the servers or from the agent. The query runs for as long as another node
+/// reads it.
+/// </summary>
 internal abstract record Query<T> : NodeKey<T>, IQuery
     where T : class
 {
@@ -37,28 +40,28 @@ internal abstract record Query<T> : NodeKey<T>, IQuery
     );
 }
 
-/// <summary>One answer to a query.</summary>
-/// <param name="Index">What the next query waits beyond.</param>
-/// <param name="Value">Of the query's type.</param>
-/// <param name="IsFiltered">Whether something is left out that the token may not read.</param>
+/// <summary>The result of one execution of a query.</summary>
+/// <param name="Index">The index that the next blocking query waits on.</param>
+/// <param name="Value">The value, which has the query's type.</param>
+/// <param name="IsFiltered">Whether ACLs have removed results that the token may not read.</param>
 internal readonly record struct QueryResult(ulong Index, object Value, bool IsFiltered = false)
 {
     /// <inheritdoc cref="IndexedCheckServiceNodes.SnapshotAt"/>
     public long SnapshotAt { get; init; }
 }
 
-/// <summary>What a query is asked with.</summary>
-/// <param name="Agent">The way to servers, leaves and local services.</param>
+/// <summary>Provides the agent, the ACL token and the index for one execution of a query.</summary>
+/// <param name="Agent">Gives access to the servers, the leaf certificates and the local services.</param>
 /// <param name="Time">The clock.</param>
-/// <param name="Token">The secret whose rights apply.</param>
-/// <param name="Index">That of the last answer; 0 for none.</param>
+/// <param name="Token">The secret of the ACL token whose permissions apply.</param>
+/// <param name="Index">The index of the last result, or 0 if there is none.</param>
 internal sealed record QueryContext(LocalAgent Agent, TimeProvider Time, string Token, ulong Index)
 {
     /// <summary>As Consul's agents; the servers end the wait earlier if they are configured so.</summary>
     public static readonly GoDuration WaitMax = GoDuration.FromSeconds(600);
 
     /// <summary>
-    /// The token's rights, if the answer is kept for it alone; null if other tokens share the answer.
+    /// The token's permissions if only this token reads the result. Null if other tokens share the result.
     /// </summary>
     public Authorizer? SoleReader { get; init; }
 

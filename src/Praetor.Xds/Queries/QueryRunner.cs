@@ -7,7 +7,7 @@ using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Queries;
 
-/// <summary>Asks the query of a node once, with the token of a scope and the index of its last answer.</summary>
+/// <summary>Executes the query of a node once, with the token of a scope and the index of the last result.</summary>
 internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
     GraphNode query,
     Scope queryScope,
@@ -15,9 +15,7 @@ internal delegate ValueTask<RpcResult<QueryResult>> FetchQuery(
     CancellationToken cancellationToken
 );
 
-/// <summary>
-/// Follows the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.
-/// </summary>
+/// <summary>Runs the queries of a <see cref="RenderGraph"/>, and decides what an error means for the proxies.</summary>
 internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, Jitter jitter, ILogger logger)
 {
     // A flapping instance that 5,000 proxies call reaches them twice a second, which leaves the server time for other
@@ -102,7 +100,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
             when (unexpected is not InvariantException && !cancellationToken.IsCancellationRequested)
         {
             // The boundary of a request: the query must go on, or its proxies would wait for ever.
-            LogBug(logger, query.Key!.Subject, unexpected); // A query is a fact.
+            LogBug(logger, query.Key!.Subject, unexpected); // Only a top node has no key.
             return RpcError.Invalid("unexpected exception; see the agent's log");
         }
     }
@@ -122,9 +120,9 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
         };
 
     /// <summary>
-    /// The last answer stays. Without one, proxies wait while the servers cannot answer: one that has reconnected would
-    /// lose what it has. They go on without the fact if the servers refuse, so that one upstream cannot keep a proxy
-    /// from all its configuration.
+    /// After an error, the last result stays. If there is none and the servers are unavailable, proxies wait, because a
+    /// proxy that has reconnected would otherwise lose its resources. If the servers reject the query, proxies continue
+    /// without it, so that one upstream cannot block a proxy's whole configuration.
     /// </summary>
     private static NodeState StateAfter(RpcError error, NodeState before, NodeKey key)
     {

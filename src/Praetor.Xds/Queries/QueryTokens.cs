@@ -4,12 +4,12 @@ using Praetor.Xds.Graph;
 namespace Praetor.Xds.Queries;
 
 /// <summary>
-/// Asks one query, for the loop that follows it. If tokens share the query, it tries them until one may read the whole
-/// answer: a token that has lost rights must not take anything from the others.
+/// Chooses the ACL token for each execution of one query. If several tokens share the query, it tries them until one
+/// may read the whole result. A token that has lost permissions thus hides nothing from the other tokens.
 /// </summary>
 internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery fetch)
 {
-    // When all tokens that may ask for others were refused, so many of them are tried again before a pause.
+    // If all available tokens have been denied, this many of them are tried again before a pause.
     private const int TokensRetriedMax = 3;
 
     private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
@@ -19,7 +19,8 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
     private long _confirmedSnapshotAt;
 
     /// <summary>
-    /// If no token could read the last answer, completes when a further token may ask; otherwise null.
+    /// If no token could read the last result, this task completes when another token becomes available. Otherwise it
+    /// is null.
     /// </summary>
     public Task? NextQueryScope { get; private set; }
 
@@ -36,7 +37,8 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
         {
             retried += queryScope.IsDenied ? 1 : 0;
 
-            // The last answer may lack what its token could no longer read, so the next one must not wait for a change.
+            // The last result may lack data that its token could no longer read, so a query with another token must not
+            // wait for a change.
             index = queryScope == (_lastScope ?? queryScope) ? index : 0;
             _lastScope = queryScope;
             var result = await fetch(query, queryScope, index, cancellationToken);
@@ -59,7 +61,7 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
                 return result;
             }
 
-            // A refused token may be tried again at once.
+            // A denied token may be tried again at once.
             index = 0;
         }
 

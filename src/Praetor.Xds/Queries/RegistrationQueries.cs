@@ -18,7 +18,8 @@ internal sealed record LocalServices(
 );
 
 /// <summary>
-/// Follows the agent's own services. It needs no rights: a stream checks its token before it uses a registration.
+/// Watches the agent's own services. The query needs no permissions, because a stream checks its token before it uses a
+/// registration.
 /// </summary>
 internal sealed record LocalServicesQuery : Query<LocalServices>
 {
@@ -94,8 +95,8 @@ internal sealed record NodeServicesQuery(string Node, bool IsMerged) : Query<IRe
         );
 
     /// <summary>
-    /// Of the services that a token may not serve, only the names that denials need: their owners could otherwise fill
-    /// the agent's memory.
+    /// Reduces each service that the token may not serve to the names that a denial needs. The owners of those services
+    /// could otherwise fill the agent's memory.
     /// </summary>
     /// <param name="services">Those of the node.</param>
     /// <param name="reader">See <see cref="QueryContext.SoleReader"/>.</param>

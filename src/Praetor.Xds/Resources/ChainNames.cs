@@ -25,7 +25,7 @@ internal static class ChainNames
     /// A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the
     /// peer's trust domain.
     /// </summary>
-    /// <param name="context">The facts.</param>
+    /// <param name="context">Provides the inputs.</param>
     /// <param name="upstream">Names the chain. The result is null if it has none.</param>
     /// <param name="isExported">
     /// Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.

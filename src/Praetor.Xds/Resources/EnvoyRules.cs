@@ -10,9 +10,9 @@ using Validate;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Applies the validation rules that Envoy's descriptors carry (protoc-gen-validate). Envoy rejects a whole response
-/// for one invalid field, so an odd entry of one upstream would keep its callers from all updates; here it fails one
-/// part, and the note names the field.
+/// Applies the validation rules in Envoy's descriptors (protoc-gen-validate). Envoy rejects a whole response if one
+/// field is invalid, so a bad config entry of one upstream would block all updates for its downstreams. With this
+/// check, only one derived node fails, and the note names the field.
 /// </summary>
 internal static class EnvoyRules
 {

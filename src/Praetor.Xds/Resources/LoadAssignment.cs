@@ -7,29 +7,35 @@ using EnvoyHealth = Envoy.Config.Core.V3.HealthStatus;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>A part whose value is a load assignment.</summary>
+/// <summary>A derived node whose value is an Envoy <c>ClusterLoadAssignment</c>.</summary>
 internal abstract record Assignment : Derived<XdsResource>;
 
-/// <summary>The endpoints of a cluster. One is rendered for all proxies that call the service.</summary>
-/// <param name="Cluster">The cluster's name.</param>
-/// <param name="Query">Finds the instances.</param>
+/// <summary>Renders the endpoints of a cluster. All proxies that call the service share the result.</summary>
+/// <param name="Cluster">The name of the Envoy cluster.</param>
+/// <param name="Query">The query that finds the service's instances.</param>
 internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : Assignment
 {
     private const int WeightMax = 128;
 
-    // About as much as an endpoint. Otherwise the subsets of a service could repeat instances without a bound.
+    // An omitted instance costs about as much as an endpoint. Otherwise the subsets of a service could repeat instances
+    // without a limit.
     private const int BytesPerOmitted = 32;
 
-    /// <summary>Whether an instance with a warning is unhealthy.</summary>
+    /// <summary>Whether an instance whose status is <c>warning</c> counts as unhealthy.</summary>
     public bool OnlyPassing { get; init; }
 
-    /// <summary>The gateways that stand in for the instances; null if those are called themselves.</summary>
+    /// <summary>
+    /// The gateways that the proxy calls in place of the instances. Null if it calls the instances directly.
+    /// </summary>
     public InstancesQuery? Gateways { get; init; }
 
-    /// <summary>Whether it is normal that it has no instance, as for a target of a failover.</summary>
+    /// <summary>Whether it is normal for the cluster to have no instance, as for a failover target.</summary>
     public bool MayBeEmpty { get; init; }
 
-    /// <summary>The caller's place, if the instances nearest to it come first; null if all are alike.</summary>
+    /// <summary>
+    /// The locality of the downstream proxy, if the nearest instances have priority. Null if all instances have the
+    /// same priority.
+    /// </summary>
     public Place? Near { get; init; }
 
     public override string Subject => $"the endpoints of {GoQuote.Quote(Cluster)}";
@@ -41,8 +47,8 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
     public override bool IsRemote => Query.IsRemote && Gateways is not { IsCommon: false, IsRemote: false };
 
     /// <summary>
-    /// While the instances are not known it is an empty placeholder. Envoy would wait 15 s for it, with all its
-    /// listeners.
+    /// Until the instances are known, the result is an empty placeholder. Without it, Envoy would delay all its
+    /// listeners for 15 seconds.
     /// </summary>
     protected override XdsResource? Render(RenderContext context)
     {
@@ -68,13 +74,13 @@ internal sealed record LoadAssignment(string Cluster, InstancesQuery Query) : As
 
             var distance = Near?.DistanceTo(instance.Place) ?? 0;
 
-            // Between datacenters Consul ignores the health of the gateways; for peers it does not.
+            // Consul ignores the health of the gateways between datacenters, but not of the gateways of peers.
             var isHealthy =
                 isAnyHealthy && (IsHealthy(instance) || (Gateways is not null && Query is not ImportedInstancesQuery));
             endpoints.Add((distance, EndpointOf(instance, isHealthy)));
         }
 
-        // Envoy wants priorities without a gap.
+        // Envoy requires consecutive priorities.
         var priorities = endpoints
             .GroupBy(static it => it.Distance, static it => it.Endpoint)
             .OrderBy(static it => it.Key)

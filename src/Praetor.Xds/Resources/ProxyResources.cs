@@ -9,20 +9,20 @@ using Praetor.Xds.Sidecars;
 
 namespace Praetor.Xds.Resources;
 
-/// <summary>All that a proxy should have: the fact that its stream follows.</summary>
+/// <summary>All resources that a proxy should have. The proxy's xDS stream follows this node.</summary>
 internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<ResourceSet>
 {
-    /// <summary>The version of Envoy that the proxy has named; null for another program.</summary>
+    /// <summary>The Envoy version that the proxy has reported. Null if the proxy is not Envoy.</summary>
     public Version? EnvoyVersion { get; init; }
 
-    /// <summary>Whether it goes on without the upstreams and linked services that it would wait for.</summary>
+    /// <summary>Whether to continue without the upstreams and linked services that are still waiting.</summary>
     public bool IsOverdue { get; init; }
 
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
 
     /// <summary>
-    /// The plan and each load assignment have a limit. A limit on their sum would let one large service stop the
-    /// endpoints of all.
+    /// The plan and each load assignment have their own limits. With a limit on their sum, one large service could
+    /// block the endpoint updates of all services.
     /// </summary>
     public override long BytesMax => long.MaxValue;
 
@@ -40,7 +40,9 @@ internal sealed record ProxyResources(ProxyRegistration Proxy) : Derived<Resourc
     }
 }
 
-/// <summary>The clusters, listeners and routes of a proxy, by its kind, and which load assignments it needs.</summary>
+/// <summary>
+/// Renders the clusters, listeners and routes for the proxy's kind, and lists the load assignments that they need.
+/// </summary>
 internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion, bool IsOverdue) : DerivedResources
 {
     public override string Subject => $"the configuration of {GoQuote.Quote(Proxy.Service.ID)}";
@@ -50,9 +52,9 @@ internal sealed record ProxyPlan(ProxyRegistration Proxy, Version? EnvoyVersion,
     public override bool OmitsLateInputs => IsOverdue;
 
     /// <summary>
-    /// A proxy that is too large normally keeps its last configuration. Other services decide that size, and must not
-    /// be able to keep old intentions in force. So the two kinds of proxies that enforce intentions handle the error
-    /// themselves.
+    /// A proxy that is too large normally keeps its last configuration. However, the owners of other services influence
+    /// that size, and they must not be able to keep old intentions in force. The two kinds of proxy that enforce
+    /// intentions therefore handle the error here.
     /// </summary>
     protected override ResourceSet? Render(RenderContext context)
     {

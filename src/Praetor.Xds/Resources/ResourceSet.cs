@@ -9,8 +9,8 @@ using Praetor.Xds.Graph;
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Resources by type and name: those of a part of a proxy, or of all of it. Of two with one name the first stays. It is
-/// filled by the rendering that makes it, and never changed afterwards.
+/// Holds resources by type and name, for a whole proxy or for one derived node. If two resources have the same name,
+/// the first stays. The rendering that creates the set fills it, and the set never changes afterwards.
 /// </summary>
 internal sealed class ResourceSet(RenderBudget budget)
 {
@@ -37,13 +37,14 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
     /// <summary>
-    /// Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a
-    /// gateway's port open.
+    /// Whether a listener that is not in this set is removed even while the configuration is partial. One faulty
+    /// service must not keep a gateway's port open.
     /// </summary>
     public bool HasAllListeners { get; init; }
 
     /// <summary>
-    /// What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.
+    /// The key for the clusters, listeners and routes that are added from now on. The resources of another set keep
+    /// their own keys.
     /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
@@ -107,7 +108,7 @@ internal sealed class ResourceSet(RenderBudget budget)
         _assignments.Add(assignment);
     }
 
-    /// <summary>Adds all of a part; nothing for one that has no value.</summary>
+    /// <summary>Adds all resources of another set. Adds nothing for null, which is a node without a value.</summary>
     public void Add(ResourceSet? other)
     {
         foreach (var resource in other?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
@@ -186,7 +187,7 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 }
 
-/// <summary>A part whose value is resources.</summary>
+/// <summary>A derived node whose value is a set of xDS resources.</summary>
 internal abstract record DerivedResources : Derived<ResourceSet>
 {
     protected override bool IsSameValue(ResourceSet before, ResourceSet after) => before.IsSameAs(after);

@@ -12,7 +12,7 @@ namespace Praetor.Xds.Sidecars;
 internal sealed record Addresses(IReadOnlyList<string> Virtual, IReadOnlyList<string> Direct);
 
 /// <summary>
-/// Takes the addresses from the instances. They stay when only health changes, so no listener is rendered then.
+/// Extracts the addresses from the instances. A change of health leaves the addresses equal, so it renders no listener.
 /// </summary>
 internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresses>
 {
@@ -53,7 +53,7 @@ internal sealed record ClaimedAddresses(InstancesQuery Query) : Derived<Addresse
 /// </param>
 internal sealed record TargetClaims(string Service, Addresses Addresses, ResourceSet? DirectCluster);
 
-/// <summary>The claims of the targets that a chain has in this datacenter.</summary>
+/// <summary>Finds the addresses of each target that a discovery chain has in this datacenter.</summary>
 internal sealed record ClaimingTargets(ChainQuery Chain, string Caller) : Derived<IReadOnlyList<TargetClaims>>
 {
     // As for a failover by locality: thousands of targets are too large before their instances are asked for.

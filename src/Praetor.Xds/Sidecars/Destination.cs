@@ -20,7 +20,9 @@ internal sealed record DestinationClusters(
     ResourceSet Clusters
 );
 
-/// <summary>Makes the clusters of a destination. It has no value if the service's defaults describe none.</summary>
+/// <summary>
+/// Renders the clusters of a destination. The node has no value if the service's defaults define no destination.
+/// </summary>
 internal sealed record Destination(string Service, string Caller, GoDuration FetchTimeout)
     : Derived<DestinationClusters>
 {

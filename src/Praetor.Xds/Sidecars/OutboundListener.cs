@@ -104,7 +104,8 @@ internal sealed class OutboundListener(
             var query = target.Chain!; // It is a service.
             var targets = context.Read(new ClaimingTargets(query, proxy.Identity)) ?? [];
 
-            // Only once the filter has it: a proxy can go on without a late part, and not without a late query.
+            // Read the chain only after the filter has it. A proxy can continue without a late derived node, but not
+            // without a late query.
             var chain = filter is null ? null : context.Read(query);
             if (clusters is not null && filter is not null && chain is not null)
             {

@@ -17,7 +17,7 @@ namespace Praetor.Xds.Sidecars;
 /// <summary>
 /// Makes the listener at which other proxies reach a sidecar: mutual TLS, then the intentions, then the application.
 /// </summary>
-/// <param name="context">The facts.</param>
+/// <param name="context">Provides the inputs.</param>
 /// <param name="proxy">The sidecar.</param>
 /// <param name="style">Its logs and tracing.</param>
 /// <param name="protocol">That of its service; anything but an HTTP protocol is TCP.</param>
@@ -49,7 +49,7 @@ internal sealed class PublicListener(
     private readonly FreeSettings _settings = new(proxy.Service.Proxy.Config, context);
     private readonly TrustedPeers _peers = TrustedPeers.Of(context, new CallerBundlesQuery(proxy.Identity));
 
-    /// <summary>Null while a fact is missing.</summary>
+    /// <summary>Returns null while an input is missing.</summary>
     public Listener? At(string host)
     {
         var identity = MeshIdentity.Of(context, proxy.Identity);

@@ -23,8 +23,8 @@ internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<
 }
 
 /// <summary>
-/// The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the
-/// intentions.
+/// Reads the <c>RateLimits</c> of a service's defaults. This is a separate node, so that an invalid limit does not
+/// delay the intentions.
 /// </summary>
 internal sealed record RequestLimits(string Service) : Derived<Buckets>
 {

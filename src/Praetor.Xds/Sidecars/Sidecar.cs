@@ -15,7 +15,7 @@ internal static class Sidecar
 {
     private const string Collector = "consul-telemetry-collector";
 
-    /// <param name="context">Provides the facts.</param>
+    /// <param name="context">Provides the inputs.</param>
     /// <param name="registration">The sidecar.</param>
     /// <param name="onlyUpstreams">
     /// If set, only the inbound resources and the explicit upstreams with these names are rendered.

@@ -13,7 +13,7 @@ using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>Renders parts from config entries, without a graph and without servers.</summary>
+/// <summary>Renders derived nodes from config entries, without a graph and without servers.</summary>
 internal sealed class GivenNodes(ConfigEntry[] entries)
 {
     private static readonly AgentSettings AgentSettings = new("dc1", AllowsByDefault: false, [])

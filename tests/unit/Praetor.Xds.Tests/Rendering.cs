@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.Xds.Tests;
 
-/// <summary>Runs a function as a part that reads no facts.</summary>
+/// <summary>Runs a function as a derived node without inputs.</summary>
 internal sealed record Rendering<T>(Func<RenderContext, T> Function) : Derived<T>
     where T : class
 {
