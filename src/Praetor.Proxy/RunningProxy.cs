@@ -11,8 +11,8 @@ using Praetor.Proxy.Sources;
 namespace Praetor.Proxy;
 
 /// <summary>
-/// One sidecar or gateway: its source, its tables, its ports and its connections. After each change of the listeners it
-/// compares ports and connections with them.
+/// Runs one sidecar or gateway, and owns its configuration source, tables, ports and connections. When the listeners
+/// change, it opens and closes ports to match them, and authorizes the open connections again.
 /// </summary>
 internal sealed class RunningProxy : IDisposable
 {
@@ -60,15 +60,31 @@ internal sealed class RunningProxy : IDisposable
         _requests.Drain();
     }
 
-    /// <summary>Why it is not ready for traffic; null if it is.</summary>
-    public string? FaultOf() =>
-        _isDraining ? $"{Id} is draining"
-        : !Tables.HasListeners ? $"{Id} has no listeners from its agent yet"
-        : Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused
-            ? $"{Id} has refused {refused.Key.Name}: {fault}"
-        : Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed
-            ? $"{Id} does not listen on {closed} yet"
-        : null;
+    /// <summary>Returns why the proxy is not ready for traffic, or null if it is ready.</summary>
+    public string? FaultOf()
+    {
+        if (_isDraining)
+        {
+            return $"{Id} is draining";
+        }
+
+        if (!Tables.HasListeners)
+        {
+            return $"{Id} has no listeners from its agent yet";
+        }
+
+        if (Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused)
+        {
+            return $"{Id} has refused {refused.Key.Name}: {fault}";
+        }
+
+        if (Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed)
+        {
+            return $"{Id} does not listen on {closed} yet";
+        }
+
+        return null;
+    }
 
     public void Dispose() => _client.Dispose();
 

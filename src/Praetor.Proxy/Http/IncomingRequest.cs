@@ -10,12 +10,13 @@ using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersW
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Refuses what Kestrel accepts and an application could read in another way, and brings the rest into the one form
-/// that routes and intentions see and that is sent on.
+/// Rejects the requests that Kestrel accepts but that an application could interpret differently. It normalizes all
+/// other requests, so that routes, intentions and the application see the same request.
 /// </summary>
 internal static class IncomingRequest
 {
-    // Those that Envoy knows. .NET's client would send `get` as GET, past an intention on that method.
+    // These are the methods that Envoy knows. .NET's client would send `get` as GET, which would bypass an intention on
+    // that method.
     private static readonly FrozenSet<string> Methods = (
         "ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND "
         + "PROPPATCH PURGE PUT REBIND REPORT SEARCH SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE"
@@ -25,13 +26,14 @@ internal static class IncomingRequest
 
     private static readonly char[] Blanks = [' ', '\t'];
 
-    // RFC 9110, section 5.5. Some applications take these for white space.
+    // See RFC 9110, section 5.5. Some applications treat these characters as white space.
     private static readonly SearchValues<char> Controls = SearchValues.Create([
         .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
     ]);
 
     /// <summary>
-    /// Sets the call's <see cref="HttpCall.Request"/>; returns the refusal of a request that does not go on.
+    /// Sets the call's <see cref="HttpCall.Request"/>. Returns the reply for a rejected request, or null if the request
+    /// may continue.
     /// </summary>
     public static LocalReply? Prepare(HttpCall call)
     {
@@ -42,46 +44,81 @@ internal static class IncomingRequest
         {
             Scheme = call.Chain.Tls is null ? "http" : "https",
         };
-        var refusal =
-            RefusalOfHead(request, call.Request)
+        var rejection =
+            RejectionOfHead(request, call.Request)
             ?? TakeUpgrade(call, tunnel)
             ?? TakeValues(request.Headers)
-            ?? TakeFields(call)
+            ?? TakeHeaders(call)
             ?? TakePath(call);
-        if (refusal is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
+        if (rejection is { Status: 400 or 426 or 501 } && !HttpProtocol.IsHttp2(request.Protocol))
         {
-            // What follows on the connection may be a part of this request.
+            // The next bytes on the connection could belong to this request, so the connection is not reused.
             call.Downstream.Retire();
         }
 
-        return refusal;
+        return rejection;
     }
 
-    /// <summary>The path and the query, also of an absolute target.</summary>
+    /// <summary>Returns the path and the query string, even if the target is an absolute URL.</summary>
     private static string TargetOf(string raw) =>
         raw.StartsWith('/') || raw.Split("://", 2) is not [_, var rest] ? raw
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";
 
-    private static LocalReply? RefusalOfHead(HttpRequest request, RequestAttributes attributes) =>
-        HttpProtocol.IsHttp10(request.Protocol)
-            ? new LocalReply(426, "Upgrade Required", "DPE").Because("a client uses HTTP/1.0, which is not supported")
-        : !Methods.Contains(attributes.Method) ? LocalReply.Malformed.Because("a request has an unknown method")
-        : request.Headers.Host is not [{ Length: > 0 }] ? LocalReply.Malformed.Because("a request has no host")
-        : attributes.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
-        || attributes.Target.Contains('#', StringComparison.Ordinal)
-            ? LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL")
-        : attributes.Method == "CONNECT" || !attributes.Target.StartsWith('/')
-            ? LocalReply.NoRoute.Because("a request has no path")
-        : request.Headers.TransferEncoding is not { Count: > 0 } codings ? null
-        // Kestrel has renamed the length.
-        : request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null
-            ? LocalReply.Malformed.Because("a request has both Content-Length and chunked Transfer-Encoding")
-        : "chunked".Equals(codings, StringComparison.OrdinalIgnoreCase) ? null
-        : new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
+    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes)
+    {
+        if (HttpProtocol.IsHttp10(request.Protocol))
+        {
+            return new LocalReply(426, "Upgrade Required", "DPE").Because(
+                "a client uses HTTP/1.0, which is not supported"
+            );
+        }
+
+        if (!Methods.Contains(attributes.Method))
+        {
+            return LocalReply.Malformed.Because("a request has an unknown method");
+        }
+
+        if (request.Headers.Host is not [{ Length: > 0 }])
+        {
+            return LocalReply.Malformed.Because("a request has no host");
+        }
+
+        if (
+            attributes.Target.AsSpan().ContainsAnyExceptInRange('!', '~')
+            || attributes.Target.Contains('#', StringComparison.Ordinal)
+        )
+        {
+            return LocalReply.Malformed.Because("a request's target contains a character that is not allowed in a URL");
+        }
+
+        if (attributes.Method == "CONNECT" || !attributes.Target.StartsWith('/'))
+        {
+            return LocalReply.NoRoute.Because("a request has no path");
+        }
+
+        if (request.Headers.TransferEncoding is not { Count: > 0 } codings)
+        {
+            return null;
+        }
+
+        // Kestrel renames Content-Length to X-Content-Length in a chunked request.
+        if (request.Headers.ContainsKey("X-Content-Length") || request.ContentLength is not null)
+        {
+            return LocalReply.Malformed.Because("a request has both Content-Length and chunked Transfer-Encoding");
+        }
+
+        if ("chunked".Equals(codings, StringComparison.OrdinalIgnoreCase))
+        {
+            return null;
+        }
+
+        return new LocalReply(501, "Not Implemented", "DPE").Because("a request has an unknown transfer coding");
+    }
 
     /// <summary>
-    /// Only a WebSocket may take a connection over: any other protocol would carry requests past the intentions.
+    /// Only a WebSocket may take over a connection, because any other protocol could carry requests that bypass the
+    /// intentions.
     /// </summary>
     private static LocalReply? TakeUpgrade(HttpCall call, string? tunnel)
     {
@@ -104,16 +141,16 @@ internal static class IncomingRequest
 
         headers.Remove("Upgrade");
 
-        // Offers that clients make unasked, and that they expect a server to ignore. Apache's HttpClient 5.4 offers TLS
-        // (RFC 2817).
+        // Clients offer these upgrades on their own, and expect a server to ignore them. For example, Apache's
+        // HttpClient 5.4 offers TLS (RFC 2817).
         return tunnel is null && (protocol is "" or "h2c" || protocol.StartsWith("TLS/", StringComparison.Ordinal))
             ? null
             : new LocalReply(403, "", "").Because("a request asks for an upgrade to a protocol other than WebSocket");
     }
 
     /// <summary>
-    /// Gives each field the one value that the application will read. HTTP/2 keeps the blanks around a value, and
-    /// HTTP/1.1 does not.
+    /// Gives each header the single value that the application will read. HTTP/2 keeps the white space around a value,
+    /// and HTTP/1.1 does not.
     /// </summary>
     private static LocalReply? TakeValues(IHeaderDictionary headers)
     {
@@ -143,9 +180,10 @@ internal static class IncomingRequest
     }
 
     /// <summary>
-    /// Removes the fields of this hop before the intentions, so that these decide on what the application gets.
+    /// Removes the hop-by-hop headers before the intentions are evaluated, so that the intentions see the headers that
+    /// the application gets.
     /// </summary>
-    private static LocalReply? TakeFields(HttpCall call)
+    private static LocalReply? TakeHeaders(HttpCall call)
     {
         var headers = call.Request.Headers;
         foreach (var name in HopFields.NamedBy(headers.Connection))
@@ -213,14 +251,15 @@ internal static class IncomingRequest
             };
         }
 
-        // With two slashes at its start, the location would name another host.
+        // A location that starts with two slashes would name another host.
         return slashes == SlashAction.UnescapeAndRedirect
             ? new LocalReply(307, "", "") { Location = "/" + call.Request.Target.TrimStart('/', '\\') }
             : null;
     }
 
     /// <summary>
-    /// A UUID of version 4. It is no secret, and <see cref="Guid.NewGuid"/> would ask the system for each.
+    /// Returns a version 4 UUID. The ID is not a secret, and <see cref="Guid.NewGuid"/> would make a system call for
+    /// each request.
     /// </summary>
     private static string NewRequestId()
     {

@@ -6,20 +6,19 @@ using Praetor.RestClient;
 
 namespace Praetor.Proxy.Sources;
 
-/// <summary>A loop that keeps one answer of the HTTP API up to date.</summary>
+/// <summary>A loop that keeps one response of the HTTP API up to date.</summary>
 internal interface IApiWatch
 {
-    /// <param name="changed">Called after each answer.</param>
+    /// <param name="changed">Called after each response.</param>
     Task RunAsync(Action changed, Backoff retries, ProxyLog log, TimeProvider time, CancellationToken stopping);
 }
 
 /// <summary>
-/// Asks with blocking queries. An answer without an index, as that of a prepared query, is asked for again after a
-/// time.
+/// Repeats a blocking query. If the response has no index, as for a prepared query, the watch polls instead.
 /// </summary>
-/// <param name="subject">Names the answer in the log.</param>
-/// <param name="request">Throws <see cref="ApiException"/>.</param>
-internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> request)
+/// <param name="subject">Names the watched data in the log.</param>
+/// <param name="fetch">Throws <see cref="ApiException"/>.</param>
+internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, CancellationToken, Task<ReadResult<T>>> fetch)
     : IApiWatch
     where T : class
 {
@@ -28,7 +27,7 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
 
     private volatile T? _value;
 
-    /// <summary>The last answer; null before the first.</summary>
+    /// <summary>The last response, or null before the first.</summary>
     public T? Value => _value;
 
     public async Task RunAsync(
@@ -41,13 +40,13 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
     {
         var isPolled = false;
         var follower = new QueryFollower(retries, jitter: null, time) { Rate = () => isPolled ? Polling : Blocking };
-        await follower.RunAsync(RequestAsync, stopping);
+        await follower.RunAsync(FetchAsync, stopping);
 
-        async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken ended)
+        async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken ended)
         {
             try
             {
-                (_value, index) = await request(new ReadOptions { WaitIndex = index }, ended);
+                (_value, index) = await fetch(new ReadOptions { WaitIndex = index }, ended);
                 isPolled = index == 0;
                 changed();
                 return index;

@@ -1,9 +1,9 @@
 using Envoy.Config.Route.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Gateways;
 
@@ -20,10 +20,10 @@ internal sealed record Backend(DiscoveryChain Chain, ResourceSet Clusters, IRead
 
 /// <summary>
 /// Renders the routes of a service together with its clusters. Services share a route configuration, and Envoy rejects
-/// all of it for one route that is invalid or lacks its cluster; so a service whose entries are faulty keeps the last
-/// pair that fitted.
+/// the whole configuration if one route is invalid or lacks its cluster. A service with faulty config entries therefore
+/// keeps its last matching routes and clusters.
 /// </summary>
-internal sealed record BackendPart(UpstreamClusters Clusters) : Derived<Backend>
+internal sealed record DerivedBackend(UpstreamClusters Clusters) : Derived<Backend>
 {
     public override string Subject => Clusters.Subject;
 

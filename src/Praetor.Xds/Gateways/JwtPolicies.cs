@@ -3,8 +3,8 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Model.ConfigEntries.Gateways;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Authn = Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using HttpRbac = Envoy.Extensions.Filters.Http.Rbac.V3;
 
@@ -16,7 +16,7 @@ namespace Praetor.Xds.Gateways;
 /// </summary>
 internal sealed class JwtPolicies
 {
-    private readonly RenderContext _snapshot;
+    private readonly RenderContext _context;
     private readonly List<(string Name, Authn.JwtProvider Provider)> _providers;
     private readonly Dictionary<string, string> _issuers;
 
@@ -31,7 +31,7 @@ internal sealed class JwtPolicies
                 .Select(static it => it.Name)
                 .Distinct(StringComparer.Ordinal),
         ];
-        (_snapshot, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
+        (_context, HasAny, _providers) = (context, names.Count > 0, JwtProviders.Usable(context, names));
         _issuers = JwtProviders.IssuersOf(_providers);
     }
 
@@ -47,14 +47,18 @@ internal sealed class JwtPolicies
         var own = Set([rule.Filters.Jwt, .. (rule.Services ?? []).Select(static it => it.Filters.Jwt)]);
         return
         [
-            .. route
-                .Listeners.SelectMany(listener =>
-                    Set([listener.Override?.Jwt]) is { Count: > 0 } overriding ? overriding
-                    : own.Count > 0 ? own
-                    : Set([listener.Default?.Jwt])
-                )
-                .Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance),
+            .. route.Listeners.SelectMany(RequirementsAt).Distinct<JwtRequirement>(ReferenceEqualityComparer.Instance),
         ];
+
+        List<JwtRequirement> RequirementsAt(ApiGatewayListener listener)
+        {
+            if (Set([listener.Override?.Jwt]) is { Count: > 0 } overriding)
+            {
+                return overriding;
+            }
+
+            return own.Count > 0 ? own : Set([listener.Default?.Jwt]);
+        }
 
         static List<JwtRequirement> Set(JwtRequirement?[] policies) =>
             [.. policies.OfType<JwtRequirement>().Where(static it => it.Providers?.Count > 0)];
@@ -75,7 +79,7 @@ internal sealed class JwtPolicies
     {
         if (requirements.Count > 0)
         {
-            var rules = new RbacRules(_snapshot, subject: "", _issuers).Requiring(requirements);
+            var rules = new RbacRules(_context, subject: "", _issuers).Requiring(requirements);
             route.TypedPerFilterConfig[RbacRules.HttpFilterName] = Basics.Pack(
                 new HttpRbac.RBACPerRoute { Rbac = new HttpRbac.RBAC { Rules = rules } }
             );

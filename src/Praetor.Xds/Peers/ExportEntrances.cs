@@ -3,8 +3,9 @@ using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
 using Praetor.Mesh.Chains;
 using Praetor.Xds.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 
@@ -48,7 +49,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
             IsExported = true,
             Place = gateway.Place,
         };
-        if (new BackendPart(clusters).AddTo(resources, context) is not { } backend)
+        if (new DerivedBackend(clusters).AddTo(resources, context) is not { } backend)
         {
             return null;
         }

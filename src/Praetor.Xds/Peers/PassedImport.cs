@@ -1,7 +1,8 @@
 using Envoy.Config.Cluster.V3;
 using Praetor.Xds.Gateways;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Peers;
 
@@ -13,7 +14,7 @@ namespace Praetor.Xds.Peers;
 /// <param name="Service">The imported service.</param>
 /// <param name="Keepalive">The gateway's setting for connections that leave the datacenter; null for none.</param>
 internal sealed record PassedImport(Gateway Gateway, PeerService Service, UpstreamConnectionOptions? Keepalive)
-    : ResourcePart
+    : DerivedResources
 {
     public override string Subject => $"the service {Service.Subject}";
 

@@ -1,8 +1,9 @@
 using System.Globalization;
 using Praetor.Foundation.Text;
 using Praetor.Model.Chains;
+using Praetor.Xds.Graph;
 using Praetor.Xds.Peers;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Queries;
 
 namespace Praetor.Xds.Resources;
 
@@ -24,7 +25,7 @@ internal static class ChainNames
     /// A chain in which each target has the name of its cluster. Servers name none at a peer: the name ends with the
     /// peer's trust domain.
     /// </summary>
-    /// <param name="context">The facts.</param>
+    /// <param name="context">Provides the inputs.</param>
     /// <param name="upstream">Names the chain. The result is null if it has none.</param>
     /// <param name="isExported">
     /// Whether a mesh gateway serves the chain to peers. Its other clusters have the plain names.
@@ -52,12 +53,22 @@ internal static class ChainNames
                 ? string.Create(CultureInfo.InvariantCulture, $"~{service.Length}")
                 : "";
 
-        string NameOf(ChainTarget target) =>
-            isExported ? ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name)
-            : target.Peer.Length == 0 ? target.Name
-            : new PeerService(target.Service, target.Peer).ClusterIn(
+        string NameOf(ChainTarget target)
+        {
+            if (isExported)
+            {
+                return ExportedPrefix + (target.Peer.Length > 0 ? target.ID : target.Name);
+            }
+
+            if (target.Peer.Length == 0)
+            {
+                return target.Name;
+            }
+
+            return new PeerService(target.Service, target.Peer).ClusterIn(
                 ImportedService.BundleOf(context, target.Peer)?.TrustDomain ?? "unknown"
             );
+        }
     }
 
     /// <summary>

@@ -4,15 +4,15 @@ using System.Globalization;
 using Google.Protobuf;
 using Google.Protobuf.Reflection;
 using Google.Protobuf.WellKnownTypes;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 using Validate;
 
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Applies the validation rules that Envoy's descriptors carry (protoc-gen-validate). Envoy rejects a whole response
-/// for one invalid field, so an odd entry of one upstream would keep its callers from all updates; here it fails one
-/// part, and the note names the field.
+/// Applies the validation rules in Envoy's descriptors (protoc-gen-validate). Envoy rejects a whole response if one
+/// field is invalid, so a bad config entry of one upstream would block all updates for its downstreams. With this
+/// check, only one derived node fails, and the note names the field.
 /// </summary>
 internal static class EnvoyRules
 {
@@ -109,12 +109,30 @@ internal static class EnvoyRules
         : map.Count == 0 ? null
         : FaultOfItems(map.Keys, rules?.Keys, unpacks) ?? FaultOfItems(map.Values, rules?.Values, unpacks);
 
-    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks) =>
-        (ulong)list.Count < rules?.MinItems ? ": has too few items"
-        : list.Count == 0 ? null
-        : rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems ? ": has too many items"
-        : rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count ? ": has a duplicate item"
-        : FaultOfItems(list, rules?.Items, unpacks);
+    private static string? FaultOf(IList list, RepeatedRules? rules, bool unpacks)
+    {
+        if ((ulong)list.Count < rules?.MinItems)
+        {
+            return ": has too few items";
+        }
+
+        if (list.Count == 0)
+        {
+            return null;
+        }
+
+        if (rules is { HasMaxItems: true } && (ulong)list.Count > rules.MaxItems)
+        {
+            return ": has too many items";
+        }
+
+        if (rules is { Unique: true } && list.Cast<object>().Distinct().Count() < list.Count)
+        {
+            return ": has a duplicate item";
+        }
+
+        return FaultOfItems(list, rules?.Items, unpacks);
+    }
 
     private static string? FaultOfItems(ICollection items, FieldRules? rules, bool unpacks)
     {

@@ -4,13 +4,13 @@ using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Mesh;
 using Praetor.Xds.Delta;
-using Praetor.Xds.Snapshots;
+using Praetor.Xds.Graph;
 
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// Resources by type and name: those of a part of a proxy, or of all of it. Of two with one name the first stays. It is
-/// filled by the rendering that makes it, and never changed afterwards.
+/// Holds resources by type and name, for a whole proxy or for one derived node. If two resources have the same name,
+/// the first stays. The rendering that creates the set fills it, and the set never changes afterwards.
 /// </summary>
 internal sealed class ResourceSet(RenderBudget budget)
 {
@@ -37,13 +37,14 @@ internal sealed class ResourceSet(RenderBudget budget)
     public IReadOnlyList<ResourceType> SentWhenEmpty { get; init; } = [];
 
     /// <summary>
-    /// Whether a listener that is not here is removed also while a part is missing: one faulty service must not keep a
-    /// gateway's port open.
+    /// Whether a listener that is not in this set is removed even while the configuration is partial. One faulty
+    /// service must not keep a gateway's port open.
     /// </summary>
     public bool HasAllListeners { get; init; }
 
     /// <summary>
-    /// What the clusters, listeners and routes carry that are added from now on. Those of a part keep their own.
+    /// The key for the clusters, listeners and routes that are added from now on. The resources of another set keep
+    /// their own keys.
     /// </summary>
     public TrafficKey? TrafficKey { private get; set; }
 
@@ -107,16 +108,16 @@ internal sealed class ResourceSet(RenderBudget budget)
         _assignments.Add(assignment);
     }
 
-    /// <summary>Adds all of a part; nothing for one that has no value.</summary>
-    public void Add(ResourceSet? part)
+    /// <summary>Adds all resources of another set. Adds nothing for null, which is a node without a value.</summary>
+    public void Add(ResourceSet? other)
     {
-        foreach (var resource in part?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
+        foreach (var resource in other?._byType.SelectMany(static it => (it ?? None).Values) ?? [])
         {
             Add(resource);
         }
 
-        _assignments.AddRange(part?._assignments ?? []);
-        if (part?.Displaced is { } displaced)
+        _assignments.AddRange(other?._assignments ?? []);
+        if (other?.Displaced is { } displaced)
         {
             (Displaced ??= new(StringComparer.Ordinal)).UnionWith(displaced);
         }
@@ -186,8 +187,8 @@ internal sealed class ResourceSet(RenderBudget budget)
     }
 }
 
-/// <summary>A part whose value is resources.</summary>
-internal abstract record ResourcePart : Derived<ResourceSet>
+/// <summary>A derived node whose value is a set of xDS resources.</summary>
+internal abstract record DerivedResources : Derived<ResourceSet>
 {
     protected override bool IsSameValue(ResourceSet before, ResourceSet after) => before.IsSameAs(after);
 }

@@ -4,8 +4,9 @@ using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Foundation.Text;
 using Praetor.Model.ConfigEntries;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 
@@ -22,8 +23,8 @@ internal sealed record Buckets(IReadOnlyList<HttpFilter> Filters, IReadOnlyList<
 }
 
 /// <summary>
-/// The <c>RateLimits</c> of a service's defaults. A part of its own, so that a bad limit does not hold back the
-/// intentions.
+/// Reads the <c>RateLimits</c> of a service's defaults. This is a separate node, so that an invalid limit does not
+/// delay the intentions.
 /// </summary>
 internal sealed record RequestLimits(string Service) : Derived<Buckets>
 {

@@ -1,8 +1,9 @@
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 
 namespace Praetor.Xds.Sidecars;
 
@@ -14,7 +15,7 @@ internal static class Sidecar
 {
     private const string Collector = "consul-telemetry-collector";
 
-    /// <param name="context">Provides the facts.</param>
+    /// <param name="context">Provides the inputs.</param>
     /// <param name="registration">The sidecar.</param>
     /// <param name="onlyUpstreams">
     /// If set, only the inbound resources and the explicit upstreams with these names are rendered.

@@ -4,8 +4,9 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Xds.Delta;
+using Praetor.Xds.Graph;
+using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
-using Praetor.Xds.Snapshots;
 using Xunit;
 
 namespace Praetor.Xds.Tests.Delta;
@@ -123,7 +124,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void Nothing_is_removed_while_a_part_is_missing()
+    public void Nothing_is_removed_while_a_node_is_missing()
     {
         Settle(SetOf("db"));
 
@@ -168,7 +169,7 @@ public sealed class DeltaSessionTests
     }
 
     [Fact]
-    public void A_gateway_loses_a_listener_also_while_a_part_is_missing()
+    public void A_gateway_loses_a_listener_also_while_a_node_is_missing()
     {
         Settle(SetOf("db"));
 
