@@ -143,7 +143,7 @@ public sealed partial class RepositoryRules
     private static partial Regex ProjectReference();
 
     [GeneratedRegex(
-        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(Consoles|Exchanges|Routing|Serving)/))/"
+        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(WebUi|Exchanges|Routing|Serving)/))/"
     )]
     private static partial Regex DecidesAboutNames();
 
