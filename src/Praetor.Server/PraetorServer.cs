@@ -21,10 +21,8 @@ using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Server.AutoConfig;
-using Praetor.Server.ConfigEntries;
 using Praetor.Server.Coordinates;
 using Praetor.Server.Federation;
-using Praetor.Server.Group;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
 
@@ -33,16 +31,11 @@ namespace Praetor.Server;
 /// <summary>A server: the replicated state, the methods that read and change it, and the leader's tasks.</summary>
 public sealed partial class PraetorServer : IAsyncDisposable
 {
-    private readonly ServerParts _parts;
+    private readonly ServerCore _core;
+    private readonly ServerFeatures _features;
     private readonly RaftNode _raft;
-    private readonly RequestLimiter _limits;
     private readonly LeaderLoop _leaderLoop;
-    private readonly CoordinateLoop _coordinateLoop;
-    private readonly GroupBootstrap _founder;
-    private readonly GroupLoop _groupLoop;
-    private readonly ConfigEntryBootstrap _bootstrapEntries;
     private readonly CancellationTokenSource _leaving = new();
-    private readonly string _datacenter;
     private readonly ILogger _logger;
 
     /// <param name="settings">The server's part of the configuration.</param>
@@ -50,25 +43,25 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <param name="seams">The disk, network, clock and so on that the server uses.</param>
     public PraetorServer(ServerSettings settings, RaftOptions raftOptions, ServerSeams seams)
     {
-        (_datacenter, _logger) = (settings.Datacenter, seams.Loggers.CreateLogger<PraetorServer>());
-        _parts = new ServerParts(settings, raftOptions, seams, _leaving.Token);
-        _raft = _parts.Raft;
+        _logger = seams.Loggers.CreateLogger<PraetorServer>();
+        _core = new ServerCore(settings, raftOptions, seams, _leaving.Token);
+        _features = new ServerFeatures(_core);
+        _raft = _core.Raft;
+        _leaderLoop = new(_raft, _core.LeaderTasks, _core.Metrics.Leadership, seams.Time, _core.Logger<LeaderLoop>());
 
-        var aclReplication = _parts.CreateAclReplication();
-        _coordinateLoop = _parts.CreateCoordinateLoop();
-        _founder = _parts.CreateGroupBootstrap();
-        _groupLoop = _parts.CreateGroupLoop();
-        _bootstrapEntries = _parts.CreateEntryBootstrap();
-        var snapshots = _parts.CreateSnapshotHandlers();
-        _leaderLoop = _parts.CreateLeaderLoop(_bootstrapEntries, _groupLoop, aclReplication, snapshots);
-
-        _limits = _parts.CreateLimiter();
-        var path = _parts.CreateRequestPath(aclReplication);
-        Link = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Internal);
-        RemoteLink = new IncomingLink(path, _limits, _raft, _parts.Metrics.Requests, IncomingLink.Remote);
-        Subscriptions = _parts.CreateSubscriptions();
-        Dataplanes = _parts.CreateDataplaneCalls(_limits);
-        Snapshots = snapshots;
+        var path = new RequestPath(
+            _core.Methods,
+            _core.Callers,
+            _raft,
+            _core.Forwarding,
+            _core.FollowerReads,
+            settings,
+            seams.Time,
+            _core.Jitter,
+            _leaving.Token
+        );
+        Link = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Internal);
+        RemoteLink = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Remote);
     }
 
     /// <summary>Sends requests of the agent in the same process to this server.</summary>
@@ -78,19 +71,20 @@ public sealed partial class PraetorServer : IAsyncDisposable
     public IServerLink RemoteLink { get; }
 
     /// <summary>Resolves tokens from this server's state, also for the agent in the same process.</summary>
-    public TokenResolver Tokens => _parts.Tokens;
+    public TokenResolver Tokens => _core.Tokens;
 
     /// <summary>Why this server must not start; null if it may.</summary>
-    public string? FaultOfSettings => _parts.IntroTokens?.Error?.Text;
+    public string? FaultOfSettings => _features.AutoConfigError?.Text;
 
     /// <summary>The roots of the mesh in this server's state, in PEM. From any thread.</summary>
-    public string MeshRoots() => _parts.MeshRoots();
+    public string MeshRoots() =>
+        string.Join('\n', _core.Store.View().StoredCARoots().Roots.Select(static it => it.Value.RootCert));
 
     /// <summary>Replaces the limits of how many requests this server takes. From any thread.</summary>
-    public void LimitRequests(RequestLimits limits) => _limits.Apply(limits);
+    public void LimitRequests(RequestLimits limits) => _core.Limiter.Apply(limits);
 
     /// <summary>Replaces <see cref="ServerSettings.StateBytesMax"/>. From any thread.</summary>
-    public void LimitState(long bytesMax) => _parts.Quota.ConfiguredBytes = bytesMax;
+    public void LimitState(long bytesMax) => _core.Quota.ConfiguredBytes = bytesMax;
 
     /// <summary>Replaces the policy for snapshots of a server that has started. From any thread.</summary>
     public void ScheduleSnapshots(SnapshotPolicy policy) => _raft.Apply(policy);
@@ -103,41 +97,41 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// </summary>
     public void BootstrapEntries(IReadOnlyList<ConfigEntry> entries)
     {
-        _bootstrapEntries.Replace(entries);
-        _parts.LeaderTasks.Wake();
+        _features.EntryBootstrap.Replace(entries);
+        _core.LeaderTasks.Wake();
     }
 
     /// <summary>Answers those who follow the health of services.</summary>
-    public ISubscriptions Subscriptions { get; }
+    public ISubscriptions Subscriptions => _features.Subscriptions;
 
     /// <summary>Answers the clients that have no agent.</summary>
-    public IDataplaneCalls Dataplanes { get; }
+    public IDataplaneCalls Dataplanes => _features.Dataplanes;
 
     /// <summary>Takes the streams of peers.</summary>
-    public IPeerAcceptor PeerAcceptor => _parts.PeerAcceptor;
+    public IPeerAcceptor PeerAcceptor => _features.PeerAcceptor;
 
     /// <summary>Chooses the mesh gateways that lead to other datacenters.</summary>
-    public GatewayLocator Gateways => _parts.Gateways;
+    public GatewayLocator Gateways => _features.Gateways;
 
     /// <summary>This server's Raft state.</summary>
     public RaftView Raft => _raft.View;
 
     /// <summary>The secret of the token that servers use themselves; empty without access control.</summary>
-    public string ManagementSecret => _parts.State.ServerSecret;
+    public string ManagementSecret => _core.Store.View().ServerSecret;
 
     /// <inheritdoc cref="State.StateView.CountProxies"/>
-    public int CountProxies() => _parts.State.CountProxies();
+    public int CountProxies() => _core.Store.View().CountProxies();
 
     /// <summary>Saves this server's state, and restores one into the whole group.</summary>
-    public ISnapshotLink Snapshots { get; }
+    public ISnapshotLink Snapshots => _features.Snapshots;
 
     /// <summary>Opens the log and restores the newest snapshot.</summary>
     /// <exception cref="StorageException">The disk fails, is corrupt, or holds a Consul raft.db.</exception>
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
         await _raft.StartAsync(cancellationToken);
-        _parts.UnappliedAcls.Load();
-        _parts.CreateGauges();
+        _core.UnappliedAcls.Load();
+        _features.CreateGauges();
     }
 
     /// <summary>Starts the server's loops; they run until stopping.</summary>
@@ -145,11 +139,12 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         background.Run("raft", _raft.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
-        background.Run("follower-reads", _parts.FollowerReads.RunAsync, stopping);
+        background.Run("follower-reads", _core.FollowerReads.RunAsync, stopping);
         _leaderLoop.Run(background, stopping);
-        background.Run("coordinates", _coordinateLoop.RunAsync, stopping);
-        background.Run("bootstrap", _founder.RunAsync, stopping);
-        background.Run("state-hash", _parts.Hashes.RunAsync, stopping);
+        foreach (var (name, run) in _core.Loops)
+        {
+            background.Run(name, run, stopping);
+        }
     }
 
     /// <summary>Serves a connection that another server opened for Raft; completes when it has ended.</summary>
@@ -162,14 +157,14 @@ public sealed partial class PraetorServer : IAsyncDisposable
         if (
             change is { Change: MemberChange.Joined, Who: var member }
             && ServerMember.Of(member.Name, member.Address, member.Tags) is { Address: var server }
-            && server.Datacenter == _datacenter
+            && server.Datacenter == _core.Settings.Datacenter
         )
         {
             LogServerJoined(_logger, server.Name, server.Address, server.Datacenter);
         }
 
-        _parts.LeaderTasks.Wake();
-        _groupLoop.Wake();
+        _core.LeaderTasks.Wake();
+        _features.GroupLoop.Wake();
     }
 
     /// <summary>
@@ -194,7 +189,7 @@ public sealed partial class PraetorServer : IAsyncDisposable
     {
         await _raft.DisposeAsync();
         Tokens.Dispose();
-        _parts.Metrics.Dispose();
+        _core.Metrics.Dispose();
         _leaving.Dispose();
     }
 

@@ -24,7 +24,7 @@ public sealed partial class WiringFunctions
         Assert.Empty(wrong);
     }
 
-    [GeneratedRegex(@"/(Composition/|ServerParts\.|PraetorServer\.|LocalAgent\.|HttpApi\.)")]
+    [GeneratedRegex(@"/(Composition/|Server(Core|Features)\.|\w+Feature\.|PraetorServer\.|LocalAgent\.|HttpApi\.)")]
     private static partial Regex WiringFile();
 
     // As the formatter writes it: the first line, then brackets, empty lines and lines that are indented more.

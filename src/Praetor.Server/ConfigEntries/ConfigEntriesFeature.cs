@@ -1,0 +1,42 @@
+using Praetor.Server.Intentions;
+
+namespace Praetor.Server.ConfigEntries;
+
+/// <summary>Adds the config entry methods, and the leader tasks that bootstrap and replicate config entries.</summary>
+internal static class ConfigEntriesFeature
+{
+    public static ConfigEntryBootstrap AddTo(ServerCore core, IntentionMigration intentions)
+    {
+        new ConfigEntryHandlers(
+            core.Proposals,
+            core.Queries,
+            core.Store,
+            core.Forwarding,
+            intentions,
+            core.EntryTurns,
+            core.Settings
+        ).AddTo(core.Methods);
+        new EntryReplication(
+            core.Store,
+            core.Proposals,
+            core.Forwarding,
+            intentions,
+            core.Directory,
+            core.Settings,
+            core.Seams.AgentTokens,
+            core.Metrics.Replication,
+            core.Jitter,
+            core.Time,
+            core.Logger<EntryReplication>()
+        ).AddTo(core.LeaderTasks);
+        var bootstrap = new ConfigEntryBootstrap(
+            core.Store,
+            core.Proposals,
+            core.Directory,
+            core.Settings,
+            core.Logger<ConfigEntryBootstrap>()
+        );
+        bootstrap.AddTo(core.LeaderTasks);
+        return bootstrap;
+    }
+}

@@ -1,0 +1,39 @@
+using Praetor.Server.Autopilot;
+
+namespace Praetor.Server.Group;
+
+/// <summary>
+/// Adds the status and operator methods, and the loops that bootstrap the Raft group and keep its peers up to date.
+/// </summary>
+internal static class GroupFeature
+{
+    public static GroupLoop AddTo(ServerCore core, AutopilotDuty autopilot, ProgressReader progress)
+    {
+        new StatusHandlers(core.Raft, core.LocalId, core.Quota).AddTo(core.Methods);
+        new OperatorHandlers(core.Raft, core.Store, core.Proposals, core.Directory, progress, autopilot).AddTo(
+            core.Methods
+        );
+
+        var bootstrap = new GroupBootstrap(
+            core.Raft,
+            core.LocalId,
+            core.Seams.Lan,
+            core.Seams.Remote,
+            core.Settings,
+            core.Time,
+            core.Logger<GroupBootstrap>()
+        );
+        core.Loops.Add(("bootstrap", bootstrap.RunAsync));
+
+        var reconciler = new GroupReconciler(
+            core.Raft,
+            core.LocalId,
+            core.Seams.Remote,
+            core.Settings,
+            core.Logger<GroupReconciler>()
+        );
+        var loop = new GroupLoop(core.Seams.Lan, reconciler, autopilot, core.Settings, core.Time);
+        loop.AddTo(core.LeaderTasks);
+        return loop;
+    }
+}

@@ -1,0 +1,18 @@
+namespace Praetor.Server.Kv;
+
+/// <summary>Adds the methods of the KV store, and the leader task that removes tombstones.</summary>
+internal static class KvFeature
+{
+    public static void AddTo(ServerCore core)
+    {
+        new KvHandlers(core.Proposals, core.Queries, core.LockDelays, core.Settings.Acl).AddTo(core.Methods);
+        new KeySearchHandler(core.Queries, core.Settings, core.Time).AddTo(core.Methods);
+        new TombstoneReaper(
+            core.Store,
+            core.Proposals,
+            core.Settings,
+            core.Metrics.Leadership,
+            core.Logger<TombstoneReaper>()
+        ).AddTo(core.LeaderTasks);
+    }
+}

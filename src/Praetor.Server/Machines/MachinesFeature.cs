@@ -1,0 +1,10 @@
+using Praetor.Server.Acl.Objects;
+
+namespace Praetor.Server.Machines;
+
+/// <summary>Adds the methods that admit machines with a join token.</summary>
+internal static class MachinesFeature
+{
+    public static void AddTo(ServerCore core, TokenWriter tokens) =>
+        new MachineHandlers(tokens, core.Store, core.Settings, core.Seams).AddTo(core.Methods);
+}

@@ -1,0 +1,25 @@
+namespace Praetor.Server.Subscriptions;
+
+/// <summary>Builds the subscriptions, which the gRPC server offers, and connects them to the state store.</summary>
+internal static class SubscriptionsFeature
+{
+    public static ServiceSubscriptions AddTo(ServerCore core)
+    {
+        var feeds = new InstanceFeeds(core.Settings.MemoryBytes, core.Time);
+        core.Store.ObserveInstances(feeds);
+        var lists = new ListSubscriptions(core.Callers, core.Queries, core.Settings.MemoryBytes, core.Leaving);
+        return new ServiceSubscriptions(
+            core.Store,
+            feeds,
+            lists,
+            core.Tokens,
+            core.StateWait,
+            core.Forwarding,
+            core.Seams.RemoteSubscriptions,
+            core.Settings,
+            core.Time,
+            core.Logger<ServiceSubscriptions>(),
+            core.Leaving
+        );
+    }
+}
