@@ -67,7 +67,7 @@ internal sealed class AgentCommandHandlers(
         {
             if (lan.View.Find(command.Node) is not null)
             {
-                await journal.OrderedAsync(command);
+                await journal.OrderedAsync(command, caller.Author);
                 await lan.ForceLeaveAsync(command.Node, prune: false, cancellationToken);
             }
 
@@ -87,7 +87,7 @@ internal sealed class AgentCommandHandlers(
         {
             if (!NamesInstanceOfOtherService(command))
             {
-                await journal.OrderedAsync(command);
+                await journal.OrderedAsync(command, caller.Author);
             }
 
             var error = await WakeUntilAsync(command.Node, result.Task, cancellationToken);

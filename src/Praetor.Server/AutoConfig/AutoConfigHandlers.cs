@@ -9,6 +9,7 @@ using Praetor.Model.Membership;
 using Praetor.Model.Protos;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.CA;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 using static Praetor.Server.CA.CAException;
@@ -79,7 +80,7 @@ internal sealed class AutoConfigHandlers(
             throw new CAException(denial);
         }
 
-        var leaf = await signer.SignAsync(requested, cancellationToken);
+        var leaf = await signer.SignAsync(requested, caller.Author, cancellationToken);
         var tls = seams.Tls();
         return new AutoEncryptReply
         {
@@ -117,7 +118,7 @@ internal sealed class AutoConfigHandlers(
         if (settings.CA is not null && request.CSR.Length > 0)
         {
             // All callers with a JWT share one part of the limits, as those with one token do.
-            var leaf = await signer.SignAsync(LeafRequestOf(request), cancellationToken);
+            var leaf = await signer.SignAsync(LeafRequestOf(request), CommandAuthor.None, cancellationToken);
             reply.Certificate = AutoConfigForms.Of(leaf);
             reply.CARoots = AutoConfigForms.Of(store.View().CARoots(watch: null));
         }

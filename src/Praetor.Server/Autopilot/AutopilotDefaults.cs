@@ -26,7 +26,12 @@ internal sealed partial class AutopilotDefaults(
         }
 
         var request = new AutopilotSetConfigRequest { Config = settings.Autopilot };
-        var result = await proposals.ProposeConditionalAsync(MessageType.Autopilot, request, cancellationToken);
+        var result = await proposals.ProposeConditionalAsync(
+            MessageType.Autopilot,
+            request,
+            CommandAuthor.None,
+            cancellationToken
+        );
         if (result.Error is { } error)
         {
             LogNoAutopilotConfig(logger, error.Text);

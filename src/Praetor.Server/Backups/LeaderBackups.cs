@@ -66,7 +66,12 @@ internal sealed partial class LeaderBackups(
             Op = KvOp.Set,
             Entry = new DirEntry { Key = GoodBackup.Key, Value = backup.ToJson() },
         };
-        if ((await proposals.ProposeConditionalAsync(MessageType.Kvs, request, cancellationToken)).Error is { } error)
+        if (
+            (
+                await proposals.ProposeConditionalAsync(MessageType.Kvs, request, CommandAuthor.None, cancellationToken)
+            ).Error is
+            { } error
+        )
         {
             throw new IOException(error.Text);
         }

@@ -4,6 +4,7 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.CA;
 
@@ -12,12 +13,14 @@ namespace Praetor.Server.CA;
 /// <param name="id">The ID of its record.</param>
 /// <param name="signer">Its key and certificate; null unless it is in use.</param>
 /// <param name="store">For its record and for serial numbers.</param>
+/// <param name="author">The author of the commands that this provider proposes.</param>
 /// <param name="seams">Keys, clock and random names.</param>
 internal sealed class BuiltInProvider(
     CAProviderConfig settings,
     string id,
     Signer? signer,
     CAStore store,
+    CommandAuthor author,
     ServerSeams seams
 ) : ICAProvider
 {
@@ -54,18 +57,18 @@ internal sealed class BuiltInProvider(
         if (root.Length == 0)
         {
             // The count of serial numbers begins at the index of this entry.
-            await store.SetAsync(record, cancellationToken);
-            var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), cancellationToken);
+            await store.SetAsync(record, author, cancellationToken);
+            var terms = await store.NewTermsAsync(settings.RootCertTTL.ToTimeSpan(), author, cancellationToken);
             var names = CANames.OfPrimary(Name, state.TrustDomain, seams.Ids);
             root = _issuer.Sign(new(CertificateRole.Root, publicKey, names, terms), new Signer(key, null));
         }
 
-        await store.SetAsync(record with { PrivateKey = key, RootCert = root }, cancellationToken);
+        await store.SetAsync(record with { PrivateKey = key, RootCert = root }, author, cancellationToken);
         return root;
     }
 
     public async ValueTask<string> CrossSignAsync(string root, CancellationToken cancellationToken) =>
-        _issuer.CrossSign(root, await store.NewTermsAsync(CrossSignedLifetime, cancellationToken), Signer);
+        _issuer.CrossSign(root, await store.NewTermsAsync(CrossSignedLifetime, author, cancellationToken), Signer);
 
     /// <summary>Key and intermediate are stored together, so the old ones sign until then.</summary>
     public async ValueTask<PendingIntermediate> NewIntermediateAsync(
@@ -78,19 +81,27 @@ internal sealed class BuiltInProvider(
         return new PendingIntermediate(
             _issuer.NewRequest(record.PrivateKey, names),
             (pem, root) =>
-                store.SetAsync(record with { RootCert = root.RootCert, IntermediateCert = pem }, cancellationToken)
+                store.SetAsync(
+                    record with
+                    {
+                        RootCert = root.RootCert,
+                        IntermediateCert = pem,
+                    },
+                    author,
+                    cancellationToken
+                )
         );
     }
 
     public async ValueTask<string> SignIntermediateAsync(CheckedRequest request, CancellationToken cancellationToken)
     {
-        var terms = await store.NewTermsAsync(settings.IntermediateCertTTL.ToTimeSpan(), cancellationToken);
+        var terms = await store.NewTermsAsync(settings.IntermediateCertTTL.ToTimeSpan(), author, cancellationToken);
         return _issuer.Sign(new(CertificateRole.Intermediate, request.Key, request.Names, terms), Signer);
     }
 
     public async ValueTask<IssuedCert> SignLeafAsync(CheckedRequest request, CancellationToken cancellationToken)
     {
-        var terms = await store.NewTermsAsync(settings.LeafCertTTL.ToTimeSpan(), cancellationToken);
+        var terms = await store.NewTermsAsync(settings.LeafCertTTL.ToTimeSpan(), author, cancellationToken);
         return new IssuedCert
         {
             SerialNumber = ColonHex.Of(new BigInteger(terms.Serial).ToByteArray(isUnsigned: true, isBigEndian: true)),
@@ -115,8 +126,8 @@ internal sealed class BuiltInProvider(
         var key = NewKey();
         if (state.Signer is null && stored is not { IntermediateCert.Length: > 0 })
         {
-            await store.SetAsync(new CAProviderState { ID = id }, cancellationToken);
-            await store.SetAsync(new CAProviderState { ID = id, PrivateKey = key }, cancellationToken);
+            await store.SetAsync(new CAProviderState { ID = id }, author, cancellationToken);
+            await store.SetAsync(new CAProviderState { ID = id, PrivateKey = key }, author, cancellationToken);
         }
 
         return key;

@@ -6,6 +6,7 @@ using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Server.CA.Vault;
+using Praetor.Server.Commands;
 using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
@@ -37,7 +38,12 @@ internal sealed partial class CAChanges(
     /// roots.
     /// </summary>
     public ValueTask<RpcResult<ulong>> SettlePrimaryAsync(CAConfiguration first, CancellationToken cancellationToken) =>
-        ChangeAsync(first, (state, stored) => primary.SettleAsync(state, stored, cancellationToken), cancellationToken);
+        ChangeAsync(
+            first,
+            (state, stored) => primary.SettleAsync(state, stored, cancellationToken),
+            CommandAuthor.None,
+            cancellationToken
+        );
 
     /// <summary>Gives a secondary datacenter a current intermediate under the active one of these roots.</summary>
     public ValueTask<RpcResult<ulong>> SettleSecondaryAsync(
@@ -49,12 +55,21 @@ internal sealed partial class CAChanges(
             first,
             async (state, stored) =>
             {
-                var provider = providers.Of(state, stored);
+                var provider = providers.Of(state, stored, CommandAuthor.None);
                 if (!await provider.IsInUseAsync(state, cancellationToken) || !secondary.IsCurrent(state, roots))
                 {
-                    await secondary.RenewAsync(state, provider, stored, roots, isRenewal: true, cancellationToken);
+                    await secondary.RenewAsync(
+                        state,
+                        provider,
+                        stored,
+                        roots,
+                        isRenewal: true,
+                        CommandAuthor.None,
+                        cancellationToken
+                    );
                 }
             },
+            CommandAuthor.None,
             cancellationToken
         );
 
@@ -66,10 +81,15 @@ internal sealed partial class CAChanges(
     /// It is finished also if its caller goes away. Otherwise the next change could read the state before the last
     /// entry of this one is applied, and delete the key of the new root as unused.
     /// </remarks>
-    public ValueTask<RpcResult<ulong>> ConfigureAsync(CAConfiguration given, CancellationToken cancellationToken) =>
+    public ValueTask<RpcResult<ulong>> ConfigureAsync(
+        CAConfiguration given,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         ChangeAsync(
             given,
-            (state, stored) => ConfigureAsync(state, stored, given, CancellationToken.None),
+            (state, stored) => ConfigureAsync(state, stored, given, author, CancellationToken.None),
+            author,
             cancellationToken
         );
 
@@ -84,6 +104,7 @@ internal sealed partial class CAChanges(
         CAState state,
         CAConfiguration stored,
         CAConfiguration given,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -99,7 +120,7 @@ internal sealed partial class CAChanges(
 
         // A provider that was kept may not know what a later one has done to its mount.
         providers.Forget();
-        var provider = providers.Of(state, given);
+        var provider = providers.Of(state, given, author);
         if (ProviderSettings.FaultOfChange(stored, given) is { } fault)
         {
             throw new CAException(fault);
@@ -116,17 +137,17 @@ internal sealed partial class CAChanges(
         {
             if (!IsSame(stored, wanted))
             {
-                await store.SetAsync(wanted, cancellationToken);
+                await store.SetAsync(wanted, author, cancellationToken);
             }
         }
         else if (settings.IsPrimary)
         {
-            await primary.ActivateAsync(state, provider, wanted, cancellationToken);
+            await primary.ActivateAsync(state, provider, wanted, author, cancellationToken);
         }
         else
         {
             var roots = await secondary.PrimaryRootsAsync(0, cancellationToken);
-            await secondary.RenewAsync(state, provider, wanted, roots, isRenewal: false, cancellationToken);
+            await secondary.RenewAsync(state, provider, wanted, roots, isRenewal: false, author, cancellationToken);
         }
 
         if (stored.Provider == ProviderSettings.Vault && state.Active is not null)
@@ -147,7 +168,7 @@ internal sealed partial class CAChanges(
     {
         try
         {
-            if (providers.Of(before, old) is VaultProvider vault)
+            if (providers.Of(before, old, CommandAuthor.None) is VaultProvider vault)
             {
                 await vault.CleanUpAsync(next, cancellationToken);
             }
@@ -163,10 +184,12 @@ internal sealed partial class CAChanges(
 
     /// <param name="first">Stored before the change if the state has no configuration.</param>
     /// <param name="change">Gets the state and its configuration.</param>
+    /// <param name="author">The author of the commands before and after the change.</param>
     /// <param name="cancellationToken">Ends the wait for the turn.</param>
     private async ValueTask<RpcResult<ulong>> ChangeAsync(
         CAConfiguration first,
         Func<CAState, CAConfiguration, ValueTask> change,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -178,7 +201,7 @@ internal sealed partial class CAChanges(
                 var before = store.ReadNewest();
                 if (before.Configuration is null)
                 {
-                    await store.SetAsync(FirstOf(before, first), CancellationToken.None);
+                    await store.SetAsync(FirstOf(before, first), author, CancellationToken.None);
                     before = store.Read();
                 }
 
@@ -193,7 +216,7 @@ internal sealed partial class CAChanges(
                     LogSigningKey(logger, active.ID, active.SigningKeyID);
                 }
 
-                await RemoveUnusedAsync(after, CancellationToken.None);
+                await RemoveUnusedAsync(after, author, CancellationToken.None);
                 return after.RootsIndex;
             });
         }
@@ -206,7 +229,7 @@ internal sealed partial class CAChanges(
     /// <summary>A configuration that cannot work is not stored, so that repairing the agent's file is enough.</summary>
     private CAConfiguration FirstOf(CAState state, CAConfiguration given)
     {
-        providers.Of(state, given);
+        providers.Of(state, given, CommandAuthor.None);
         var cluster = given.ClusterID.Length > 0 ? NameCase.Lower(given.ClusterID) : seams.Ids.NewUuid();
         return new CAConfiguration
         {
@@ -217,7 +240,7 @@ internal sealed partial class CAChanges(
     }
 
     /// <summary>Deletes the keys of earlier providers, and the roots whose leaves have all expired.</summary>
-    private async ValueTask RemoveUnusedAsync(CAState state, CancellationToken cancellationToken)
+    private async ValueTask RemoveUnusedAsync(CAState state, CommandAuthor author, CancellationToken cancellationToken)
     {
         if (state is not { CanSign: true, Settings: { } provider })
         {
@@ -232,7 +255,7 @@ internal sealed partial class CAChanges(
             )
         )
         {
-            await store.DeleteProviderAsync(unused.ID, cancellationToken);
+            await store.DeleteProviderAsync(unused.ID, author, cancellationToken);
         }
 
         if (seams.Time.GetElapsedTime(_pruned) < PruningInterval)
@@ -244,7 +267,7 @@ internal sealed partial class CAChanges(
         var kept = RootList.Pruned(state.Roots, provider.LeafCertTTL.ToTimeSpan(), seams.Time.GetUtcNow());
         if (kept.Count < state.Roots.Count)
         {
-            await store.SetAsync(state, kept, configuration: null, cancellationToken);
+            await store.SetAsync(state, kept, configuration: null, author, cancellationToken);
         }
     }
 

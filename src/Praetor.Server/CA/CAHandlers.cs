@@ -49,7 +49,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     {
         RequireOperator(caller);
         var given = (request.Config?.Value ?? new CAConfiguration()) with { ClusterID = "" };
-        ValueOf(await changes.ConfigureAsync(given, cancellationToken));
+        ValueOf(await changes.ConfigureAsync(given, caller.Author, cancellationToken));
         return new EmptyReply();
     }
 

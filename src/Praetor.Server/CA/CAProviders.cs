@@ -1,6 +1,7 @@
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 using Praetor.Server.CA.Vault;
+using Praetor.Server.Commands;
 using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
@@ -22,7 +23,7 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
     private readonly List<VaultProvider> _kept = [];
 
     /// <exception cref="CAException">The configuration cannot be used.</exception>
-    public ICAProvider Of(CAState state, CAConfiguration configuration)
+    public ICAProvider Of(CAState state, CAConfiguration configuration, CommandAuthor author)
     {
         var isStored = ReferenceEquals(configuration, state.Configuration);
         var common = (isStored ? state.Settings : null) ?? ValueOf(ProviderSettings.Of(configuration));
@@ -33,7 +34,7 @@ internal sealed class CAProviders(CAStore store, ServerSettings settings, Server
 
         var id = IdOf(common);
         var isSame = isStored || (state is { Signer: not null, Settings: { } stored } && IdOf(stored) == id);
-        return new BuiltInProvider(common, id, isSame ? state.Signer : null, store, seams);
+        return new BuiltInProvider(common, id, isSame ? state.Signer : null, store, author, seams);
     }
 
     /// <summary>

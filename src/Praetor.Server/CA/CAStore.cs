@@ -46,8 +46,11 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
     /// <summary>
     /// Writes the configuration, if its <see cref="CAConfiguration.ModifyIndex"/> is 0 or the stored one.
     /// </summary>
-    public ValueTask SetAsync(CAConfiguration configuration, CancellationToken cancellationToken) =>
-        ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, cancellationToken);
+    public ValueTask SetAsync(
+        CAConfiguration configuration,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) => ProposeAsync(new CARequest { Op = "set-config", Config = new(configuration) }, author, cancellationToken);
 
     /// <summary>
     /// Replaces the roots, and the configuration if one is given, unless they have changed since they were read.
@@ -56,6 +59,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
         CAState read,
         IReadOnlyList<StoredRecord<CARoot>> roots,
         CAConfiguration? configuration,
+        CommandAuthor author,
         CancellationToken cancellationToken
     ) =>
         ProposeAsync(
@@ -66,37 +70,53 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
                 Roots = roots,
                 Config = configuration is null ? null : new(configuration),
             },
+            author,
             cancellationToken
         );
 
-    public ValueTask SetAsync(CAProviderState provider, CancellationToken cancellationToken) =>
-        ProposeAsync(new CARequest { Op = "set-provider-state", ProviderState = new(provider) }, cancellationToken);
+    public ValueTask SetAsync(CAProviderState provider, CommandAuthor author, CancellationToken cancellationToken) =>
+        ProposeAsync(
+            new CARequest { Op = "set-provider-state", ProviderState = new(provider) },
+            author,
+            cancellationToken
+        );
 
-    public ValueTask DeleteProviderAsync(string id, CancellationToken cancellationToken) =>
+    public ValueTask DeleteProviderAsync(string id, CommandAuthor author, CancellationToken cancellationToken) =>
         ProposeAsync(
             new CARequest { Op = "delete-provider-state", ProviderState = new(new CAProviderState { ID = id }) },
+            author,
             cancellationToken
         );
 
     /// <summary>Takes the next serial number, for a certificate that is valid from a minute ago.</summary>
-    public async ValueTask<CertificateTerms> NewTermsAsync(TimeSpan lifetime, CancellationToken cancellationToken)
+    public async ValueTask<CertificateTerms> NewTermsAsync(
+        TimeSpan lifetime,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
     {
         var request = new CARequest { Op = "increment-provider-serial" };
-        var serial = ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCA, request, cancellationToken));
+        var serial = ValueOf(
+            await proposals.ProposeNumberAsync(MessageType.ConnectCA, request, author, cancellationToken)
+        );
         var start = DateTimeOffset.FromUnixTimeSeconds((time.GetUtcNow() - ClockSkewMax).ToUnixTimeSeconds());
         return new CertificateTerms(serial, start, start.AddSeconds(Math.Floor(lifetime.TotalSeconds)));
     }
 
     /// <summary>An index that is higher than that of every earlier leaf.</summary>
-    public async ValueTask<ulong> NewLeafIndexAsync(CancellationToken cancellationToken)
+    public async ValueTask<ulong> NewLeafIndexAsync(CommandAuthor author, CancellationToken cancellationToken)
     {
         var request = new CALeafRequest { Op = "increment-index", Datacenter = settings.Datacenter };
-        return ValueOf(await proposals.ProposeNumberAsync(MessageType.ConnectCALeaf, request, cancellationToken));
+        return ValueOf(
+            await proposals.ProposeNumberAsync(MessageType.ConnectCALeaf, request, author, cancellationToken)
+        );
     }
 
-    private async ValueTask ProposeAsync(CARequest request, CancellationToken cancellationToken)
+    private async ValueTask ProposeAsync(CARequest request, CommandAuthor author, CancellationToken cancellationToken)
     {
-        if (!ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, cancellationToken)))
+        if (
+            !ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken))
+        )
         {
             throw new CAException(WellKnownErrors.CAConfigurationChanged);
         }

@@ -3,6 +3,7 @@ using Praetor.Mesh.CA;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
@@ -44,7 +45,7 @@ internal sealed class LeafSigner(
     }
 
     /// <summary>The authority, if it can sign now or within half a second.</summary>
-    public async ValueTask<ReadyCA> ReadyAsync(CancellationToken cancellationToken)
+    public async ValueTask<ReadyCA> ReadyAsync(CommandAuthor author, CancellationToken cancellationToken)
     {
         var state = store.Read();
         for (var tries = 0; !state.CanSign && tries < ReadyTriesMax; tries++)
@@ -53,16 +54,21 @@ internal sealed class LeafSigner(
             state = store.Read();
         }
 
-        return ReadyCA.Of(state, providers, seams.Certificates, seams.Time.GetUtcNow());
+        return ReadyCA.Of(state, providers, seams.Certificates, seams.Time.GetUtcNow(), author);
     }
 
     /// <summary>The leaf, followed by the intermediates of the active root.</summary>
     /// <param name="request">From <see cref="RequestOf"/>.</param>
+    /// <param name="author">The author of the commands that take a serial number and an index.</param>
     /// <param name="cancellationToken">Ends the waits.</param>
-    public async ValueTask<IssuedCert> SignAsync(LeafRequest request, CancellationToken cancellationToken)
+    public async ValueTask<IssuedCert> SignAsync(
+        LeafRequest request,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
     {
-        var first = await ReadyAsync(cancellationToken);
-        var result = await CatchAsync(() => SignAsync(first, request, cancellationToken));
+        var first = await ReadyAsync(author, cancellationToken);
+        var result = await CatchAsync(() => SignAsync(first, request, author, cancellationToken));
         if (result.Error is null or { Kind: RpcErrorKind.RateLimited } || first.Provider.Name != ProviderSettings.Vault)
         {
             return ValueOf(result);
@@ -70,10 +76,10 @@ internal sealed class LeafSigner(
 
         // Vault and the state do not change at the same moment.
         await changes.EndedAsync(cancellationToken);
-        var next = await ReadyAsync(cancellationToken);
+        var next = await ReadyAsync(author, cancellationToken);
         return next.Root.SigningKeyID == first.Root.SigningKeyID
             ? ValueOf(result)
-            : await SignAsync(next, request, cancellationToken);
+            : await SignAsync(next, request, author, cancellationToken);
     }
 
     private static IssuedCert WithIdentity(IssuedCert leaf, SpiffeId id, string uri) =>
@@ -85,7 +91,12 @@ internal sealed class LeafSigner(
             _ => leaf with { ServerURI = uri },
         };
 
-    private async ValueTask<IssuedCert> SignAsync(ReadyCA ca, LeafRequest request, CancellationToken cancellationToken)
+    private async ValueTask<IssuedCert> SignAsync(
+        ReadyCA ca,
+        LeafRequest request,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
         var names = ValueOf(rules.NamesOf(request.Id, request.RecordQuery.Names));
@@ -104,7 +115,7 @@ internal sealed class LeafSigner(
             );
         }
 
-        var index = await store.NewLeafIndexAsync(cancellationToken);
+        var index = await store.NewLeafIndexAsync(author, cancellationToken);
         var chain = (ca.Root.IntermediateCerts ?? []).Prepend(leaf.CertPEM);
         return WithIdentity(leaf, request.Id, names.Uris[0]) with
         {

@@ -3,6 +3,7 @@ using Praetor.Foundation.Text;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 using Praetor.Server.CA.Vault;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.CA;
 
@@ -31,10 +32,10 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
     /// </exception>
     public async ValueTask SettleAsync(CAState state, CAConfiguration stored, CancellationToken cancellationToken)
     {
-        var provider = providers.Of(state, stored);
+        var provider = providers.Of(state, stored, CommandAuthor.None);
         if (state.Active is not { } active)
         {
-            await ActivateAsync(state, provider, stored, cancellationToken);
+            await ActivateAsync(state, provider, stored, CommandAuthor.None, cancellationToken);
             return;
         }
 
@@ -54,7 +55,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
                 $"stored CA root {GoQuote.Quote(id)} is not the active root ({active.ID}); {ByForce}"
             );
             var renewed = await WithIntermediateAsync(state, vault, active, cancellationToken);
-            await StoreAsync(state, renewed, configuration: null, cancellationToken);
+            await StoreAsync(state, renewed, configuration: null, CommandAuthor.None, cancellationToken);
         }
     }
 
@@ -63,6 +64,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         CAState state,
         ICAProvider provider,
         CAConfiguration wanted,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -80,7 +82,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         }
         else if (isCrossSigned && state is { Active: { } old, Configuration: { } stored })
         {
-            var crossSigned = await providers.Of(state, stored).CrossSignAsync(pem, cancellationToken);
+            var crossSigned = await providers.Of(state, stored, author).CrossSignAsync(pem, cancellationToken);
             // Vault signs with whatever root its mount has by now.
             Require(
                 stored.Provider != ProviderSettings.Vault
@@ -95,7 +97,7 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
             root = await WithIntermediateAsync(state, vault, root, cancellationToken);
         }
 
-        await StoreAsync(state, root, wanted, cancellationToken);
+        await StoreAsync(state, root, wanted, author, cancellationToken);
     }
 
     private static void Require(bool condition, string fault)
@@ -124,12 +126,14 @@ internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeam
         CAState state,
         CARoot active,
         CAConfiguration? configuration,
+        CommandAuthor author,
         CancellationToken cancellationToken
     ) =>
         store.SetAsync(
             state,
             RootList.WithActive(state.Roots, active, seams.Time.GetUtcNow()),
             configuration,
+            author,
             cancellationToken
         );
 }

@@ -1,6 +1,7 @@
 using Praetor.Foundation.Signing;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.CA;
 
@@ -10,7 +11,13 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
     private const string Unready = "CA is uninitialized and unable to sign certificates yet";
 
     /// <exception cref="CAException">The authority of this state cannot sign at this time.</exception>
-    public static ReadyCA Of(CAState state, CAProviders providers, ICertificateIssuer issuer, DateTimeOffset now)
+    public static ReadyCA Of(
+        CAState state,
+        CAProviders providers,
+        ICertificateIssuer issuer,
+        DateTimeOffset now,
+        CommandAuthor author
+    )
     {
         if (state is not { CanSign: true, Active: { } root, Settings: { } settings, Configuration: { } configuration })
         {
@@ -26,7 +33,7 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
             RequireValid("intermediate", issuer.DetailsOf(intermediate).Terms.NotAfter, now);
         }
 
-        return new ReadyCA(providers.Of(state, configuration), root, settings, state.TrustDomain);
+        return new ReadyCA(providers.Of(state, configuration, author), root, settings, state.TrustDomain);
     }
 
     private static void RequireValid(string what, DateTimeOffset end, DateTimeOffset now)

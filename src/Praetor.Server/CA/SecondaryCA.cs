@@ -3,6 +3,7 @@ using Praetor.Links;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using static Praetor.Server.CA.CAException;
 
@@ -47,6 +48,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
         CAConfiguration wanted,
         IndexedCARoots roots,
         bool isRenewal,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -80,6 +82,7 @@ internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSett
             {
                 ClusterID = roots.TrustDomain.Split('.')[0],
             },
+            author,
             cancellationToken
         );
     }

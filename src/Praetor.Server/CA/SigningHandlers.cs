@@ -31,7 +31,7 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
         var requested = signer.RequestOf(request.CSR);
         return DenialOf(requested.Id, caller.Permissions) is { } denial
             ? throw new CAException(denial)
-            : signer.SignAsync(requested, cancellationToken);
+            : signer.SignAsync(requested, caller.Author, cancellationToken);
     }
 
     private static RpcError? DenialOf(SpiffeId id, Authorizer permissions) =>
@@ -58,7 +58,7 @@ internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings
             throw new CAException(refusal);
         }
 
-        var ca = await signer.ReadyAsync(cancellationToken);
+        var ca = await signer.ReadyAsync(caller.Author, cancellationToken);
         var requested = signer.ContentOf(request.CSR);
         var names = CANames.OfSecondary(ca.Provider.Name, ca.TrustDomain, ids);
         var fault = requested.Names.Uris switch

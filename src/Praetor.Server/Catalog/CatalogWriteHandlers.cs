@@ -80,7 +80,7 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         }
 
         // The records stay locked until the log entry is applied, even if the client disconnects.
-        var result = await proposals.ProposeAsync(MessageType.Register, request, CancellationToken.None);
+        var result = await proposals.ProposeAsync(MessageType.Register, request, caller.Author, CancellationToken.None);
         if (result.Error != StateQuota.Exceeded)
         {
             return result;
@@ -126,7 +126,8 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
             caller,
             () => PermissionsOf(caller).Deregister(request)
         );
-        return hold.Denial ?? await proposals.ProposeAsync(MessageType.Deregister, request, CancellationToken.None);
+        return hold.Denial
+            ?? await proposals.ProposeAsync(MessageType.Deregister, request, caller.Author, CancellationToken.None);
     }
 
     private CatalogWritePermissions PermissionsOf(Caller caller) => new(caller.Permissions, store.View());

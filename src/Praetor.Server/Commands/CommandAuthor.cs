@@ -5,30 +5,28 @@ using Praetor.Model.Operations;
 namespace Praetor.Server.Commands;
 
 /// <summary>
-/// The accessor of the token that caused a command, as the first field of the command's map. Consul, like our own
-/// readers, skips a field that it does not know. The extensions of a log entry cannot carry it: Consul takes any
-/// extension for a part of a large command.
+/// The ACL token that caused a Raft command, which the journal shows. A request handler gets its author from
+/// <see cref="Requests.Caller.Author"/>.
 /// </summary>
-internal static class CommandAuthor
+/// <remarks>
+/// The accessor ID is the first field of the command's map. Consul, like our own readers, skips a field that it does
+/// not know. The extensions of a log entry cannot carry the ID, because Consul treats any extension as a chunk of a
+/// large command.
+/// </remarks>
+internal readonly record struct CommandAuthor(string? AccessorId)
 {
-    // Proposals are made deep within the methods, which would otherwise all have to pass their caller on.
-    private static readonly AsyncLocal<string?> Running = new();
+    /// <summary>For a command that no token caused, such as that of a leader task or a login.</summary>
+    public static CommandAuthor None => default;
 
     // "AuthorID" in msgpack.
     private static ReadOnlySpan<byte> Field => [0xa8, 0x41, 0x75, 0x74, 0x68, 0x6f, 0x72, 0x49, 0x44];
 
-    /// <summary>Names the author of all that the calling async method proposes from here on.</summary>
-    public static void Set(string accessorId) => Running.Value = accessorId;
-
     /// <summary>
-    /// The command with the present author; unchanged if there is none, or if the command has no map.
+    /// Returns the command with this author. It stays unchanged if there is no author, or if it has no map.
     /// </summary>
-    public static ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
+    public ReadOnlyMemory<byte> AddTo(ReadOnlyMemory<byte> command)
     {
-        if (
-            Running.Value is not { Length: > 0 } author
-            || MapOf(command.Span, out var kind) is not { IsEmpty: false } map
-        )
+        if (AccessorId is not { Length: > 0 } author || MapOf(command.Span, out var kind) is not { IsEmpty: false } map)
         {
             return command;
         }

@@ -11,6 +11,7 @@ using Praetor.Model.Transactions;
 namespace Praetor.Server.Commands;
 
 /// <summary>Proposes commands to Raft and returns the result of applying them.</summary>
+/// <remarks>Each method whose command can carry a <see cref="CommandAuthor"/> requires one.</remarks>
 internal sealed class Proposals(RaftNode raft, StateQuota quota)
 {
     private static readonly EmptyReply Nothing = new();
@@ -32,10 +33,11 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     public ValueTask<RpcResult<EmptyReply>> ProposeAsync<TCommand>(
         MessageType type,
         TCommand command,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeAsync(type, Command.Encode(type, command), NothingOf, cancellationToken);
+        ProposeAsync(type, Command.Encode(type, command), author, NothingOf, cancellationToken);
 
     /// <summary>Proposes a command regardless of the state's quota. For what gossip reports about members.</summary>
     public async ValueTask<RpcResult<EmptyReply>> ProposeWithoutQuotaAsync<TCommand>(
@@ -53,7 +55,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CancellationToken cancellationToken
     )
         where TRecord : IWireRecord<TRecord> =>
-        ProposeAsync(type, Command.EncodeList(type, records), NothingOf, cancellationToken);
+        ProposeAsync(type, Command.EncodeList(type, records), CommandAuthor.None, NothingOf, cancellationToken);
 
     /// <summary>
     /// Proposes a command of peerings, which is a protobuf message. One that has nothing to change is no error.
@@ -62,18 +64,27 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         MessageType type,
         IMessage command,
         CancellationToken cancellationToken
-    ) => ProposeAsync(type, Command.EncodeMessage(type, command), static _ => Nothing, cancellationToken);
+    ) =>
+        ProposeAsync(
+            type,
+            Command.EncodeMessage(type, command),
+            CommandAuthor.None,
+            static _ => Nothing,
+            cancellationToken
+        );
 
     /// <summary>Proposes a command that may have a condition. Answers false if the condition did not hold.</summary>
     public ValueTask<RpcResult<bool>> ProposeConditionalAsync<TCommand>(
         MessageType type,
         TCommand command,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
         ProposeAsync(
             type,
             Command.Encode(type, command),
+            author,
             static result =>
                 result switch
                 {
@@ -87,10 +98,15 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     /// <summary>
     /// Proposes a transaction. One that is rolled back is no error: its response lists the operations that failed.
     /// </summary>
-    public ValueTask<RpcResult<TxnResponse>> ProposeTxnAsync(TxnRequest request, CancellationToken cancellationToken) =>
+    public ValueTask<RpcResult<TxnResponse>> ProposeTxnAsync(
+        TxnRequest request,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         ProposeAsync(
             MessageType.Txn,
             Command.Encode(MessageType.Txn, request),
+            author,
             static result => result is CommandResult.Transaction txn ? txn.Response : throw Unexpected(result),
             cancellationToken
         );
@@ -100,6 +116,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         ProposeAsync(
             MessageType.RaftLogVerifierCheckpoint,
             Command.Encode(MessageType.RaftLogVerifierCheckpoint, new EmptyRequest()),
+            CommandAuthor.None,
             static result => result is CommandResult.Checkpoint at ? at.Index : throw Unexpected(result),
             cancellationToken
         );
@@ -110,12 +127,14 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     public ValueTask<RpcResult<ulong>> ProposeNumberAsync<TCommand>(
         MessageType type,
         TCommand command,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
         ProposeAsync(
             type,
             Command.Encode(type, command),
+            author,
             static result => result is CommandResult.Serial serial ? serial.Value : throw Unexpected(result),
             cancellationToken
         );
@@ -128,6 +147,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         ProposeAsync(
             MessageType.UpdateVirtualIP,
             Command.Encode(MessageType.UpdateVirtualIP, addresses),
+            CommandAuthor.None,
             static result =>
                 result is CommandResult.AddressesTaken taken
                     ? new ManualVirtualIPsReply
@@ -148,6 +168,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     private async ValueTask<RpcResult<TReply>> ProposeAsync<TReply>(
         MessageType type,
         ReadOnlyMemory<byte> command,
+        CommandAuthor author,
         Func<ApplyResult?, TReply> replyOf,
         CancellationToken cancellationToken
     )
@@ -170,7 +191,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         {
             // A large write keeps its reservation and its memory until it is applied, even if its client disconnects.
             var ended = reservation.IsMeasured ? CancellationToken.None : cancellationToken;
-            return ResultOf(await AppendAsync(CommandAuthor.AddTo(command), ended), replyOf);
+            return ResultOf(await AppendAsync(author.AddTo(command), ended), replyOf);
         }
         finally
         {

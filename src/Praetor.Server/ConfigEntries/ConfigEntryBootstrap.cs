@@ -47,6 +47,7 @@ internal sealed partial class ConfigEntryBootstrap(
                     MessageType.ConfigEntry,
                     // Only if it still does not exist.
                     new ConfigEntryRequest(entry, ConfigEntryOp.UpsertCas, settings.Datacenter),
+                    CommandAuthor.None,
                     cancellationToken
                 );
             if (result.Error is { } error)

@@ -49,11 +49,11 @@ internal sealed class ConfigEntryHandlers(
 
         return (
                 DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
+                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken)
             )
             ?? await turns.RunAsync(
                 caller.Permissions,
-                (view, limits) => WriteAsync(request, caller.Permissions, view, limits),
+                (view, limits) => WriteAsync(request, caller, view, limits),
                 cancellationToken
             );
     }
@@ -72,7 +72,7 @@ internal sealed class ConfigEntryHandlers(
 
     private async ValueTask<RpcResult<bool>> WriteAsync(
         ConfigEntryRequest request,
-        Authorizer permissions,
+        Caller caller,
         StateView view,
         EntryLimits limits
     )
@@ -84,7 +84,10 @@ internal sealed class ConfigEntryHandlers(
 
         // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
         if (
-            (DenialOfWrite(request.Entry, permissions) ?? DenialOfContent(request.Entry, permissions, view)) is
+            (
+                DenialOfWrite(request.Entry, caller.Permissions)
+                ?? DenialOfContent(request.Entry, caller.Permissions, view)
+            ) is
             { } denial
         )
         {
@@ -100,7 +103,7 @@ internal sealed class ConfigEntryHandlers(
         var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
         if (limits.FaultOf(entry) is not { } fault)
         {
-            return await ProposeAsync(request with { Entry = entry, Op = op });
+            return await ProposeAsync(request with { Entry = entry, Op = op }, caller);
         }
 
         // As in the log, a condition that fails comes before the checks.
@@ -122,18 +125,18 @@ internal sealed class ConfigEntryHandlers(
 
         return (
                 DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
+                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken)
             )
             ?? await turns.RunAsync(
                 caller.Permissions,
-                (_, limits) => RemoveAsync(request, caller.Permissions, limits),
+                (_, limits) => RemoveAsync(request, caller, limits),
                 cancellationToken
             );
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
         ConfigEntryRequest request,
-        Authorizer permissions,
+        Caller caller,
         EntryLimits limits
     )
     {
@@ -143,7 +146,7 @@ internal sealed class ConfigEntryHandlers(
             return new ConfigEntryDeleteResponse { Deleted = true };
         }
 
-        if (permissions.RequireWrite(stored) is { } denial)
+        if (caller.Permissions.RequireWrite(stored) is { } denial)
         {
             return denial;
         }
@@ -160,7 +163,7 @@ internal sealed class ConfigEntryHandlers(
         // another spelling.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, stored.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
-        var result = await ProposeAsync(request with { Entry = named, Op = op });
+        var result = await ProposeAsync(request with { Entry = named, Op = op }, caller);
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;
     }
 
@@ -294,8 +297,8 @@ internal sealed class ConfigEntryHandlers(
     private bool IsKind(string kind) =>
         ConfigEntryKinds.All.Contains(kind) || store.View().ConfigEntries(null, kind).Value.Count > 0;
 
-    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request) =>
-        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, CancellationToken.None);
+    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request, Caller caller) =>
+        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, caller.Author, CancellationToken.None);
 
     private ValueTask<RpcResult<TReply>> ToPrimaryAsync<TReply>(
         RpcMethod<ConfigEntryRequest, TReply> method,

@@ -54,8 +54,8 @@ internal sealed class FederationHandlers(
         };
         var error = request.Op switch
         {
-            "" or FederationStateRequest.Upsert => await log.UpsertAsync(stamped, cancellationToken),
-            FederationStateRequest.Delete => await log.DeleteAsync(state.Datacenter, cancellationToken),
+            "" or FederationStateRequest.Upsert => await log.UpsertAsync(stamped, caller.Author, cancellationToken),
+            FederationStateRequest.Delete => await log.DeleteAsync(state.Datacenter, caller.Author, cancellationToken),
             _ => RpcError.Invalid($"Invalid federation state operation: {request.Op}"),
         };
         return error is null ? true : error;

@@ -27,15 +27,28 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
             ? null
             : Disabled;
 
-    public ValueTask<RpcError?> UpsertAsync(FederationState state, CancellationToken cancellationToken) =>
-        ProposeAsync(FederationStateRequest.Upsert, state, cancellationToken);
+    public ValueTask<RpcError?> UpsertAsync(
+        FederationState state,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) => ProposeAsync(FederationStateRequest.Upsert, state, author, cancellationToken);
 
-    public ValueTask<RpcError?> DeleteAsync(string datacenter, CancellationToken cancellationToken) =>
-        ProposeAsync(FederationStateRequest.Delete, new FederationState { Datacenter = datacenter }, cancellationToken);
+    public ValueTask<RpcError?> DeleteAsync(
+        string datacenter,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
+        ProposeAsync(
+            FederationStateRequest.Delete,
+            new FederationState { Datacenter = datacenter },
+            author,
+            cancellationToken
+        );
 
     private async ValueTask<RpcError?> ProposeAsync(
         string operation,
         FederationState state,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -45,6 +58,7 @@ internal sealed class FederationLog(Proposals proposals, ServerDirectory servers
             Op = operation,
             State = new StoredRecord<FederationState>(state),
         };
-        return FaultOfServers() ?? await proposals.WriteAsync(MessageType.FederationState, command, cancellationToken);
+        return FaultOfServers()
+            ?? await proposals.WriteAsync(MessageType.FederationState, command, author, cancellationToken);
     }
 }

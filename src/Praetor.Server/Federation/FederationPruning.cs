@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -42,7 +43,7 @@ internal sealed partial class FederationPruning(
             )
             {
                 // After an error the next round tries again.
-                if (await log.DeleteAsync(datacenter, term) is null)
+                if (await log.DeleteAsync(datacenter, CommandAuthor.None, term) is null)
                 {
                     LogPruned(logger, datacenter);
                 }

@@ -4,6 +4,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Links;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.State;
 
@@ -76,12 +77,12 @@ internal sealed partial class FederationReplication(
         RpcError? failure = null;
         foreach (var datacenter in FederationRules.ToDelete(local, wanted.Select(static it => it.Datacenter)))
         {
-            failure ??= await log.DeleteAsync(datacenter, term);
+            failure ??= await log.DeleteAsync(datacenter, CommandAuthor.None, term);
         }
 
         foreach (var state in FederationRules.ToCopy(local, wanted))
         {
-            failure ??= await log.UpsertAsync(state, term);
+            failure ??= await log.UpsertAsync(state, CommandAuthor.None, term);
         }
 
         return failure is { } first ? first : reply.Index;

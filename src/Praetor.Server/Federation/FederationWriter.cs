@@ -8,6 +8,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.State;
 using Praetor.State.Watches;
@@ -81,7 +82,9 @@ internal sealed partial class FederationWriter(
             UpdatedAt = GoTime.From(time.GetUtcNow()),
         };
         _written = state;
-        var error = settings.IsPrimary ? await log.UpsertAsync(state, term) : await SendAsync(state, term);
+        var error = settings.IsPrimary
+            ? await log.UpsertAsync(state, CommandAuthor.None, term)
+            : await SendAsync(state, term);
         if (error is { Kind: not RpcErrorKind.NoLeader } && _failures.IsDue(out _))
         {
             LogFailed(logger, error.Text);

@@ -81,6 +81,7 @@ internal sealed partial class ApiGatewayController(
                 {
                     Datacenter = settings.Datacenter,
                 },
+                CommandAuthor.None,
                 term
             );
             failure ??= written.Error;

@@ -155,7 +155,12 @@ internal sealed class OperatorHandlers(
             return denial;
         }
 
-        var result = await proposals.ProposeConditionalAsync(MessageType.Autopilot, request, cancellationToken);
+        var result = await proposals.ProposeConditionalAsync(
+            MessageType.Autopilot,
+            request,
+            caller.Author,
+            cancellationToken
+        );
         // Consul's servers answer false where there was no condition.
         return result.TryGet(out var isDone, out var error) ? request.CompareAndSet && isDone : error;
     }

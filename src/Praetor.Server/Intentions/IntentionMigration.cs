@@ -41,7 +41,14 @@ internal sealed class IntentionMigration(
             var entry = ConfigEntry.Of(ConfigEntryKinds.ServiceIntentions, intentions).WithHash();
             var request = new ConfigEntryRequest(entry, ConfigEntryOp.Upsert, settings.Datacenter, "");
             if (
-                (await proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, cancellationToken)).Error is
+                (
+                    await proposals.ProposeConditionalAsync(
+                        MessageType.ConfigEntry,
+                        request,
+                        CommandAuthor.None,
+                        cancellationToken
+                    )
+                ).Error is
                 { } error
             )
             {
@@ -49,7 +56,7 @@ internal sealed class IntentionMigration(
             }
         }
 
-        return await SwitchAsync(cancellationToken);
+        return await SwitchAsync(CommandAuthor.None, cancellationToken);
     }
 
     /// <summary>
@@ -85,14 +92,18 @@ internal sealed class IntentionMigration(
             result.TryGet(out var primary, out _)
             && primary is { Intentions: not { Count: > 0 }, ResultsFilteredByAcls: false }
             && primary.Index <= index
-            ? await SwitchAsync(cancellationToken)
+            ? await SwitchAsync(CommandAuthor.None, cancellationToken)
             : result.Error;
     }
 
     /// <summary>
     /// Why entries of a kind cannot be changed now; null if they can, and for every kind but intentions.
     /// </summary>
-    public async ValueTask<RpcError?> FaultOfChangeAsync(string kind, CancellationToken cancellationToken)
+    public async ValueTask<RpcError?> FaultOfChangeAsync(
+        string kind,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
     {
         var view = store.View();
         return kind != ConfigEntryKinds.ServiceIntentions ? null
@@ -101,13 +112,14 @@ internal sealed class IntentionMigration(
             : view.HasLegacyIntentions || servers.HasServerWithoutFeatures()
                 ? RpcError.Invalid("Intentions are read only while being upgraded to config entries")
             // A write can reach the first leader before its first round. A second switch changes only indexes.
-            : await SwitchAsync(cancellationToken);
+            : await SwitchAsync(author, cancellationToken);
     }
 
-    private ValueTask<RpcError?> SwitchAsync(CancellationToken cancellationToken) =>
+    private ValueTask<RpcError?> SwitchAsync(CommandAuthor author, CancellationToken cancellationToken) =>
         proposals.WriteAsync(
             MessageType.Intention,
             new IntentionRequest { Op = IntentionRequest.DeleteAll },
+            author,
             cancellationToken
         );
 }

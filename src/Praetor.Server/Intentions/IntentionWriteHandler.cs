@@ -42,7 +42,10 @@ internal sealed class IntentionWriteHandler(
             );
         }
 
-        if (await migration.FaultOfChangeAsync(ConfigEntryKinds.ServiceIntentions, cancellationToken) is { } closed)
+        if (
+            await migration.FaultOfChangeAsync(ConfigEntryKinds.ServiceIntentions, caller.Author, cancellationToken) is
+            { } closed
+        )
         {
             return closed;
         }
@@ -84,7 +87,7 @@ internal sealed class IntentionWriteHandler(
             mutation is not null
             && (
                 limits.FaultOf(request.Op, mutation)
-                ?? await proposals.WriteAsync(MessageType.Intention, command, CancellationToken.None)
+                ?? await proposals.WriteAsync(MessageType.Intention, command, caller.Author, CancellationToken.None)
             )
                 is { } error
             ? error

@@ -70,7 +70,7 @@ internal sealed class JournalHandlers(
             Action = request.Recurse ? JournalCore.PurgedTree : JournalCore.Purged,
             Name = request.Key,
         };
-        return denial ?? await proposals.ProposeAsync(MessageType.Journal, purge, cancellationToken);
+        return denial ?? await proposals.ProposeAsync(MessageType.Journal, purge, caller.Author, cancellationToken);
     }
 
     private ValueTask<RpcResult<JournalPrefixesReply>> GetPrefixesAsync(
@@ -115,6 +115,6 @@ internal sealed class JournalHandlers(
 
         var prefixes = request.Prefixes with { Except = request.Prefixes.Except ?? settings.Journal.Prefixes.Except };
         var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(prefixes).ToMetadata() };
-        return await proposals.ProposeAsync(MessageType.SystemMetadata, command, cancellationToken);
+        return await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
     }
 }

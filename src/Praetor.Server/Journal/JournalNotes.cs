@@ -24,12 +24,15 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
                 Name = settings.NodeName,
                 Node = settings.NodeName,
             };
-            tasks.Add("journal", term => proposals.ProposeAsync(MessageType.Journal, elected, term).AsTask());
+            tasks.Add(
+                "journal",
+                term => proposals.ProposeAsync(MessageType.Journal, elected, CommandAuthor.None, term).AsTask()
+            );
         }
     }
 
     /// <summary>Names the caller of an order: the agent writes its effects with another token.</summary>
-    public async ValueTask OrderedAsync(AgentCommand command)
+    public async ValueTask OrderedAsync(AgentCommand command, CommandAuthor author)
     {
         if (settings.Journal.IsOn)
         {
@@ -43,22 +46,22 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
                 Service = isOfNode ? "" : command.ServiceName,
                 Detail = command.Action,
             };
-            await proposals.ProposeAsync(MessageType.Journal, ordered, CancellationToken.None);
+            await proposals.ProposeAsync(MessageType.Journal, ordered, author, CancellationToken.None);
         }
     }
 
-    public async ValueTask RestoredAsync(string snapshotId, Authorizer author)
+    public async ValueTask RestoredAsync(string snapshotId, Authorizer permissions)
     {
         if (settings.Journal.IsOn)
         {
-            CommandAuthor.Set(settings.Acl.Enabled ? author.AccessorId : "");
+            var author = settings.Acl.Enabled ? new CommandAuthor(permissions.AccessorId) : CommandAuthor.None;
             var restored = new JournalEvent
             {
                 Kind = JournalKinds.Snapshot,
                 Action = "restored",
                 Name = ChangeEvents.Shortened(snapshotId),
             };
-            await proposals.ProposeAsync(MessageType.Journal, restored, CancellationToken.None);
+            await proposals.ProposeAsync(MessageType.Journal, restored, author, CancellationToken.None);
         }
     }
 }

@@ -50,7 +50,12 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             return false;
         }
 
-        var result = await proposals.ProposeConditionalAsync(MessageType.Kvs, request, cancellationToken);
+        var result = await proposals.ProposeConditionalAsync(
+            MessageType.Kvs,
+            request,
+            caller.Author,
+            cancellationToken
+        );
         return result.TryGet(out var held, out var error) ? held
             : error.Kind == RpcErrorKind.Invalid ? error with { Text = WellKnownErrors.ApplyPrefix + error.Text }
             : error;

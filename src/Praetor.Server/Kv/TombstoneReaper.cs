@@ -45,7 +45,12 @@ internal sealed partial class TombstoneReaper(
             Op = "reap",
             ReapIndex = upTo,
         };
-        var result = await proposals.ProposeAsync(MessageType.Tombstone, request, cancellationToken);
+        var result = await proposals.ProposeAsync(
+            MessageType.Tombstone,
+            request,
+            CommandAuthor.None,
+            cancellationToken
+        );
         if (result.Error is { } error)
         {
             // The next round plans the removal of all tombstones again.

@@ -60,7 +60,10 @@ internal sealed partial class FeatureFlagWriter(
     private async ValueTask WriteFeatureFlagAsync(SystemMetadataEntry flag, CancellationToken cancellationToken)
     {
         var request = new SystemMetadataRequest { Op = "upsert", Entry = flag };
-        if (await proposals.WriteAsync(MessageType.SystemMetadata, request, cancellationToken) is { } error)
+        if (
+            await proposals.WriteAsync(MessageType.SystemMetadata, request, CommandAuthor.None, cancellationToken) is
+            { } error
+        )
         {
             LogFeatureFlagNotWritten(logger, flag.Key, error.Text);
         }

@@ -7,6 +7,7 @@ using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.AutoConfig;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -112,7 +113,7 @@ internal sealed partial class MachineHandlers(
         var wanted = MachineTokens.OfMachine(identity, description);
 
         // A client that disconnects must not let the next admission begin before this token is stored.
-        var created = await tokens.CreateAsync(wanted, isFromLogin: false, CancellationToken.None);
+        var created = await tokens.CreateAsync(wanted, isFromLogin: false, CommandAuthor.None, CancellationToken.None);
         if (created.Error is null)
         {
             var role = MachineTokens.RoleOf(request.IsServer);

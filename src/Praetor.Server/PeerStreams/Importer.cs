@@ -6,6 +6,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.PeerStreams;
 
@@ -132,10 +133,16 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
     private async Task<RpcError?> ProposeAsync(WriteRequest entry) =>
         (
             entry is RegisterRequest registration
-                ? await parts.Proposals.ProposeAsync(MessageType.Register, registration, CancellationToken.None)
+                ? await parts.Proposals.ProposeAsync(
+                    MessageType.Register,
+                    registration,
+                    CommandAuthor.None,
+                    CancellationToken.None
+                )
                 : await parts.Proposals.ProposeAsync(
                     MessageType.Deregister,
                     (DeregisterRequest)entry,
+                    CommandAuthor.None,
                     CancellationToken.None
                 )
         ).Error;

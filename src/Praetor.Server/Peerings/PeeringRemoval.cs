@@ -96,7 +96,7 @@ internal sealed partial class PeeringRemoval(
         if (name.Length > 0 && view.Nodes(null, name).Value is { Count: > 0 } nodes)
         {
             var removal = new TxnRequest { Ops = [.. FirstOf(nodes, view).Select(RemovalOf)] };
-            return (await proposals.ProposeTxnAsync(removal, term)).Error;
+            return (await proposals.ProposeTxnAsync(removal, CommandAuthor.None, term)).Error;
         }
 
         if (view.TrustBundle(null, name).Value is not null)

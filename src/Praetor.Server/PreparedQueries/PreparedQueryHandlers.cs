@@ -70,7 +70,7 @@ internal sealed class PreparedQueryHandlers(
             return refusal;
         }
 
-        var result = await proposals.ProposeAsync(MessageType.PreparedQuery, decided, cancellationToken);
+        var result = await proposals.ProposeAsync(MessageType.PreparedQuery, decided, caller.Author, cancellationToken);
         return result.Error switch
         {
             null => decided.Query.ID,

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.Requests;
 
@@ -16,4 +17,11 @@ namespace Praetor.Server.Requests;
 /// Whether this follower has applied everything that was committed when the request arrived, see
 /// <see cref="FollowerReads"/>.
 /// </param>
-internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed);
+internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed)
+{
+    /// <summary>True if the journal is on, the request is a write, and its ACL token was resolved.</summary>
+    public bool IsAuthor { get; init; }
+
+    /// <summary>The author of the commands that this request proposes.</summary>
+    public CommandAuthor Author => IsAuthor ? new CommandAuthor(Permissions.AccessorId) : CommandAuthor.None;
+}

@@ -1,7 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Model.Rpc;
-using Praetor.Server.Commands;
 using Praetor.State;
 
 namespace Praetor.Server.Requests;
@@ -67,12 +66,7 @@ internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, 
             return refusal;
         }
 
-        var caller = unresolved with { Permissions = permissions };
-        if (namesAuthors && !method.Method.IsRead)
-        {
-            CommandAuthor.Set(permissions.AccessorId);
-        }
-
+        var caller = unresolved with { Permissions = permissions, IsAuthor = namesAuthors && !method.Method.IsRead };
         if (request is not QueryOptions { MinQueryIndex: > 0 } query)
         {
             return await method.Run(request, caller, cancellationToken);

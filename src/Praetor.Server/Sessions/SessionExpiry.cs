@@ -107,7 +107,7 @@ internal sealed partial class SessionExpiry(
             Op = SessionOp.Destroy,
             Session = new Session { ID = id },
         };
-        var result = await proposals.ProposeAsync(MessageType.Session, request, cancellationToken);
+        var result = await proposals.ProposeAsync(MessageType.Session, request, CommandAuthor.None, cancellationToken);
 
         // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay
         // refused.

@@ -77,7 +77,7 @@ internal sealed class SessionHandlers(
             ID = ids.NewUuid(),
             Behavior = session.Behavior.Length == 0 ? SessionBehavior.Release : session.Behavior,
         };
-        return await ProposeAsync(request with { Session = decided }, cancellationToken);
+        return await ProposeAsync(request with { Session = decided }, caller, cancellationToken);
     }
 
     private async ValueTask<RpcResult<string>> DestroyAsync(
@@ -97,12 +97,16 @@ internal sealed class SessionHandlers(
             return "";
         }
 
-        return DenialOfWrite(caller, session) ?? await ProposeAsync(request, cancellationToken);
+        return DenialOfWrite(caller, session) ?? await ProposeAsync(request, caller, cancellationToken);
     }
 
-    private async ValueTask<RpcResult<string>> ProposeAsync(SessionRequest request, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<string>> ProposeAsync(
+        SessionRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
     {
-        var result = await proposals.ProposeAsync(MessageType.Session, request, cancellationToken);
+        var result = await proposals.ProposeAsync(MessageType.Session, request, caller.Author, cancellationToken);
         return result.Error is not { } error ? (request.Op == SessionOp.Create ? request.Session.ID : "")
             : error.Kind == RpcErrorKind.Invalid ? error with { Text = "apply failed: " + error.Text }
             : error;

@@ -102,7 +102,14 @@ internal sealed class TxnHandlers(
         }
 
         // The records stay locked until the log entry is applied, even if the client disconnects.
-        var result = await proposals.ProposeTxnAsync(request with { Ops = operations }, CancellationToken.None);
+        var result = await proposals.ProposeTxnAsync(
+            request with
+            {
+                Ops = operations,
+            },
+            caller.Author,
+            CancellationToken.None
+        );
         return result.TryGet(out var response, out var error)
             ? response with
             {

@@ -147,7 +147,7 @@ internal sealed class AuthMethodHandlers(
         }
 
         var entry = new AclAuthMethodSetEntry { AuthMethods = [method] };
-        return await proposals.WriteAsync(MessageType.AclAuthMethodSet, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclAuthMethodSet, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(store.View().AclAuthMethod(method.Name) ?? method);
     }
 
@@ -185,7 +185,7 @@ internal sealed class AuthMethodHandlers(
         }
 
         var entry = new AclAuthMethodDeleteEntry { AuthMethodNames = [method.Name] };
-        return await proposals.WriteAsync(MessageType.AclAuthMethodDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclAuthMethodDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(true);
     }
 }

@@ -86,7 +86,7 @@ internal sealed class BindingRuleHandlers(
         }
 
         var entry = new AclBindingRuleSetEntry { BindingRules = [rule] };
-        return await proposals.WriteAsync(MessageType.AclBindingRuleSet, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclBindingRuleSet, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(store.View().AclBindingRule(rule.ID) ?? rule);
     }
 
@@ -129,7 +129,7 @@ internal sealed class BindingRuleHandlers(
         }
 
         var entry = new AclBindingRuleDeleteEntry { BindingRuleIDs = [rule.ID] };
-        return await proposals.WriteAsync(MessageType.AclBindingRuleDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclBindingRuleDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(true);
     }
 }

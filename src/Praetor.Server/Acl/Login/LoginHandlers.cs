@@ -6,6 +6,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Login.Oidc;
 using Praetor.Server.Acl.Objects;
+using Praetor.Server.Commands;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -152,7 +153,7 @@ internal sealed partial class LoginHandlers(
             Local = method.TokenLocality != "global",
             ExpirationTtl = method.MaxTokenTtl,
         };
-        return await writer.CreateAsync(token, isFromLogin: true, cancellationToken);
+        return await writer.CreateAsync(token, isFromLogin: true, CommandAuthor.None, cancellationToken);
     }
 
     // The subject is a user's value, but nothing else tells an auditor which person has the token.

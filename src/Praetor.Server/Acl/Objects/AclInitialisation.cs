@@ -98,7 +98,10 @@ internal sealed partial class AclInitialisation(
                 Rules = builtin.Rules,
             };
             var entry = new AclPolicySetEntry { Policies = [policy.Hashed()] };
-            if (await proposals.WriteAsync(MessageType.AclPolicySet, entry, cancellationToken) is { } error)
+            if (
+                await proposals.WriteAsync(MessageType.AclPolicySet, entry, CommandAuthor.None, cancellationToken) is
+                { } error
+            )
             {
                 return error;
             }
@@ -123,6 +126,7 @@ internal sealed partial class AclInitialisation(
                 ? proposals.WriteAsync(
                     MessageType.AclBootstrap,
                     new AclBootstrapEntry { Token = token },
+                    CommandAuthor.None,
                     cancellationToken
                 )
                 : WriteAsync(token, cancellationToken)
@@ -145,7 +149,12 @@ internal sealed partial class AclInitialisation(
     }
 
     private ValueTask<RpcError?> WriteAsync(AclToken token, CancellationToken cancellationToken) =>
-        proposals.WriteAsync(MessageType.AclTokenSet, new AclTokenSetEntry { Tokens = [token] }, cancellationToken);
+        proposals.WriteAsync(
+            MessageType.AclTokenSet,
+            new AclTokenSetEntry { Tokens = [token] },
+            CommandAuthor.None,
+            cancellationToken
+        );
 
     private RpcError? Logged(RpcError? error, string what)
     {

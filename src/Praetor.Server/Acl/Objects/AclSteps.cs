@@ -41,9 +41,11 @@ internal static class AclSteps
         this Proposals proposals,
         MessageType type,
         TEntry entry,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
-        where TEntry : IWireRecord<TEntry> => (await proposals.ProposeAsync(type, entry, cancellationToken)).Error;
+        where TEntry : IWireRecord<TEntry> =>
+        (await proposals.ProposeAsync(type, entry, author, cancellationToken)).Error;
 
     /// <summary>Checks and completes a policy or role for a caller with <c>acl:write</c>, and writes it.</summary>
     public static async ValueTask<RpcResult<T>> SetAsync<T>(

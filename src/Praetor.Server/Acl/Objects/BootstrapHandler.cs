@@ -61,7 +61,10 @@ internal sealed partial class BootstrapHandler(
         }
 
         var entry = new AclBootstrapEntry { Token = token, ResetIndex = view.AclBootstrapIndex };
-        if (await proposals.WriteAsync(MessageType.AclBootstrap, entry, CancellationToken.None) is { } error)
+        if (
+            await proposals.WriteAsync(MessageType.AclBootstrap, entry, caller.Author, CancellationToken.None) is
+            { } error
+        )
         {
             return error;
         }

@@ -104,6 +104,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
                 proposals.WriteAsync(
                     MessageType.AclPolicySet,
                     new AclPolicySetEntry { Policies = [policy] },
+                    caller.Author,
                     cancellationToken
                 ),
             policy => store.View().AclPolicyById(policy.ID)
@@ -162,7 +163,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         }
 
         var entry = new AclPolicyDeleteEntry { PolicyIDs = [policy.ID] };
-        return await proposals.WriteAsync(MessageType.AclPolicyDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclPolicyDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(policy.Name);
     }
 }

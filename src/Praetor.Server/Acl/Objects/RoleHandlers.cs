@@ -103,7 +103,12 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
             caller,
             () => Decide(request.Role, store.View()),
             role =>
-                proposals.WriteAsync(MessageType.AclRoleSet, new AclRoleSetEntry { Roles = [role] }, cancellationToken),
+                proposals.WriteAsync(
+                    MessageType.AclRoleSet,
+                    new AclRoleSetEntry { Roles = [role] },
+                    caller.Author,
+                    cancellationToken
+                ),
             role => store.View().AclRoleById(role.ID)
         );
 
@@ -155,7 +160,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         }
 
         var entry = new AclRoleDeleteEntry { RoleIDs = [role.ID] };
-        return await proposals.WriteAsync(MessageType.AclRoleDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclRoleDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(role.Name);
     }
 }

@@ -45,6 +45,7 @@ internal sealed partial class TokenExpiry(
             await proposals.WriteAsync(
                 MessageType.AclTokenDelete,
                 new AclTokenDeleteEntry { TokenIDs = expired },
+                CommandAuthor.None,
                 cancellationToken
             ) is
             { } error

@@ -38,8 +38,8 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         caller.DenialOfAclWrite()
         ?? await (
             request.Create || request.AclToken.AccessorID.Length == 0
-                ? writer.CreateAsync(request.AclToken, isFromLogin: false, cancellationToken)
-                : writer.UpdateAsync(request.AclToken, cancellationToken)
+                ? writer.CreateAsync(request.AclToken, isFromLogin: false, caller.Author, cancellationToken)
+                : writer.UpdateAsync(request.AclToken, caller.Author, cancellationToken)
         );
 
     private async ValueTask<RpcResult<AclToken>> CloneAsync(
@@ -70,7 +70,7 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
             SecretID = "",
             Description = requested.Description.Length > 0 ? requested.Description : original.Description,
         };
-        return await writer.CreateAsync(clone, isFromLogin: false, cancellationToken);
+        return await writer.CreateAsync(clone, isFromLogin: false, caller.Author, cancellationToken);
     }
 
     private async ValueTask<RpcResult<string>> DeleteAsync(
@@ -87,7 +87,7 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
                 ? "Deletion of the request's authorization token is not permitted"
             : null;
         return caller.DenialOfAclWrite(fault)
-            ?? await writer.DeleteAsync(accessor, cancellationToken)
+            ?? await writer.DeleteAsync(accessor, caller.Author, cancellationToken)
             ?? RpcResult.Of(accessor);
     }
 }

@@ -33,6 +33,7 @@ internal sealed class TokenWriter(
     public async ValueTask<RpcResult<AclToken>> CreateAsync(
         AclToken token,
         bool isFromLogin,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -49,15 +50,20 @@ internal sealed class TokenWriter(
         };
         token = token with { AccessorID = OrRandom(token.AccessorID), SecretID = OrRandom(token.SecretID) };
         return FaultOfLocality(token)
-            ?? await WriteAsync(token, TokenValidation.Created, conditions, cancellationToken);
+            ?? await WriteAsync(token, TokenValidation.Created, conditions, author, cancellationToken);
     }
 
-    public async ValueTask<RpcResult<AclToken>> UpdateAsync(AclToken token, CancellationToken cancellationToken) =>
+    public async ValueTask<RpcResult<AclToken>> UpdateAsync(
+        AclToken token,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         FaultOfLocality(token)
         ?? await WriteAsync(
             token,
             TokenValidation.Updated,
             new AclTokenSetEntry { CompareAndSet = true },
+            author,
             cancellationToken
         );
 
@@ -96,17 +102,23 @@ internal sealed class TokenWriter(
                         ? token.Hashed()
                         : RpcError.Invalid("another request has just created the token of this node; try again"),
                 new AclTokenSetEntry { CompareAndSet = true },
+                CommandAuthor.None,
                 cancellationToken
             );
     }
 
     /// <summary>Null once the token is deleted.</summary>
-    public async ValueTask<RpcError?> DeleteAsync(string accessor, CancellationToken cancellationToken) =>
+    public async ValueTask<RpcError?> DeleteAsync(
+        string accessor,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    ) =>
         store.View().AclTokenByAccessor(accessor) is { } token
             ? FaultOfLocality(token)
                 ?? await proposals.WriteAsync(
                     MessageType.AclTokenDelete,
                     new AclTokenDeleteEntry { TokenIDs = [token.AccessorID] },
+                    author,
                     cancellationToken
                 )
             : AclErrors.Missing("token");
@@ -143,6 +155,7 @@ internal sealed class TokenWriter(
         AclToken requested,
         Func<AclToken, StateView, DateTimeOffset, RpcResult<AclToken>> decide,
         AclTokenSetEntry conditions,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
     {
@@ -159,6 +172,7 @@ internal sealed class TokenWriter(
                 {
                     Tokens = [token],
                 },
+                author,
                 cancellationToken
             );
             if (error?.Text != AclCommands.TokenConflict || attempt == AttemptsMax)

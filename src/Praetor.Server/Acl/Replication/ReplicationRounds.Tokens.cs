@@ -3,6 +3,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
+using Praetor.Server.Commands;
 using Praetor.State.Watches;
 
 namespace Praetor.Server.Acl.Replication;
@@ -42,6 +43,7 @@ internal sealed partial class ReplicationRounds
                     proposals.WriteAsync(
                         MessageType.AclTokenDelete,
                         new AclTokenDeleteEntry { TokenIDs = ids },
+                        CommandAuthor.None,
                         cancellationToken
                     )
             )
@@ -110,7 +112,10 @@ internal sealed partial class ReplicationRounds
                 AllowMissingLinks = true,
                 FromReplication = true,
             };
-            if (await proposals.WriteAsync(MessageType.AclTokenSet, entry, cancellationToken) is { } refusal)
+            if (
+                await proposals.WriteAsync(MessageType.AclTokenSet, entry, CommandAuthor.None, cancellationToken) is
+                { } refusal
+            )
             {
                 return refusal;
             }
