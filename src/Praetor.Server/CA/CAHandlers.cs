@@ -28,7 +28,12 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     )
     {
         var reply = ValueOf(
-            await queries.RunAsync(request, caller, static (view, watch, _) => view.CARoots(watch), cancellationToken)
+            await queries.RunAsync<IndexedCARoots>(
+                request,
+                caller,
+                static (view, watch, _) => view.CARoots(watch),
+                cancellationToken
+            )
         );
         return reply.ActiveRootID.Length > 0 ? reply : throw new CAException(WellKnownErrors.CANotInitialized);
     }

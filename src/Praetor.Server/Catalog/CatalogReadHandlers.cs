@@ -135,7 +135,7 @@ internal sealed class CatalogReadHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedServiceList>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -303,7 +303,7 @@ internal sealed class CatalogReadHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<AddressOwner>(
             request with
             {
                 MinQueryIndex = 0,

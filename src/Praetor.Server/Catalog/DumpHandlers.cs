@@ -62,7 +62,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedNodeDump>(
             request,
             caller,
             (view, watch, permissions) => Readable(view.NodeDump(watch, request.Node, request.PeerName), permissions),
@@ -153,7 +153,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         CancellationToken cancellationToken
     ) =>
         caller.Permissions.CanReadService(request.ServiceName)
-            ? queries.RunAsync(
+            ? queries.RunAsync<GatewayServiceDump>(
                 request,
                 caller,
                 (view, watch, permissions) => Behind(request.ServiceName, view, watch, permissions),
@@ -203,7 +203,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
     ) =>
         caller.Permissions.Require(AclResource.Service, AclAccess.Read, request.ServiceName) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedGatewayServices>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedGatewayServices>(
                 request,
                 caller,
                 (view, watch, permissions) =>

@@ -124,14 +124,20 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             return RpcError.Invalid("A sameness group cannot be combined with a peer or with merge-central-config");
         }
 
-        var result = await queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
+        return await queries.RunFilteredAsync<CheckServiceNode, IndexedCheckServiceNodes>(
             request,
             caller,
             (view, watch, permissions, filter) =>
             {
                 var (index, group) = view.SamenessGroup(watch, request.SamenessGroup);
+                if (group is null)
+                {
+                    return RpcError.Invalid(SamenessUses.MissingText(request.SamenessGroup));
+                }
+
                 IndexedCheckServiceNodes? chosen = null;
-                var requested = (group?.Clusters() ?? [])
+                var requested = group
+                    .Clusters()
                     .Select(peer => request with { PeerName = peer })
                     .Where(it => MayRequest(it, permissions));
                 foreach (
@@ -145,17 +151,13 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
                     chosen = chosen is null || (!IsUp(chosen) && IsUp(found)) ? found : chosen;
                 }
 
-                // The largest index marks the error, which is not waited for.
                 return (chosen ?? new() { Nodes = [] }) with
                 {
-                    Index = group is null ? ulong.MaxValue : index,
+                    Index = index,
                 };
             },
             cancellationToken
         );
-        return result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
-            ? RpcError.Invalid(SamenessUses.MissingText(request.SamenessGroup))
-            : result;
 
         static bool IsUp(IndexedCheckServiceNodes found) => found.Nodes?.Any(InstanceFilter.IsNotCritical) == true;
     }
@@ -197,7 +199,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     ) =>
         request.Services?.Count > ServiceVersionsRequest.ServicesMax
             ? ValueTask.FromResult<RpcResult<ServiceVersions>>(RpcError.Invalid("Too many services"))
-            : queries.RunAsync(
+            : queries.RunAsync<ServiceVersions>(
                 request with
                 {
                     MinQueryIndex = 0,

@@ -23,7 +23,7 @@ internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings setti
     ) =>
         ReadableCatalog.FaultOf(request) is { } fault
             ? ValueTask.FromResult<RpcResult<IndexedCatalogSummary>>(RpcError.Invalid(fault))
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedCatalogSummary>(
                 request,
                 caller,
                 (view, watch, permissions) => Summarize(request, view, watch, permissions),

@@ -31,7 +31,7 @@ internal sealed class UsageHandlers(
             return denial;
         }
 
-        var result = await queries.RunAsync(
+        var result = await queries.RunAsync<UsageReply>(
             // As Consul's, any server answers, also while there is no leader.
             request with
             {

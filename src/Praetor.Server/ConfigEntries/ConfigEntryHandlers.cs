@@ -172,7 +172,7 @@ internal sealed class ConfigEntryHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<ConfigEntryResponse>(
             request,
             caller,
             view =>
@@ -227,7 +227,7 @@ internal sealed class ConfigEntryHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedGenericConfigEntries>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -249,30 +249,25 @@ internal sealed class ConfigEntryHandlers(
             cancellationToken
         );
 
-    private async ValueTask<RpcResult<ServiceConfigResponse>> ResolveServiceConfigAsync(
+    private ValueTask<RpcResult<ServiceConfigResponse>> ResolveServiceConfigAsync(
         ServiceConfigRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    )
-    {
-        // The largest index marks the error, which is not waited for.
-        var result = await queries.RunCheckedAsync(
+    ) =>
+        queries.RunCheckedAsync<ServiceConfigResponse>(
             request,
             caller,
             view => caller.Permissions.RequireDefaultsRead(view, request.Name),
             (view, watch, _) =>
-                ServiceConfigResolution.Resolve(view, watch, request)
-                ?? new ServiceConfigResponse { Index = ulong.MaxValue },
+                ServiceConfigResolution.Resolve(view, watch, request) is { } reply
+                    ? reply
+                    : RpcError.Invalid(
+                        SizeLimits.Reject(
+                            $"The settings of the upstreams are longer than {SizeLimits.Proxies.CentralUpstreamBytes} bytes"
+                        )
+                    ),
             cancellationToken
         );
-        return result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
-            ? RpcError.Invalid(
-                SizeLimits.Reject(
-                    $"The settings of the upstreams are longer than {SizeLimits.Proxies.CentralUpstreamBytes} bytes"
-                )
-            )
-            : result;
-    }
 
     private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions) =>
         permissions.RequireWrite(entry)

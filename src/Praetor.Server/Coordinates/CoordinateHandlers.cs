@@ -115,7 +115,7 @@ internal sealed class CoordinateHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedCoordinates>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -139,7 +139,7 @@ internal sealed class CoordinateHandlers(
     ) =>
         caller.Permissions.Require(AclResource.Node, AclAccess.Read, request.Node) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedCoordinates>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedCoordinates>(
                 request,
                 caller,
                 (view, watch, permissions) =>

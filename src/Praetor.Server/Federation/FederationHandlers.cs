@@ -66,7 +66,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<FederationStateReply>(
             request,
             caller,
             _ => FaultOfRead(caller),
@@ -87,7 +87,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedFederationStates>(
             request,
             caller,
             _ => FaultOfRead(caller),
@@ -107,7 +107,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<DatacenterGateways>(
             request,
             caller,
             (view, watch, permissions) =>

@@ -28,6 +28,10 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     // longer than the state.
     private const int ReplyBytesMax = 64 * 1024 * 1024;
 
+    private static readonly RpcError TooLong = RpcError.Invalid(
+        $"The intentions are longer than {ReplyBytesMax} bytes; ask for fewer"
+    );
+
     private RpcError? Disabled => settings.IsMeshEnabled ? null : RpcError.Invalid(WellKnownErrors.MeshDisabled);
 
     public void AddTo(MethodTable table)
@@ -75,7 +79,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return RpcError.PermissionDenied;
         }
 
-        var result = await queries.RunAsync(
+        var result = await queries.RunAsync<IndexedIntentions>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -102,22 +106,22 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         CancellationToken cancellationToken
     ) =>
         Disabled
-        ?? UnlessTooLong(
-            await queries.RunFilteredAsync<Intention, IndexedIntentions>(
-                request,
-                caller,
-                (view, watch, permissions, filter) =>
-                {
-                    var found = request.Legacy
-                        ? view.LegacyIntentions(watch)
-                        : new Indexed<IReadOnlyList<Intention>>(view.IntentionsIndex, view.Intentions(watch));
-                    return Readable(found, permissions, filter.Apply) with
+        ?? await queries.RunFilteredAsync<Intention, IndexedIntentions>(
+            request,
+            caller,
+            (view, watch, permissions, filter) =>
+            {
+                var found = request.Legacy
+                    ? view.LegacyIntentions(watch)
+                    : new Indexed<IReadOnlyList<Intention>>(view.IntentionsIndex, view.Intentions(watch));
+                return Readable(found, permissions, filter.Apply).TryGet(out var reply, out var error)
+                    ? reply with
                     {
                         DataOrigin = request.Legacy || view.HasLegacyIntentions ? "legacy" : "config",
-                    };
-                },
-                cancellationToken
-            )
+                    }
+                    : error;
+            },
+            cancellationToken
         );
 
     private async ValueTask<RpcResult<IndexedIntentions>> OfGatewayAsync(
@@ -131,29 +135,27 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return RpcError.Invalid($"Expected 1 gateway name, got {request.Match?.Entries?.Count ?? 0}");
         }
 
-        return UnlessTooLong(
-            await queries.RunCheckedAsync(
-                request,
-                caller,
-                view => caller.Permissions.RequireGatewayRead(view, gateway),
-                (view, watch, permissions) =>
-                {
-                    var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
-                    var services = links.Select(static it => it.Service.Name);
-                    return Readable(
-                        links.Count == 0
-                            ? new(index, [])
-                            : new(Math.Max(index, view.IntentionsIndex), view.IntentionsTo(watch, services)),
-                        permissions,
-                        static all => all
-                    );
-                },
-                cancellationToken
-            )
+        return await queries.RunCheckedAsync<IndexedIntentions>(
+            request,
+            caller,
+            view => caller.Permissions.RequireGatewayRead(view, gateway),
+            (view, watch, permissions) =>
+            {
+                var (index, links) = new GatewayLinks(view, watch).OfGateway(gateway);
+                var services = links.Select(static it => it.Service.Name);
+                return Readable(
+                    links.Count == 0
+                        ? new(index, [])
+                        : new(Math.Max(index, view.IntentionsIndex), view.IntentionsTo(watch, services)),
+                    permissions,
+                    static all => all
+                );
+            },
+            cancellationToken
         );
     }
 
-    private static IndexedIntentions Readable(
+    private static RpcResult<IndexedIntentions> Readable(
         Indexed<IReadOnlyList<Intention>> found,
         Authorizer permissions,
         Func<IReadOnlyList<Intention>, IReadOnlyList<Intention>> filter
@@ -162,8 +164,8 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         var readable = permissions.Readable(found.Value, CanRead);
         var wanted = filter(readable);
         return IsTooLong(wanted, permissions)
-            ? new() { Index = ulong.MaxValue }
-            : new()
+            ? TooLong
+            : new IndexedIntentions
             {
                 Index = found.Index,
                 Intentions = wanted,
@@ -179,29 +181,27 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
     {
         var match = request.Match ?? IntentionQueryMatch.Empty;
         return (Disabled ?? FaultOf(match))
-            ?? UnlessTooLong(
-                await queries.RunCheckedAsync(
-                    request,
-                    caller,
-                    view => DenialOf(match, view, caller.Permissions),
-                    (view, watch, permissions) =>
+            ?? await queries.RunCheckedAsync<IndexedIntentionMatches>(
+                request,
+                caller,
+                view => DenialOf(match, view, caller.Permissions),
+                (view, watch, permissions) =>
+                {
+                    List<IReadOnlyList<Intention>> matches = [];
+                    var intentions = (match.Entries ?? []).SelectMany(it =>
                     {
-                        List<IReadOnlyList<Intention>> matches = [];
-                        var intentions = (match.Entries ?? []).SelectMany(it =>
-                        {
-                            matches.Add(
-                                match.Type == IntentionQueryMatch.BySource
-                                    ? view.IntentionsFrom(watch, it.Name)
-                                    : view.IntentionsTo(watch, it.Name)
-                            );
-                            return matches[^1];
-                        });
-                        return IsTooLong(intentions, permissions)
-                            ? new IndexedIntentionMatches { Index = ulong.MaxValue }
-                            : new IndexedIntentionMatches { Index = view.IntentionsIndex, Matches = matches };
-                    },
-                    cancellationToken
-                )
+                        matches.Add(
+                            match.Type == IntentionQueryMatch.BySource
+                                ? view.IntentionsFrom(watch, it.Name)
+                                : view.IntentionsTo(watch, it.Name)
+                        );
+                        return matches[^1];
+                    });
+                    return IsTooLong(intentions, permissions)
+                        ? TooLong
+                        : new IndexedIntentionMatches { Index = view.IntentionsIndex, Matches = matches };
+                },
+                cancellationToken
             );
     }
 
@@ -213,13 +213,6 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             !permissions.AllowsEverything && (length += WireRecords.LengthOf(it)) > ReplyBytesMax
         );
     }
-
-    /// <summary>The largest index marks a reply that is too long, and ends a wait.</summary>
-    private static RpcResult<T> UnlessTooLong<T>(RpcResult<T> result)
-        where T : QueryMeta =>
-        result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
-            ? RpcError.Invalid($"The intentions are longer than {ReplyBytesMax} bytes; ask for fewer")
-            : result;
 
     private static RpcError? FaultOf(IntentionQueryMatch match) =>
         match.Type is not (IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination)
@@ -271,7 +264,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         }
 
         // The answer has no index to wait for, but a consistent one needs a confirmed leader.
-        var result = await queries.RunAsync(
+        var result = await queries.RunAsync<IndexedIntentions>(
             request with
             {
                 MinQueryIndex = 0,

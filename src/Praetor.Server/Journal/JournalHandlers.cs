@@ -34,7 +34,7 @@ internal sealed class JournalHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<JournalReply>(
             request with
             {
                 MinQueryIndex = 0,
@@ -78,7 +78,7 @@ internal sealed class JournalHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<JournalPrefixesReply>(
             request with
             {
                 MinQueryIndex = 0,

@@ -38,7 +38,7 @@ internal sealed class KeySearchHandler(BlockingQuery queries, ServerSettings set
 
         var text = Encoding.UTF8.GetBytes(request.Contains);
         var isOverdue = false;
-        var result = await queries.RunAsync(
+        var result = await queries.RunAsync<IndexedDirEntries>(
             request,
             caller,
             (view, watch, permissions) =>

@@ -68,7 +68,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Permissions.Require(AclResource.Key, AclAccess.Read, request.Key.Span) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedDirEntries>(
                 request,
                 caller,
                 (view, watch, _) =>
@@ -86,7 +86,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Permissions.RequireKeyList(request.Key.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedDirEntries>(
                 request,
                 caller,
                 (view, watch, permissions) =>
@@ -119,7 +119,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
                     SizeLimits.Reject($"The separator is longer than {SizeLimits.Requests.KvSeparatorBytes} bytes")
                 )
             )
-        : queries.RunAsync(
+        : queries.RunAsync<IndexedKeyList>(
             request,
             caller,
             (view, watch, permissions) =>

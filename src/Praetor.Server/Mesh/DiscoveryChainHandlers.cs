@@ -17,7 +17,7 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
 {
     public void AddTo(MethodTable table) => table.Add(DiscoveryChainMethods.Get, ServedBy.UpToDateServer, GetAsync);
 
-    private async ValueTask<RpcResult<DiscoveryChainReply>> GetAsync(
+    private ValueTask<RpcResult<DiscoveryChainReply>> GetAsync(
         DiscoveryChainRequest request,
         Caller caller,
         CancellationToken cancellationToken
@@ -30,33 +30,25 @@ internal sealed class DiscoveryChainHandlers(BlockingQuery queries, ServerSettin
                 {
                     EvaluateInDatacenter = settings.Datacenter,
                 };
-        string? fault = null;
-        var result = await queries.RunCheckedAsync(
+        return queries.RunCheckedAsync<DiscoveryChainReply>(
             request,
             caller,
             view => caller.Permissions.RequireChainRead(view, request.Name),
-            (view, watch, _) => Read(view, watch, located, out fault),
+            (view, watch, _) => Read(view, watch, located),
             cancellationToken
         );
-        return fault is null ? result : RpcError.Invalid($"failed to compile discovery chain: {fault}");
     }
 
-    private static DiscoveryChainReply Read(
-        StateView view,
-        WatchSet? watch,
-        DiscoveryChainRequest request,
-        out string? fault
-    )
+    private static RpcResult<DiscoveryChainReply> Read(StateView view, WatchSet? watch, DiscoveryChainRequest request)
     {
         var (index, entries) = view.EntrySet(watch);
         // The names of targets contain it, and a chain can be asked for before there is an authority.
         var (configured, cluster) = view.ClusterId(watch);
         index = Math.Max(index, configured);
         var trustDomain = SpiffeId.TrustDomainOf(cluster ?? Guid.Empty.ToString());
-        if (!ChainCompiler.TryCompile(entries, request, trustDomain, out var chain, out fault))
+        if (!ChainCompiler.TryCompile(entries, request, trustDomain, out var chain, out var fault))
         {
-            // The largest index ends the wait.
-            return new DiscoveryChainReply { Index = ulong.MaxValue };
+            return RpcError.Invalid($"failed to compile discovery chain: {fault}");
         }
 
         if (view.VirtualIPs(watch, request.Name) is { } addresses)

@@ -45,7 +45,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         bool areDestinations,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedServiceList>(
             request,
             caller,
             _ => FaultOfName(request),
@@ -76,7 +76,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedCheckServiceNodes>(
             request,
             caller,
             view => FaultOfName(request) ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName),
@@ -104,7 +104,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedServiceTopology>(
             request,
             caller,
             view =>
@@ -133,7 +133,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedPeeredServices>(
             request,
             caller,
             _ => caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write) ? null : RpcError.PermissionDenied,

@@ -22,7 +22,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
             TopologyMethods.ExportedPeeredServices,
             ServedBy.UpToDateServer,
             (request, caller, ended) =>
-                queries.RunCheckedAsync(
+                queries.RunCheckedAsync<IndexedExportedServices>(
                     request,
                     caller,
                     // For mesh gateways, whose tokens may write their own service.
@@ -38,7 +38,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
             TopologyMethods.ExportedServicesForPeer,
             ServedBy.UpToDateServer,
             (request, caller, ended) =>
-                queries.RunCheckedAsync(
+                queries.RunCheckedAsync<IndexedServiceList>(
                     request,
                     caller,
                     _ => request.PeerName.Length == 0 ? RpcError.Invalid("must provide PeerName") : null,
@@ -48,7 +48,7 @@ internal sealed class ExportHandlers(BlockingQuery queries, ServerSettings setti
         );
     }
 
-    private IndexedExportedServices ByPeer(StateView view, WatchSet? watch, Authorizer permissions)
+    private RpcResult<IndexedExportedServices> ByPeer(StateView view, WatchSet? watch, Authorizer permissions)
     {
         var (exports, (index, peerings)) = (new Exports(view, watch, settings.Datacenter), view.Peerings(watch));
         var lists = (

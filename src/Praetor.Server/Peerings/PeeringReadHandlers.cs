@@ -30,7 +30,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedPeering>(
             request,
             caller,
             _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
@@ -47,7 +47,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedPeerings>(
             request,
             caller,
             _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
@@ -66,7 +66,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedTrustBundle>(
             request,
             caller,
             _ =>
@@ -90,7 +90,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedTrustBundles>(
             request,
             caller,
             _ =>

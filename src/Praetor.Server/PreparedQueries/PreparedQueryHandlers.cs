@@ -164,27 +164,23 @@ internal sealed class PreparedQueryHandlers(
             return RpcError.Invalid(fault);
         }
 
-        RpcError? refusal = null;
-        var result = await queries.RunAsync(
+        return await queries.RunAsync<IndexedPreparedQueries>(
             request,
             caller,
             (view, watch, permissions) =>
             {
                 var (index, query) = view.PreparedQuery(watch, request.QueryID);
-                refusal =
-                    query is null ? RpcError.QueryNotFound
-                    : !permissions.CanRead(query) ? RpcError.PermissionDenied
-                    : null;
-                return new IndexedPreparedQueries
+                if (query is null)
                 {
-                    // An error is not waited for.
-                    Index = refusal is null ? index : ulong.MaxValue,
-                    Queries = query is null ? [] : [query.For(permissions)],
-                };
+                    return RpcError.QueryNotFound;
+                }
+
+                return permissions.CanRead(query)
+                    ? new IndexedPreparedQueries { Index = index, Queries = [query.For(permissions)] }
+                    : RpcError.PermissionDenied;
             },
             cancellationToken
         );
-        return result.Error ?? refusal ?? result;
     }
 
     private ValueTask<RpcResult<IndexedPreparedQueries>> ListAsync(
@@ -192,7 +188,7 @@ internal sealed class PreparedQueryHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedPreparedQueries>(
             request,
             caller,
             static (view, watch, permissions) =>

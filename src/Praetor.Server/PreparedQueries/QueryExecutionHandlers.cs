@@ -34,7 +34,7 @@ internal sealed class QueryExecutionHandlers(
         // it runs after it.
         StateView state = null!;
         RpcResult<PreparedQuery> named = default;
-        var read = await ReadAsync(
+        var read = await ReadAsync<PreparedQueryExecuteResponse>(
             request,
             caller,
             (view, _, _) =>
@@ -87,7 +87,7 @@ internal sealed class QueryExecutionHandlers(
             out var permissions,
             out var refusal
         )
-            ? await ReadAsync(
+            ? await ReadAsync<PreparedQueryExecuteResponse>(
                 request,
                 caller,
                 (view, _, _) =>
@@ -96,41 +96,37 @@ internal sealed class QueryExecutionHandlers(
             )
             : refusal;
 
-    private async ValueTask<RpcResult<PreparedQueryExplainResponse>> ExplainAsync(
+    private ValueTask<RpcResult<PreparedQueryExplainResponse>> ExplainAsync(
         PreparedQueryExecuteRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    )
-    {
-        RpcError? refusal = null;
-        var result = await ReadAsync(
+    ) =>
+        ReadAsync<PreparedQueryExplainResponse>(
             request,
             caller,
             (view, _, permissions) =>
             {
-                if (!lookup.Find(view, request).TryGet(out var query, out refusal))
+                if (!lookup.Find(view, request).TryGet(out var query, out var error))
                 {
-                    return new PreparedQueryExplainResponse();
+                    return error;
                 }
 
-                refusal = permissions.CanRead(query) ? null : RpcError.PermissionDenied;
-                return new PreparedQueryExplainResponse { Query = query.For(permissions) };
+                return permissions.CanRead(query)
+                    ? new PreparedQueryExplainResponse { Query = query.For(permissions) }
+                    : RpcError.PermissionDenied;
             },
             cancellationToken
         );
-        return result.Error ?? refusal ?? result;
-    }
 
     /// <summary>
     /// Reads the state once. A client that waits for a change must watch the service itself, as in Consul.
     /// </summary>
-    private ValueTask<RpcResult<TReply>> ReadAsync<TRequest, TReply>(
-        TRequest request,
+    private ValueTask<RpcResult<TReply>> ReadAsync<TReply>(
+        QueryOptions request,
         Caller caller,
         StateQuery<TReply> query,
         CancellationToken cancellationToken
     )
-        where TRequest : QueryOptions
         where TReply : QueryMeta =>
         queries.RunAsync(request with { MinQueryIndex = 0 }, caller, query, cancellationToken);
 

@@ -9,13 +9,16 @@ using Praetor.State.Watches;
 
 namespace Praetor.Server.Queries;
 
-/// <summary>Reads the state and fills in the reply. Runs again each time something that it read has changed.</summary>
+/// <summary>
+/// Reads the state and returns the reply. It runs again each time something that it read has changed. An error ends the
+/// wait at once, and becomes the response.
+/// </summary>
 /// <param name="view">One version of the state.</param>
 /// <param name="watch">
 /// Notes what the query reads, so that a change of it wakes the query; null if the query does not wait.
 /// </param>
 /// <param name="permissions">What the caller may read at this moment.</param>
-internal delegate TReply StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer permissions);
+internal delegate RpcResult<TReply> StateQuery<TReply>(StateView view, WatchSet? watch, Authorizer permissions);
 
 /// <summary>
 /// Answers reads: at once, or when the index has passed the one that the client has. A waiting query watches only the
@@ -86,12 +89,13 @@ internal sealed partial class BlockingQuery(
             {
                 using var watch = new WatchSet();
                 var result = await ServeAsync(options, caller, query, watch, cancellationToken);
-                if (!result.TryGet(out var reply, out _))
+                if (result.Error == RpcError.NoLeader)
                 {
                     return End(QueryEnd.Failed, result);
                 }
 
-                if (reply.Index > options.MinQueryIndex || isRestored)
+                // An error of the query itself, such as a deleted record, is a change like any other.
+                if (!result.TryGet(out var reply, out _) || reply.Index > options.MinQueryIndex || isRestored)
                 {
                     // A query that did not wait is an ordinary read and is not logged.
                     return wokenBy.Length == 0 ? result : End(QueryEnd.Changed, result);
@@ -190,8 +194,11 @@ internal sealed partial class BlockingQuery(
             return RpcError.NoLeader;
         }
 
-        var view = store.View();
-        var reply = query(view, watch, permissions);
+        if (!query(store.View(), watch, permissions).TryGet(out var reply, out var error))
+        {
+            return error;
+        }
+
         return (TReply)(
             reply with
             {

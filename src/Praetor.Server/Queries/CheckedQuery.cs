@@ -17,7 +17,7 @@ internal static class CheckedQuery
     /// <param name="denialOf">
     /// Why the caller may not read; null if it may. A denial ends the wait, and is the answer.
     /// </param>
-    public static async ValueTask<RpcResult<TReply>> RunCheckedAsync<TReply>(
+    public static ValueTask<RpcResult<TReply>> RunCheckedAsync<TReply>(
         this BlockingQuery queries,
         QueryOptions options,
         Caller caller,
@@ -25,18 +25,11 @@ internal static class CheckedQuery
         StateQuery<TReply> query,
         CancellationToken cancellationToken
     )
-        where TReply : QueryMeta, new()
-    {
-        RpcError? denial = null;
-        var result = await queries.RunAsync(
+        where TReply : QueryMeta =>
+        queries.RunAsync<TReply>(
             options,
             caller,
-            (view, watch, permissions) =>
-                (denial = denialOf(view)) is null
-                    ? query(view, watch, permissions)
-                    : new TReply { Index = ulong.MaxValue },
+            (view, watch, permissions) => denialOf(view) ?? query(view, watch, permissions),
             cancellationToken
         );
-        return denial ?? result;
-    }
 }

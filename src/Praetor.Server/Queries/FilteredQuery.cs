@@ -11,7 +11,7 @@ namespace Praetor.Server.Queries;
 /// A <see cref="StateQuery{TReply}"/> that applies the caller's filter. It removes what the caller may not read first:
 /// a filter that ran on other records would tell what is in them.
 /// </summary>
-internal delegate TReply FilteredStateQuery<TRecord, TReply>(
+internal delegate RpcResult<TReply> FilteredStateQuery<TRecord, TReply>(
     StateView view,
     WatchSet? watch,
     Authorizer permissions,
@@ -39,7 +39,7 @@ internal static class FilteredQuery
         }
 
         return filter.MatchesAll
-            ? queries.RunAsync(
+            ? queries.RunAsync<TReply>(
                 options,
                 caller,
                 (view, watch, permissions) => query(view, watch, permissions, filter),
@@ -60,7 +60,7 @@ internal static class FilteredQuery
         where TReply : QueryMeta
     {
         await filter.YieldToConnectionAsync();
-        var result = await queries.RunAsync(
+        var result = await queries.RunAsync<TReply>(
             options,
             caller,
             (view, watch, permissions) =>
@@ -70,6 +70,8 @@ internal static class FilteredQuery
             },
             cancellationToken
         );
-        return filter.IsExhausted && result.Error is null ? RpcError.Invalid(RecordFilter.TooMuchWork) : result;
+        return filter.IsExhausted && result.Error != RpcError.NoLeader
+            ? RpcError.Invalid(RecordFilter.TooMuchWork)
+            : result;
     }
 }

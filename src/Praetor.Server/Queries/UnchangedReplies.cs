@@ -19,7 +19,10 @@ internal static class UnchangedReplies
         byte[] known = [];
         return (view, watch, permissions) =>
         {
-            var reply = query(view, watch, permissions);
+            if (!query(view, watch, permissions).TryGet(out var reply, out var error))
+            {
+                return error;
+            }
 
             // A query that does not wait, or whose wait has timed out, returns the real index.
             if (watch is null)

@@ -192,7 +192,7 @@ internal sealed class SessionHandlers(
         Func<StateView, State.Watches.WatchSet?, Indexed<IReadOnlyList<Session>>> query,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedSessions>(
             request,
             caller,
             (view, watch, permissions) =>

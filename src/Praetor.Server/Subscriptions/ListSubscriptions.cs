@@ -37,7 +37,7 @@ internal sealed class ListSubscriptions(
         ConfigEntryMethods.List,
         ServedBy.AnyServer,
         (request, caller, ended) =>
-            queries.RunAsync(
+            queries.RunAsync<IndexedConfigEntries>(
                 request,
                 caller,
                 (view, watch, permissions) =>
@@ -63,7 +63,7 @@ internal sealed class ListSubscriptions(
         CatalogMethods.ServiceList,
         ServedBy.AnyServer,
         (request, caller, ended) =>
-            queries.RunAsync(
+            queries.RunAsync<IndexedServiceList>(
                 request,
                 caller,
                 static (view, watch, permissions) =>

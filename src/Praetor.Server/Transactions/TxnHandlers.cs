@@ -157,7 +157,7 @@ internal sealed class TxnHandlers(
         return errors.Count > 0
             ? ValueTask.FromResult<RpcResult<TxnReadResponse>>(new TxnReadResponse { Errors = errors })
             // A transaction does not wait for changes.
-            : queries.RunAsync(
+            : queries.RunAsync<TxnReadResponse>(
                 request with
                 {
                     MinQueryIndex = 0,

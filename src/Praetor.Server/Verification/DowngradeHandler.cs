@@ -23,7 +23,7 @@ internal static class DowngradeHandler
             VerificationMethods.DowngradeReport,
             ServedBy.UpToDateServer,
             (request, caller, cancellationToken) =>
-                queries.RunCheckedAsync(
+                queries.RunCheckedAsync<DowngradeReport>(
                     request with
                     {
                         MinQueryIndex = 0,

@@ -41,7 +41,7 @@ internal sealed class AuthMethodHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclAuthMethodReply>(
             request,
             caller,
             fault: null,
@@ -76,7 +76,7 @@ internal sealed class AuthMethodHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclAuthMethodListReply>(
             request,
             caller,
             fault: null,
@@ -107,7 +107,7 @@ internal sealed class AuthMethodHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<OidcAuthMethodListReply>(
             request,
             caller,
             static (view, watch, _) =>

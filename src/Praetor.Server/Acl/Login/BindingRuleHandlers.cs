@@ -35,7 +35,7 @@ internal sealed class BindingRuleHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclBindingRuleReply>(
             request,
             caller,
             UuidText.FaultOfLookup(request.BindingRuleID, Table),
@@ -53,7 +53,7 @@ internal sealed class BindingRuleHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclBindingRuleListReply>(
             request,
             caller,
             fault: null,

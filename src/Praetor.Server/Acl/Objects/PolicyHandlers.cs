@@ -29,7 +29,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyReply>(
             request,
             caller,
             request.PolicyID.Length > 0 ? UuidText.FaultOfLookup(request.PolicyID, "acl policy") : null,
@@ -49,7 +49,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyBatchReply>(
             request,
             caller,
             fault: null,
@@ -67,7 +67,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyListReply>(
             request,
             caller,
             fault: null,

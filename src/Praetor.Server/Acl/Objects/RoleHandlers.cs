@@ -29,7 +29,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleReply>(
             request,
             caller,
             request.RoleID.Length > 0 ? UuidText.FaultOfLookup(request.RoleID, "acl role") : null,
@@ -49,7 +49,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleListReply>(
             request,
             caller,
             fault: null,
@@ -71,7 +71,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleListReply>(
             request,
             caller,
             request.Policy.Length > 0 ? UuidText.FaultOfLookup(request.Policy, "acl role") : null,

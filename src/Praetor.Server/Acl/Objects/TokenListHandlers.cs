@@ -27,7 +27,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclTokenListReply>(
             request,
             caller,
             FaultOfFilters(request),
@@ -49,7 +49,7 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclTokenBatchReply>(
             request,
             caller,
             fault: null,

@@ -82,25 +82,18 @@ internal sealed class TokenReadHandlers(
             };
     }
 
-    private async ValueTask<RpcResult<AclTokenReply>> ByAccessorAsync(
+    private ValueTask<RpcResult<AclTokenReply>> ByAccessorAsync(
         AclTokenReadRequest request,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        OrMissing(
-            await queries.ReadAclAsync(
-                request,
-                caller,
-                UuidText.FaultOfLookup(request.TokenID, "acl token"),
-                (view, watch, permissions) =>
-                    ReplyOf(
-                        request,
-                        view,
-                        view.AclTokenByAccessor(request.TokenID, watch),
-                        !permissions.CanSeeTokens()
-                    ),
-                cancellationToken
-            )
+        queries.ReadAclAsync<AclTokenReply>(
+            request,
+            caller,
+            UuidText.FaultOfLookup(request.TokenID, "acl token"),
+            (view, watch, permissions) =>
+                ReplyOf(request, view, view.AclTokenByAccessor(request.TokenID, watch), !permissions.CanSeeTokens()),
+            cancellationToken
         );
 
     private async ValueTask<RpcResult<AclTokenReply>> BySecretAsync(
@@ -114,26 +107,25 @@ internal sealed class TokenReadHandlers(
             return RpcError.NoLeader;
         }
 
-        return OrMissing(
-            await queries.RunAsync(
-                request,
-                caller,
-                (view, watch, _) =>
-                    ReplyOf(request, view, view.AclTokenBySecret(request.TokenID, watch), isRedacted: false),
-                cancellationToken
-            )
+        return await queries.RunAsync<AclTokenReply>(
+            request,
+            caller,
+            (view, watch, _) =>
+                ReplyOf(request, view, view.AclTokenBySecret(request.TokenID, watch), isRedacted: false),
+            cancellationToken
         );
     }
 
-    private static RpcResult<AclTokenReply> OrMissing(RpcResult<AclTokenReply> result) =>
-        result.TryGet(out var reply, out _) && reply.Token is null ? AclErrors.Missing("token") : result;
-
-    private AclTokenReply ReplyOf(AclTokenReadRequest request, StateView view, AclToken? token, bool isRedacted)
+    private RpcResult<AclTokenReply> ReplyOf(
+        AclTokenReadRequest request,
+        StateView view,
+        AclToken? token,
+        bool isRedacted
+    )
     {
         if (token is null || token.IsExpired(time.GetUtcNow()))
         {
-            // An error is not waited for.
-            return new AclTokenReply { Index = ulong.MaxValue };
+            return AclErrors.Missing("token");
         }
 
         var reply = new AclTokenReply
@@ -170,7 +162,7 @@ internal sealed class TokenReadHandlers(
         CancellationToken cancellationToken
     ) =>
         DenialOfUnlinked(request, request.PolicyIDs, AclLinks.PolicyIdsOf)
-        ?? await queries.RunAsync(
+        ?? await queries.RunAsync<AclPolicyBatchReply>(
             request with
             {
                 MinQueryIndex = 0,
@@ -190,7 +182,7 @@ internal sealed class TokenReadHandlers(
         CancellationToken cancellationToken
     ) =>
         DenialOfUnlinked(request, request.RoleIDs, static (token, _) => (token.Roles ?? []).Select(link => link.ID))
-        ?? await queries.RunAsync(
+        ?? await queries.RunAsync<AclRoleListReply>(
             request with
             {
                 MinQueryIndex = 0,
