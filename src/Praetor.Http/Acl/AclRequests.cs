@@ -75,16 +75,34 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
             (_, reply) => RespondWithOneAsync(exchange, reply, kind, objectOf(reply))
         );
 
-    /// <summary>Writes, and answers with the object as it is stored.</summary>
-    public async ValueTask WriteAsync<TRequest, TReply>(
+    /// <summary>Decodes an object from the body, writes it, and responds with the object as it is stored.</summary>
+    /// <param name="exchange">The HTTP request.</param>
+    /// <param name="method">The RPC method that writes the object.</param>
+    /// <param name="typeName">The name of the object's type in the error for an invalid body.</param>
+    /// <param name="requestOf">Builds the RPC request.</param>
+    /// <param name="conflictOf">Returns the error text if the body contradicts the URL, and null otherwise.</param>
+    public async ValueTask WriteAsync<TRequest, T>(
         ApiExchange exchange,
-        RpcMethod<TRequest, TReply> method,
-        TRequest request
+        RpcMethod<TRequest, T> method,
+        string typeName,
+        Func<T, TRequest> requestOf,
+        Func<T, string?>? conflictOf = null
     )
         where TRequest : AclWrite
-        where TReply : IJsonRecord<TReply>
+        where T : class, IJsonRecord<T>
     {
-        var result = await CallAsync(exchange, method, request);
+        if (await BodyAsync<T>(exchange, $"{typeName} decoding failed") is not { } body)
+        {
+            return;
+        }
+
+        if (conflictOf?.Invoke(body) is { } conflict)
+        {
+            await exchange.RespondBadRequestAsync(conflict);
+            return;
+        }
+
+        var result = await CallAsync(exchange, method, requestOf(body));
         await (
             result.TryGet(out var stored, out var error)
                 ? exchange.RespondWithJsonAsync(stored)

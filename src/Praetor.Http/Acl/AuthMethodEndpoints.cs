@@ -48,23 +48,18 @@ internal sealed class AuthMethodEndpoints(ApiSettings settings, ApiAgent agent)
             ),
         };
 
-    private async ValueTask SetAsync(ApiExchange exchange, string name)
-    {
-        if (await _requests.BodyAsync<AclAuthMethod>(exchange, "AuthMethod decoding failed") is not { } method)
-        {
-            return;
-        }
-
-        if (name.Length > 0 && method.Name.Length > 0 && method.Name != name)
-        {
-            await exchange.RespondBadRequestAsync("AuthMethod Name in URL and payload do not match");
-            return;
-        }
-
-        var request = new AclAuthMethodSetRequest
-        {
-            AuthMethod = name.Length > 0 ? method with { Name = name } : method,
-        };
-        await _requests.WriteAsync(exchange, AclMethods.AuthMethodSet, request);
-    }
+    private ValueTask SetAsync(ApiExchange exchange, string name) =>
+        _requests.WriteAsync(
+            exchange,
+            AclMethods.AuthMethodSet,
+            "AuthMethod",
+            method => new AclAuthMethodSetRequest
+            {
+                AuthMethod = name.Length > 0 ? method with { Name = name } : method,
+            },
+            method =>
+                name.Length > 0 && method.Name.Length > 0 && method.Name != name
+                    ? "AuthMethod Name in URL and payload do not match"
+                    : null
+        );
 }

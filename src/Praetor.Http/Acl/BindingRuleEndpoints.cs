@@ -48,23 +48,12 @@ internal sealed class BindingRuleEndpoints(ApiSettings settings, ApiAgent agent)
             ),
         };
 
-    private async ValueTask SetAsync(ApiExchange exchange, string id)
-    {
-        if (await _requests.BodyAsync<AclBindingRule>(exchange, "BindingRule decoding failed") is not { } rule)
-        {
-            return;
-        }
-
-        if (rule.ID.Length > 0 && rule.ID != id)
-        {
-            await exchange.RespondBadRequestAsync("BindingRule ID in URL and payload do not match");
-            return;
-        }
-
-        await _requests.WriteAsync(
+    private ValueTask SetAsync(ApiExchange exchange, string id) =>
+        _requests.WriteAsync(
             exchange,
             AclMethods.BindingRuleSet,
-            new AclBindingRuleSetRequest { BindingRule = rule with { ID = id } }
+            "BindingRule",
+            rule => new AclBindingRuleSetRequest { BindingRule = rule with { ID = id } },
+            rule => rule.ID.Length > 0 && rule.ID != id ? "BindingRule ID in URL and payload do not match" : null
         );
-    }
 }

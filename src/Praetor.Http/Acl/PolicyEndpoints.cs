@@ -49,27 +49,18 @@ internal sealed class PolicyEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask ReadAsync(ApiExchange exchange, AclPolicyReadRequest request) =>
         _requests.ReadOneAsync(exchange, AclMethods.PolicyRead, request, "policy", static reply => reply.Policy);
 
-    private async ValueTask SetAsync(ApiExchange exchange, string id)
+    private ValueTask SetAsync(ApiExchange exchange, string id)
     {
-        if (await _requests.BodyAsync<AclPolicy>(exchange, "Policy decoding failed") is not { } policy)
-        {
-            return;
-        }
-
-        if (policy.ID.Length > 0 && policy.ID != id)
-        {
-            await exchange.RespondBadRequestAsync(
-                id.Length == 0
-                    ? "Cannot specify the ID when creating a new policy"
-                    : "Policy ID in URL and payload do not match"
-            );
-            return;
-        }
-
-        await _requests.WriteAsync(
+        var conflict =
+            id.Length == 0
+                ? "Cannot specify the ID when creating a new policy"
+                : "Policy ID in URL and payload do not match";
+        return _requests.WriteAsync(
             exchange,
             AclMethods.PolicySet,
-            new AclPolicySetRequest { Policy = policy with { ID = id } }
+            "Policy",
+            policy => new AclPolicySetRequest { Policy = policy with { ID = id } },
+            policy => policy.ID.Length > 0 && policy.ID != id ? conflict : null
         );
     }
 }

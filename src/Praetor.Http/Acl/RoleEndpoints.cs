@@ -49,23 +49,12 @@ internal sealed class RoleEndpoints(ApiSettings settings, ApiAgent agent)
     private ValueTask ReadAsync(ApiExchange exchange, AclRoleReadRequest request) =>
         _requests.ReadOneAsync(exchange, AclMethods.RoleRead, request, "role", static reply => reply.Role);
 
-    private async ValueTask SetAsync(ApiExchange exchange, string id)
-    {
-        if (await _requests.BodyAsync<AclRole>(exchange, "Role decoding failed") is not { } role)
-        {
-            return;
-        }
-
-        if (role.ID.Length > 0 && role.ID != id)
-        {
-            await exchange.RespondBadRequestAsync("Role ID in URL and payload do not match");
-            return;
-        }
-
-        await _requests.WriteAsync(
+    private ValueTask SetAsync(ApiExchange exchange, string id) =>
+        _requests.WriteAsync(
             exchange,
             AclMethods.RoleSet,
-            new AclRoleSetRequest { Role = role with { ID = id } }
+            "Role",
+            role => new AclRoleSetRequest { Role = role with { ID = id } },
+            role => role.ID.Length > 0 && role.ID != id ? "Role ID in URL and payload do not match" : null
         );
-    }
 }

@@ -120,40 +120,31 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
             ResolvedByAgent = reply.ResolvedByAgent,
         };
 
-    private async ValueTask CreateAsync(ApiExchange exchange)
-    {
-        if (await BodyAsync(exchange) is { } token)
-        {
-            await _requests.WriteAsync(
-                exchange,
-                AclMethods.TokenSet,
-                new AclTokenSetRequest { AclToken = token, Create = true }
-            );
-        }
-    }
+    private ValueTask CreateAsync(ApiExchange exchange) =>
+        _requests.WriteAsync(
+            exchange,
+            AclMethods.TokenSet,
+            "Token",
+            static token => new AclTokenSetRequest { AclToken = token, Create = true }
+        );
 
-    private async ValueTask UpdateAsync(ApiExchange exchange, string accessor)
-    {
-        if (await BodyAsync(exchange) is { } token)
-        {
-            var request = new AclTokenSetRequest { AclToken = token with { AccessorID = accessor } };
-            await (
+    private ValueTask UpdateAsync(ApiExchange exchange, string accessor) =>
+        _requests.WriteAsync(
+            exchange,
+            AclMethods.TokenSet,
+            "Token",
+            token => new AclTokenSetRequest { AclToken = token with { AccessorID = accessor } },
+            token =>
                 token.AccessorID.Length > 0 && token.AccessorID != accessor
-                    ? exchange.RespondBadRequestAsync("Token Accessor ID in URL and payload do not match")
-                    : _requests.WriteAsync(exchange, AclMethods.TokenSet, request)
-            );
-        }
-    }
+                    ? "Token Accessor ID in URL and payload do not match"
+                    : null
+        );
 
-    private async ValueTask CloneAsync(ApiExchange exchange, string accessor)
-    {
-        if (await BodyAsync(exchange) is { } token)
-        {
-            var request = new AclTokenSetRequest { AclToken = token with { AccessorID = accessor }, Create = true };
-            await _requests.WriteAsync(exchange, AclMethods.TokenClone, request);
-        }
-    }
-
-    private ValueTask<AclToken?> BodyAsync(ApiExchange exchange) =>
-        _requests.BodyAsync<AclToken>(exchange, "Token decoding failed");
+    private ValueTask CloneAsync(ApiExchange exchange, string accessor) =>
+        _requests.WriteAsync(
+            exchange,
+            AclMethods.TokenClone,
+            "Token",
+            token => new AclTokenSetRequest { AclToken = token with { AccessorID = accessor }, Create = true }
+        );
 }

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
@@ -69,6 +70,39 @@ internal static class AclSteps
         }
 
         return findStored(decided) ?? decided;
+    }
+
+    /// <summary>Checks the ID of a policy or role, and that no other one has its name.</summary>
+    /// <param name="kind">"Policy" or "Role".</param>
+    /// <param name="requested">The ID and the name in the request. The ID is empty for a new object.</param>
+    /// <param name="foundById">The ID of the stored object with the requested ID; null if there is none.</param>
+    /// <param name="foundByName">The ID of the stored object with the requested name; null if there is none.</param>
+    public static string? FaultOfIdOrName(
+        string kind,
+        (string Id, string Name) requested,
+        string? foundById,
+        string? foundByName
+    )
+    {
+        if (requested.Id.Length > 0 && !UuidText.IsValid(requested.Id))
+        {
+            return $"{kind} ID invalid UUID";
+        }
+
+        if (requested.Id.Length > 0 && foundById is null)
+        {
+            return $"cannot find {NameCase.Lower(kind)} {requested.Id}";
+        }
+
+        if (foundByName is null || foundByName == foundById)
+        {
+            return null;
+        }
+
+        // Consul's texts for a creation and for an update differ in case.
+        return foundById is null
+            ? $"Invalid {kind}: A {kind} with Name \"{requested.Name}\" already exists"
+            : $"Invalid {kind}: A {NameCase.Lower(kind)} with name \"{requested.Name}\" already exists";
     }
 
     /// <summary>

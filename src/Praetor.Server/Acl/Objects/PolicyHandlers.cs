@@ -113,18 +113,21 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
     /// <summary>The policy as it goes into the log.</summary>
     private RpcResult<AclPolicy> Decide(AclPolicy policy, StateView view)
     {
-        var (present, named) = (view.AclPolicyById(policy.ID), view.AclPolicyByName(policy.Name));
+        if (policy.Name.Length == 0)
+        {
+            return RpcError.Invalid("Invalid Policy: no Name is set");
+        }
+
+        if (policy.Name != BuiltinOf(policy)?.Name && ObjectNames.FaultOfPolicy(policy.Name) is { } invalid)
+        {
+            return RpcError.Invalid($"Invalid Policy: invalid Name. {invalid}");
+        }
+
+        var present = view.AclPolicyById(policy.ID);
+        var named = view.AclPolicyByName(policy.Name);
         var fault =
-            policy.Name.Length == 0 ? "Invalid Policy: no Name is set"
-            : policy.Name != BuiltinOf(policy)?.Name && ObjectNames.FaultOfPolicy(policy.Name) is { } invalid
-                ? $"Invalid Policy: invalid Name. {invalid}"
-            : policy.ID.Length > 0 && !UuidText.IsValid(policy.ID) ? "Policy ID invalid UUID"
-            : policy.ID.Length > 0 && present is null ? $"cannot find policy {policy.ID}"
-            : named is not null && present is null
-                ? $"Invalid Policy: A Policy with Name \"{policy.Name}\" already exists"
-            : named is not null && named.ID != present?.ID
-                ? $"Invalid Policy: A policy with name \"{policy.Name}\" already exists"
-            : FaultOfRules(policy, present?.Rules);
+            AclSteps.FaultOfIdOrName("Policy", (policy.ID, policy.Name), present?.ID, named?.ID)
+            ?? FaultOfRules(policy, present?.Rules);
         return fault is null ? (policy with { ID = present?.ID ?? ids.NewUuid() }).Hashed() : RpcError.Invalid(fault);
     }
 

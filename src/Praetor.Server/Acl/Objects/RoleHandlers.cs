@@ -115,18 +115,25 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
     /// <summary>The role as it goes into the log.</summary>
     private RpcResult<AclRole> Decide(AclRole role, StateView view)
     {
-        var (present, named) = (view.AclRoleById(role.ID), view.AclRoleByName(role.Name));
+        if (role.Name.Length == 0)
+        {
+            return RpcError.Invalid("Invalid Role: no Name is set");
+        }
+
+        if (!ObjectNames.IsRole(role.Name))
+        {
+            return RpcError.Invalid(
+                "Invalid Role: invalid Name. Only alphanumeric characters, '-' and '_' are allowed"
+            );
+        }
+
+        var present = view.AclRoleById(role.ID);
+        var named = view.AclRoleByName(role.Name);
         var policies = AclLinks.ToPolicies(view, role.Policies);
         var fault =
-            role.Name.Length == 0 ? "Invalid Role: no Name is set"
-            : !ObjectNames.IsRole(role.Name)
-                ? "Invalid Role: invalid Name. Only alphanumeric characters, '-' and '_' are allowed"
-            : role.ID.Length > 0 && !UuidText.IsValid(role.ID) ? "Role ID invalid UUID"
-            : role.ID.Length > 0 && present is null ? $"cannot find role {role.ID}"
-            : named is not null && present is null ? $"Invalid Role: A Role with Name \"{role.Name}\" already exists"
-            : named is not null && named.ID != present?.ID
-                ? $"Invalid Role: A role with name \"{role.Name}\" already exists"
-            : policies.Error?.Text ?? IdentityValidation.FaultOf(role);
+            AclSteps.FaultOfIdOrName("Role", (role.ID, role.Name), present?.ID, named?.ID)
+            ?? policies.Error?.Text
+            ?? IdentityValidation.FaultOf(role);
         if (fault is not null)
         {
             return RpcError.Invalid(fault);
