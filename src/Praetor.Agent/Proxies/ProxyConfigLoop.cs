@@ -5,6 +5,7 @@ using Praetor.Agent.Loops;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Text;
 using Praetor.Links;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;

@@ -4,8 +4,8 @@ using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
-using Praetor.Model.ConfigEntries;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;

@@ -1,7 +1,7 @@
+using Praetor.Mesh.Entries;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
-using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using static System.FormattableString;

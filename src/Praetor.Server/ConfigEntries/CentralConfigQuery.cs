@@ -1,5 +1,6 @@
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;
@@ -42,7 +43,7 @@ internal sealed partial class ConfigEntryBootstrap(
         {
             var result =
                 EntryLimits.FaultOfNewerFields(entry, servers.ConsulServer(inAnyDatacenter: true))
-                ?? EntryLimits.FaultOfChainSize(store.View(), entry)
+                ?? EntryLimits.FaultOfChainSize(store.View().EntrySet(null).Value, entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
                     // Only if it still does not exist.

@@ -77,7 +77,8 @@ internal sealed class ConfigEntryHandlers(
         EntryLimits limits
     )
     {
-        if (!EntryDecision.OfWrite(request.Entry, view, limits.IsLimited).TryGet(out var entry, out var refusal))
+        var decision = EntryDecision.OfWrite(request.Entry, view.EntrySet(null).Value, limits.IsLimited);
+        if (!decision.TryGet(out var entry, out var refusal))
         {
             return refusal;
         }

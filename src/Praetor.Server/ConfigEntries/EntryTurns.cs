@@ -1,5 +1,6 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Loops;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 using Praetor.Server.Requests;
@@ -36,9 +37,11 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
             }
 
             var view = store.View();
+            var isLimited = !permissions.Allows(AclResource.Mesh, AclAccess.Write, "");
 
             // Entries are replicated, so the servers of all datacenters count.
-            return await change(view, new EntryLimits(view, permissions, servers.ConsulServer(inAnyDatacenter: true)));
+            var consulServer = servers.ConsulServer(inAnyDatacenter: true);
+            return await change(view, new EntryLimits(view.EntrySet(null).Value, isLimited, consulServer));
         }
         finally
         {

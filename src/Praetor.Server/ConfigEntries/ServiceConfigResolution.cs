@@ -1,6 +1,7 @@
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.State;

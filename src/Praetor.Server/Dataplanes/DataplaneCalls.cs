@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Tokens;
 using Praetor.Links;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;

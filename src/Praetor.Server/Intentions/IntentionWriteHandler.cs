@@ -1,5 +1,6 @@
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;

@@ -1,7 +1,7 @@
 using Praetor.Agent.Local;
 using Praetor.Configuration;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
-using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Snapshots;
 

@@ -4,6 +4,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.ConnectionLimit.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Praetor.Mesh.Chains;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Xds.Authorization;
 using Praetor.Xds.Peers;

@@ -1,4 +1,4 @@
-using Praetor.Model.ConfigEntries;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Proxies;
 using Praetor.Xds.Authorization;
 using Praetor.Xds.Resources;

@@ -4,6 +4,7 @@ using System.Text.Json;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
 using Praetor.Acl.Tokens;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.Chains;

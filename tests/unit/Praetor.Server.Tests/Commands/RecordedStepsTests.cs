@@ -3,12 +3,12 @@ using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
-using Praetor.Server.ConfigEntries;
 using Praetor.State;
 using Xunit;
 
@@ -71,7 +71,7 @@ public sealed class RecordedStepsTests
         {
             var (isDecided, decided) = Decide(
                 entry.Data.Span,
-                new EntryLimits(_store.View(), Authorizer.DenyAll, consulServer: "consul")
+                new EntryLimits(_store.View().EntrySet(null).Value, isLimited: true, consulServer: "consul")
             );
             var applied = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text;
             Assert.True(
@@ -98,7 +98,8 @@ public sealed class RecordedStepsTests
                         is { Op: ConfigEntryOp.Upsert, Entry: { Name: not "" } written }
                         && ProxyProtocol.TryCopy(written, out _, out _) => (
                     true,
-                    EntryDecision.OfWrite(written, _store.View(), limits.IsLimited).Error ?? limits.FaultOf(written)
+                    EntryDecision.OfWrite(written, _store.View().EntrySet(null).Value, limits.IsLimited).Error
+                        ?? limits.FaultOf(written)
                 ),
                 _ => (false, null),
             };

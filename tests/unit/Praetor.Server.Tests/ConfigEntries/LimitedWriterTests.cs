@@ -1,4 +1,5 @@
 using System.Text;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;

@@ -1,8 +1,8 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 using Praetor.Model.Json;
-using Praetor.Server.ConfigEntries;
 using Praetor.State;
 using Xunit;
 
@@ -23,7 +23,7 @@ public sealed class OversizedChainTests
         Assert.True(Apply(ProxyProtocol.Filled(ConfigEntry.Of(ConfigEntryKinds.ProxyDefaults, defaults))));
     }
 
-    private EntryLimits Leader => new(_store.View(), Authorizer.ManageAll, consulServer: null);
+    private EntryLimits Leader => new(_store.View().EntrySet(null).Value, isLimited: false, consulServer: null);
 
     [Theory]
     [InlineData(101, 1, "nests more than 100 splitters")]

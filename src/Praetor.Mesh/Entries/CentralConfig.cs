@@ -1,7 +1,8 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;
 
-namespace Praetor.Model.ConfigEntries;
+namespace Praetor.Mesh.Entries;
 
 /// <summary>
 /// Merges what configuration entries say into the registration of a proxy or gateway, which has the last word. Agents
@@ -52,18 +53,6 @@ public static class CentralConfig
         };
     }
 
-    /// <summary>
-    /// Whether an upstream is a service; others are prepared queries, about which entries say nothing.
-    /// </summary>
-    internal static bool IsService(Upstream upstream) => upstream.DestinationType is "" or "service";
-
-    internal static PeeredServiceName NameOf(Upstream upstream) =>
-        new()
-        {
-            ServiceName = new ServiceName { Name = upstream.DestinationName },
-            Peer = upstream.DestinationPeer,
-        };
-
     private static AccessLogsConfig Merge(AccessLogsConfig logs, AccessLogsConfig central) =>
         new()
         {
@@ -91,7 +80,8 @@ public static class CentralConfig
         var byName = central.ToLookup(static it => it.Upstream);
         var merged = registered
             .Select(upstream =>
-                IsService(upstream) && byName[NameOf(upstream)].FirstOrDefault() is { } settings
+                ServiceConfigRequest.IsService(upstream)
+                && byName[ServiceConfigRequest.NameOf(upstream)].FirstOrDefault() is { } settings
                     ? Merge(upstream, settings)
                     : upstream
             )
@@ -99,7 +89,10 @@ public static class CentralConfig
         if (isTransparent)
         {
             // Such a proxy reaches services that its registration does not name.
-            var known = registered.Where(IsService).Select(NameOf).ToHashSet();
+            var known = registered
+                .Where(ServiceConfigRequest.IsService)
+                .Select(ServiceConfigRequest.NameOf)
+                .ToHashSet();
             merged.AddRange(central.Where(it => !known.Contains(it.Upstream)).Select(Synthetic));
         }
 

@@ -3,7 +3,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
 
-namespace Praetor.Server.ConfigEntries;
+namespace Praetor.Mesh.Entries;
 
 /// <summary>
 /// What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its

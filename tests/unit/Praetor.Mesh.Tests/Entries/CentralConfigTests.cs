@@ -1,13 +1,14 @@
 using System.Text;
 using System.Text.Json;
 using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
 using Praetor.Model.Proxies;
 using Xunit;
 
-namespace Praetor.Model.Tests.ConfigEntries;
+namespace Praetor.Mesh.Tests.Entries;
 
 public sealed class CentralConfigTests
 {

@@ -1,35 +1,29 @@
 using System.Text;
-using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
-using Praetor.Mesh.Entries;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
-using Praetor.State;
 
-namespace Praetor.Server.ConfigEntries;
+namespace Praetor.Mesh.Entries;
 
 /// <summary>
 /// What our leader refuses before it proposes a change of an entry, and Consul does not: what would cost every server
 /// much time or memory, and what servers of Consul in the cluster could not keep. Applying the log stays as it is, so
 /// the log of a leader of Consul is decided as Consul decides it. Pure.
 /// </summary>
-/// <param name="view">The state on which the change will be applied.</param>
-/// <param name="permissions">
+/// <param name="entries">The stored config entries to which the change will be applied.</param>
+/// <param name="isLimited">
 /// With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.
 /// </param>
 /// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
-internal sealed class EntryLimits(StateView view, Authorizer permissions, string? consulServer)
+public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consulServer)
 {
-    private readonly ChainLimits _limits = new(
-        BoundsCost: !permissions.Allows(AclResource.Mesh, AclAccess.Write, ""),
-        HasConsulServers: consulServer is not null
-    );
+    private readonly ChainLimits _limits = new(BoundsCost: isLimited, HasConsulServers: consulServer is not null);
 
     /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
     public bool IsLimited => _limits.BoundsCost;
@@ -53,8 +47,8 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
     }
 
     /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
-    public static RpcError? FaultOfChainSize(StateView view, ConfigEntry changed, bool isDeleted = false) =>
-        ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(view.EntrySet(null).Value, changed, isDeleted)));
+    public static RpcError? FaultOfChainSize(EntrySet entries, ConfigEntry changed, bool isDeleted = false) =>
+        ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(entries, changed, isDeleted)));
 
     /// <summary>
     /// Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would
@@ -62,17 +56,17 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
     /// </summary>
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
-            ? FaultOfChainSize(view, entry)
+            ? FaultOfChainSize(entries, entry)
             : FaultOfNewerFields(entry, consulServer)
                 ?? ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
-                ?? FaultOfChainSize(view, entry)
-                ?? ErrorOf(EntryChecks.FaultOfWrite(view.EntrySet(null).Value, entry, _limits));
+                ?? FaultOfChainSize(entries, entry)
+                ?? ErrorOf(EntryChecks.FaultOfWrite(entries, entry, _limits));
 
     /// <summary>The same for the entry that the change of one intention leaves.</summary>
     public RpcError? FaultOf(string op, IntentionMutation mutation) =>
         _limits == default
             ? null
-            : IntentionEdit.Of(view.EntrySet(null).Value, op, mutation) switch
+            : IntentionEdit.Of(entries, op, mutation) switch
             {
                 { Fault: { } fault } => ErrorOf(fault),
                 { Entry: { } entry, IsDeleted: false } => FaultOf(entry),
@@ -83,10 +77,8 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
     /// The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.
     /// </summary>
     public RpcError? FaultOfDeletion(ConfigEntry stored) =>
-        FaultOfChainSize(view, stored, isDeleted: true)
-        ?? (
-            _limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(view.EntrySet(null).Value, stored, _limits))
-        );
+        FaultOfChainSize(entries, stored, isDeleted: true)
+        ?? (_limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(entries, stored, _limits)));
 
     private string? FaultOfNames(ConfigEntry entry) =>
         _limits.BoundsCost
@@ -99,7 +91,7 @@ internal sealed class EntryLimits(StateView view, Authorizer permissions, string
     /// </summary>
     private string? FaultOfSize(ConfigEntry entry)
     {
-        var stored = view.ConfigEntry(null, entry.Kind, entry.Name).Value;
+        var stored = entries.Find(entry.Kind, entry.Name);
         return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes)
                 ? $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write"
             : Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets) ? SubsetCost.TooHigh

@@ -3,12 +3,11 @@ using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Rpc;
-using Praetor.State;
 
-namespace Praetor.Server.ConfigEntries;
+namespace Praetor.Mesh.Entries;
 
 /// <summary>Decides what of a client's configuration entry goes into the log. Pure.</summary>
-internal static class EntryDecision
+public static class EntryDecision
 {
     // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name"
     // for the entry's name.
@@ -19,9 +18,9 @@ internal static class EntryDecision
     /// The entry as it is stored; null if the state has one that says the same; or why it is refused.
     /// </summary>
     /// <param name="entry">As the client sent it.</param>
-    /// <param name="view">The state on which it will be applied.</param>
+    /// <param name="entries">The stored config entries to which it will be applied.</param>
     /// <param name="isLimited">See <see cref="EntryLimits.IsLimited"/>.</param>
-    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, StateView view, bool isLimited)
+    public static RpcResult<ConfigEntry?> OfWrite(ConfigEntry entry, EntrySet entries, bool isLimited)
     {
         if (ConfigEntryKinds.FindWritable(entry.Kind) is not { } kind)
         {
@@ -70,7 +69,7 @@ internal static class EntryDecision
             return RpcError.Invalid(fault);
         }
 
-        var present = view.ConfigEntry(null, entry.Kind, normalized.Name).Value;
+        var present = entries.Find(entry.Kind, normalized.Name);
         return present is not null && HashOf(present) == HashOf(normalized)
             ? RpcResult.Of<ConfigEntry?>(null)
             : normalized;

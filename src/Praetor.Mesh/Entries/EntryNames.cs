@@ -2,7 +2,7 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.ConfigEntries.Routing;
 
-namespace Praetor.Server.ConfigEntries;
+namespace Praetor.Mesh.Entries;
 
 /// <summary>
 /// The names in the entries of a service. Queries and a proxy's resources repeat them, often for each instance or
