@@ -92,17 +92,37 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
     private string? FaultOfSize(ConfigEntry entry)
     {
         var stored = entries.Find(entry.Kind, entry.Name);
-        return Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes)
-                ? $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write"
-            : Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets) ? SubsetCost.TooHigh
-            : Exceeds(RepeatedBytesOf, SizeLimits.ConfigEntries.RepeatedBySourcesBytes)
-                ? $"JWT and Meta, repeated for each source, would be larger than {SizeLimits.ConfigEntries.RepeatedBySourcesBytes} bytes, which needs mesh:write"
-            : entry.Kind != ConfigEntryKinds.ServiceDefaults ? null
-            : Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes)
-                ? $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write"
-            : Exceeds(ProxyBytesOf, SizeLimits.ConfigEntries.PerProxyBytes)
-                ? $"The entry would add more than {SizeLimits.ConfigEntries.PerProxyBytes} bytes to each proxy, which needs mesh:write"
-            : null;
+        if (Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes))
+        {
+            return $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write";
+        }
+
+        if (Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets))
+        {
+            return SubsetCost.TooHigh;
+        }
+
+        if (Exceeds(RepeatedBytesOf, SizeLimits.ConfigEntries.RepeatedBySourcesBytes))
+        {
+            return $"JWT and Meta, repeated for each source, would be larger than {SizeLimits.ConfigEntries.RepeatedBySourcesBytes} bytes, which needs mesh:write";
+        }
+
+        if (entry.Kind != ConfigEntryKinds.ServiceDefaults)
+        {
+            return null;
+        }
+
+        if (Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes))
+        {
+            return $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write";
+        }
+
+        if (Exceeds(ProxyBytesOf, SizeLimits.ConfigEntries.PerProxyBytes))
+        {
+            return $"The entry would add more than {SizeLimits.ConfigEntries.PerProxyBytes} bytes to each proxy, which needs mesh:write";
+        }
+
+        return null;
 
         bool Exceeds(Func<ConfigEntry, long> sizeOf, int max) =>
             _limits.BoundsCost && sizeOf(entry) is var size && size > max && (stored is null || size > sizeOf(stored));

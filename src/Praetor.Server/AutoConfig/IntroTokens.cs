@@ -61,10 +61,16 @@ internal sealed class IntroTokens
         {
             AuthMethodException.ThrowIf(request.JWT.Length > TokenLengthMax, "the JWT is longer than 128 KiB");
             var identity = await _validator.ValidateAsync(request.JWT, cancellationToken);
-            return FaultOf("node", request.Node, isOptional: false)
+            var fault =
+                FaultOf("node", request.Node, isOptional: false)
                 ?? FaultOf("segment", request.Segment, isOptional: true)
-                ?? FaultOf("partition", request.Partition, isOptional: true)
-                ?? (_assertions.All(it => Holds(it, request, identity, out _)) ? null : Denial("claim assertion"));
+                ?? FaultOf("partition", request.Partition, isOptional: true);
+            if (fault is not null)
+            {
+                return fault;
+            }
+
+            return _assertions.All(it => Holds(it, request, identity, out _)) ? null : Denial("claim assertion");
         }
         catch (AuthMethodException refused)
         {

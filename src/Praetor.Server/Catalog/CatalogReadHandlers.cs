@@ -6,6 +6,7 @@ using Praetor.Server.Coordinates;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
+using Praetor.State.Watches;
 
 namespace Praetor.Server.Catalog;
 
@@ -175,16 +176,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var found =
-                    request.ServiceAddress.Length > 0
-                        ? view.ServiceNodesAt(
-                            watch,
-                            request.ServiceAddress,
-                            request.PeerName,
-                            includesTagged: !request.IgnoreTaggedAddresses
-                        )
-                    : request.Connect ? view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName)
-                    : view.ServiceNodes(watch, request.ServiceName, request.PeerName);
+                var found = InstancesOf(request, view, watch);
                 // The proxies of a service have other names than the service.
                 var isHidden =
                     request.Connect && !permissions.CanRead(AclResource.Service, request.ServiceName, request.PeerName);
@@ -209,6 +201,30 @@ internal sealed class CatalogReadHandlers(
             cancellationToken
         );
         return central is null ? responding : central.UnlessCutOffAsync(responding);
+    }
+
+    private static Indexed<IReadOnlyList<ServiceNode>> InstancesOf(
+        ServiceSpecificRequest request,
+        StateView view,
+        WatchSet? watch
+    )
+    {
+        if (request.ServiceAddress.Length > 0)
+        {
+            return view.ServiceNodesAt(
+                watch,
+                request.ServiceAddress,
+                request.PeerName,
+                includesTagged: !request.IgnoreTaggedAddresses
+            );
+        }
+
+        if (request.Connect)
+        {
+            return view.ConnectServiceNodes(watch, request.ServiceName, request.PeerName);
+        }
+
+        return view.ServiceNodes(watch, request.ServiceName, request.PeerName);
     }
 
     private ValueTask<RpcResult<IndexedNodeServices>> NodeServicesAsync(

@@ -41,10 +41,17 @@ internal static class CatalogRules
             return ApplyToChecks(request);
         }
 
-        return CatalogSizes.FaultOfNames(service) is { } longer ? RpcError.Invalid(longer)
-            : Apply(service).TryGet(out var completed, out var refusal)
-                ? ApplyToChecks(request with { Service = completed })
-            : refusal;
+        if (CatalogSizes.FaultOfNames(service) is { } longer)
+        {
+            return RpcError.Invalid(longer);
+        }
+
+        if (Apply(service).TryGet(out var completed, out var refusal))
+        {
+            return ApplyToChecks(request with { Service = completed });
+        }
+
+        return refusal;
     }
 
     /// <summary>
@@ -93,13 +100,35 @@ internal static class CatalogRules
         }
     }
 
-    private static string? FaultOfNode(string name, string id, string peer) =>
-        name.Length == 0 ? "Must provide node"
-        : peer.Length > 0 ? PeerNameRefused.Text
-        : id.Length == 0 ? null
-        : id.Length != 36 ? "Bad node ID: uuid string is wrong length"
-        : Guid.TryParseExact(id, "D", out _) ? null
-        : "Bad node ID: uuid is improperly formatted";
+    private static string? FaultOfNode(string name, string id, string peer)
+    {
+        if (name.Length == 0)
+        {
+            return "Must provide node";
+        }
+
+        if (peer.Length > 0)
+        {
+            return PeerNameRefused.Text;
+        }
+
+        if (id.Length == 0)
+        {
+            return null;
+        }
+
+        if (id.Length != 36)
+        {
+            return "Bad node ID: uuid string is wrong length";
+        }
+
+        if (Guid.TryParseExact(id, "D", out _))
+        {
+            return null;
+        }
+
+        return "Bad node ID: uuid is improperly formatted";
+    }
 
     private static RpcResult<NodeService> Apply(NodeService service)
     {

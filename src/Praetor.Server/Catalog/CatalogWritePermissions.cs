@@ -23,15 +23,25 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return null;
         }
 
-        var refusal =
-            (request.Service is { } service ? WriteService(request.Node, service) : null)
-            ?? (ChangesNode(request) ? WriteNode(RegisteredNode.Of(request)) : null);
-        foreach (var check in request.Checks ?? [])
+        if (request.Service is { } service && WriteService(request.Node, service) is { } ofService)
         {
-            refusal ??= WriteCheck(check, request.Service);
+            return ofService;
         }
 
-        return refusal;
+        if (ChangesNode(request) && WriteNode(RegisteredNode.Of(request)) is { } ofNode)
+        {
+            return ofNode;
+        }
+
+        foreach (var check in request.Checks ?? [])
+        {
+            if (WriteCheck(check, request.Service) is { } ofCheck)
+            {
+                return ofCheck;
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Whether a registration creates its node or changes it.</summary>
@@ -45,10 +55,9 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     /// </summary>
     public RpcError? Deregister(DeregisterRequest request)
     {
-        var refusal = WriteNode(request.Node);
-        if (refusal is null)
+        if (WriteNode(request.Node) is not { } denial)
         {
-            return refusal;
+            return null;
         }
 
         if (request.ServiceID.Length > 0)
@@ -58,36 +67,72 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
                 : RpcError.Invalid($"{WellKnownErrors.UnknownServiceId} '{request.ServiceID}'");
         }
 
-        return request.CheckID.Length == 0 ? refusal
-            : view.FindCheck(request.Node, request.CheckID) is { } check ? WriteStored(check)
-            : RpcError.Invalid($"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
+        if (request.CheckID.Length == 0)
+        {
+            return denial;
+        }
+
+        if (view.FindCheck(request.Node, request.CheckID) is { } check)
+        {
+            return WriteStored(check);
+        }
+
+        return RpcError.Invalid($"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
     }
 
     /// <summary>The ID of another node renames that node, which deletes all that is registered on it.</summary>
-    public RpcError? WriteNode(Node node) =>
-        WriteNode(node.Name)
-        ?? (view.FindNode(node) is { } renamed ? permissions.RequireNodeWrite(renamed.Name) : null);
+    public RpcError? WriteNode(Node node)
+    {
+        if (WriteNode(node.Name) is { } denial)
+        {
+            return denial;
+        }
+
+        return view.FindNode(node) is { } renamed ? permissions.RequireNodeWrite(renamed.Name) : null;
+    }
 
     public RpcError? WriteNode(string name) => permissions.RequireWriteOnNode(view, AclResource.Node, name);
 
-    public RpcError? WriteService(string node, NodeService service) =>
-        permissions.RequireWrite(service)
-        ?? (
+    public RpcError? WriteService(string node, NodeService service)
+    {
+        if (permissions.RequireWrite(service) is { } denial)
+        {
+            return denial;
+        }
+
+        if (
             view.FindService(node, service.ID) is { } replaced
-                ? permissions.RequireServiceWrite(replaced.Service)
-                : null
+            && permissions.RequireServiceWrite(replaced.Service) is { } ofReplaced
         )
-        ?? permissions.RequireForCode(NewCodeOf(view, node, service));
+        {
+            return ofReplaced;
+        }
+
+        return permissions.RequireForCode(NewCodeOf(view, node, service));
+    }
 
     /// <param name="check">
     /// The check of the request. Its <c>ServiceName</c> counts only if no service has its <c>ServiceID</c>. A check of
     /// a node keeps that name, and is listed among the checks of that service.
     /// </param>
     /// <param name="registered">The service that the same request writes; null for none.</param>
-    public RpcError? WriteCheck(HealthCheck check, NodeService? registered) =>
-        WriteOwner(check, registered)
-        ?? (check is { ServiceID: "", ServiceName: not "" } ? permissions.RequireServiceWrite(check.ServiceName) : null)
-        ?? (view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null);
+    public RpcError? WriteCheck(HealthCheck check, NodeService? registered)
+    {
+        if (WriteOwner(check, registered) is { } denial)
+        {
+            return denial;
+        }
+
+        if (
+            check is { ServiceID: "", ServiceName: not "" }
+            && permissions.RequireServiceWrite(check.ServiceName) is { } ofService
+        )
+        {
+            return ofService;
+        }
+
+        return view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null;
+    }
 
     /// <summary>
     /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with

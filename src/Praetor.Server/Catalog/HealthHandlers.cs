@@ -171,16 +171,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
         RecordFilter<CheckServiceNode> filter
     )
     {
-        // Ingress gateways offer no services of peers.
-        var found =
-            request.Ingress
-                ? (
-                    request.PeerName.Length == 0
-                        ? new GatewayLinks(view, watch).IngressInstances(request.ServiceName)
-                        : new(0, [])
-                )
-            : request.Connect ? view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName)
-            : view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
+        var found = InstancesOf(request, view, watch);
         var readable = found with { Value = permissions.Readable(found.Value, CatalogPermissions.CanRead) };
         var (index, instances) = central?.Merge(readable, view, watch) ?? readable;
         var wanted = request.Select(filter.Apply(instances));
@@ -190,6 +181,28 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             Nodes = wanted.NearestFirst(request.Source, settings, view, static instance => instance.Node?.Name ?? ""),
             ResultsFilteredByAcls = instances.Count < found.Value.Count,
         };
+    }
+
+    private static Indexed<IReadOnlyList<CheckServiceNode>> InstancesOf(
+        ServiceSpecificRequest request,
+        StateView view,
+        WatchSet? watch
+    )
+    {
+        if (request.Ingress)
+        {
+            // Ingress gateways offer no services of peers.
+            return request.PeerName.Length == 0
+                ? new GatewayLinks(view, watch).IngressInstances(request.ServiceName)
+                : new(0, []);
+        }
+
+        if (request.Connect)
+        {
+            return view.CheckConnectServiceNodes(watch, request.ServiceName, request.PeerName);
+        }
+
+        return view.CheckServiceNodes(watch, request.ServiceName, request.PeerName);
     }
 
     private ValueTask<RpcResult<ServiceVersions>> ServiceVersionsAsync(

@@ -105,11 +105,7 @@ internal sealed partial class MemberReconciler(
         }
 
         using var one = metrics.MemberReconciliation();
-        var error =
-            ExternalNode(name, member) is { } external ? FaultOfTakeover(external, member)
-            : member is null ? await DeregisterAsync(name, "reaped", cancellationToken)
-            : MemberRegistration.IsAgentOf(member, settings.Datacenter) ? await WriteAsync(member, cancellationToken)
-            : null;
+        var error = await UpdateCatalogAsync(name, member, cancellationToken);
         if (error is null)
         {
             _retries.Remove(name);
@@ -118,6 +114,30 @@ internal sealed partial class MemberReconciler(
         {
             LogNotReconciled(logger, name, error.Text, _retries.Failed(name, now));
         }
+    }
+
+    private async ValueTask<RpcError?> UpdateCatalogAsync(
+        string name,
+        SerfMember? member,
+        CancellationToken cancellationToken
+    )
+    {
+        if (ExternalNode(name, member) is { } external)
+        {
+            return FaultOfTakeover(external, member);
+        }
+
+        if (member is null)
+        {
+            return await DeregisterAsync(name, "reaped", cancellationToken);
+        }
+
+        if (MemberRegistration.IsAgentOf(member, settings.Datacenter))
+        {
+            return await WriteAsync(member, cancellationToken);
+        }
+
+        return null;
     }
 
     /// <summary>

@@ -15,22 +15,30 @@ internal static class StoredNamePermissions
     extension(Authorizer permissions)
     {
         /// <summary>The right to write a node, or the sessions of one.</summary>
-        public RpcError? RequireWriteOnNode(StateView view, AclResource resource, string node) =>
-            permissions.Require(resource, AclAccess.Write, node)
-            ?? (
-                view.Node(null, node).Value is { } stored
-                    ? permissions.Require(resource, AclAccess.Write, stored.Name)
-                    : null
-            );
+        public RpcError? RequireWriteOnNode(StateView view, AclResource resource, string node)
+        {
+            if (permissions.Require(resource, AclAccess.Write, node) is { } denial)
+            {
+                return denial;
+            }
+
+            return view.Node(null, node).Value is { } stored
+                ? permissions.Require(resource, AclAccess.Write, stored.Name)
+                : null;
+        }
 
         /// <summary>The right to read what is derived from the <c>service-defaults</c> of a service.</summary>
-        public RpcError? RequireDefaultsRead(StateView view, string service) =>
-            permissions.Require(AclResource.Service, AclAccess.Read, service)
-            ?? (
-                view.ConfigEntry(null, ConfigEntryKinds.ServiceDefaults, service).Value is { } stored
-                    ? permissions.Require(AclResource.Service, AclAccess.Read, stored.Name)
-                    : null
-            );
+        public RpcError? RequireDefaultsRead(StateView view, string service)
+        {
+            if (permissions.Require(AclResource.Service, AclAccess.Read, service) is { } denial)
+            {
+                return denial;
+            }
+
+            return view.ConfigEntry(null, ConfigEntryKinds.ServiceDefaults, service).Value is { } stored
+                ? permissions.Require(AclResource.Service, AclAccess.Read, stored.Name)
+                : null;
+        }
 
         /// <summary>The right to read which services a gateway serves.</summary>
         public RpcError? RequireGatewayRead(StateView view, string gateway) =>
@@ -47,14 +55,25 @@ internal static class StoredNamePermissions
         /// <summary>
         /// The right to read the discovery chain of a service, and to send requests to it from another service's entry.
         /// </summary>
-        public RpcError? RequireChainRead(StateView view, string service) =>
-            permissions.RequireDefaultsRead(view, service)
-            ?? RoutingEntries
-                .Kinds.Select(kind =>
+        public RpcError? RequireChainRead(StateView view, string service)
+        {
+            if (permissions.RequireDefaultsRead(view, service) is { } ofDefaults)
+            {
+                return ofDefaults;
+            }
+
+            foreach (var kind in RoutingEntries.Kinds)
+            {
+                if (
                     view.ConfigEntry(null, kind, service).Value is { } stored
-                        ? permissions.RequireEntryRead(kind, stored.Name)
-                        : null
+                    && permissions.RequireEntryRead(kind, stored.Name) is { } denial
                 )
-                .FirstOrDefault(static denial => denial is not null);
+                {
+                    return denial;
+                }
+            }
+
+            return null;
+        }
     }
 }

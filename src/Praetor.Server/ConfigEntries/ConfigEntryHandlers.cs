@@ -47,15 +47,21 @@ internal sealed class ConfigEntryHandlers(
                 ?? await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
         }
 
-        return (
-                DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken)
-            )
-            ?? await turns.RunAsync(
-                caller.Permissions,
-                (view, limits) => WriteAsync(request, caller, view, limits),
-                cancellationToken
-            );
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        {
+            return fault;
+        }
+
+        return await turns.RunAsync(
+            caller.Permissions,
+            (view, limits) => WriteAsync(request, caller, view, limits),
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -84,15 +90,14 @@ internal sealed class ConfigEntryHandlers(
         }
 
         // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
-        if (
-            (
-                DenialOfWrite(request.Entry, caller.Permissions)
-                ?? DenialOfContent(request.Entry, caller.Permissions, view)
-            ) is
-            { } denial
-        )
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
+        }
+
+        if (DenialOfContent(request.Entry, caller.Permissions, view) is { } ofContent)
+        {
+            return ofContent;
         }
 
         // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
@@ -124,15 +129,21 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
-        return (
-                DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken)
-            )
-            ?? await turns.RunAsync(
-                caller.Permissions,
-                (_, limits) => RemoveAsync(request, caller, limits),
-                cancellationToken
-            );
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        {
+            return fault;
+        }
+
+        return await turns.RunAsync(
+            caller.Permissions,
+            (_, limits) => RemoveAsync(request, caller, limits),
+            cancellationToken
+        );
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
@@ -177,10 +188,15 @@ internal sealed class ConfigEntryHandlers(
             request,
             caller,
             view =>
-                caller.Permissions.RequireEntryRead(
-                    request.Kind,
-                    view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name
-                ) ?? (IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind))),
+            {
+                var name = view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name;
+                if (caller.Permissions.RequireEntryRead(request.Kind, name) is { } denial)
+                {
+                    return denial;
+                }
+
+                return IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind));
+            },
             (view, watch, _) =>
             {
                 var (index, entry) = view.ConfigEntry(watch, request.Kind, request.Name);
@@ -195,11 +211,7 @@ internal sealed class ConfigEntryHandlers(
         CancellationToken cancellationToken
     )
     {
-        var fault =
-            !IsKind(request.Kind) ? ConfigEntryKinds.InvalidKindText(request.Kind)
-            : request.Filter.Length > 0 && request.Kind != ConfigEntryKinds.ServiceDefaults
-                ? $"filtering not supported for config entry kind={request.Kind}"
-            : null;
+        var fault = FaultOfList(request);
         return fault is not null
             ? ValueTask.FromResult<RpcResult<IndexedConfigEntries>>(RpcError.Invalid(fault))
             : queries.RunFilteredAsync<ServiceDefaults, IndexedConfigEntries>(
@@ -221,6 +233,21 @@ internal sealed class ConfigEntryHandlers(
                 },
                 cancellationToken
             );
+    }
+
+    private string? FaultOfList(ConfigEntryQuery request)
+    {
+        if (!IsKind(request.Kind))
+        {
+            return ConfigEntryKinds.InvalidKindText(request.Kind);
+        }
+
+        if (request.Filter.Length > 0 && request.Kind != ConfigEntryKinds.ServiceDefaults)
+        {
+            return $"filtering not supported for config entry kind={request.Kind}";
+        }
+
+        return null;
     }
 
     private ValueTask<RpcResult<IndexedGenericConfigEntries>> ListAllAsync(
@@ -270,9 +297,15 @@ internal sealed class ConfigEntryHandlers(
             cancellationToken
         );
 
-    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions) =>
-        permissions.RequireWrite(entry)
-        ?? (Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null);
+    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions)
+    {
+        if (permissions.RequireWrite(entry) is { } denial)
+        {
+            return denial;
+        }
+
+        return Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null;
+    }
 
     /// <summary>An entry needs the right to read the services that it names, and <c>mesh:write</c> for code.</summary>
     private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer permissions, StateView view) =>

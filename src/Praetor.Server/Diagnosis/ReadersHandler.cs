@@ -18,16 +18,19 @@ internal sealed class ReadersHandler(RecentReads? reads, ServerSettings settings
         );
 
     /// <summary>The rights that this server's own HTTP API asks for.</summary>
-    private RpcResult<ReaderList> List(ReaderRequest request, Authorizer permissions) =>
-        (
-            permissions.Require(AclResource.Agent, AclAccess.Read, settings.NodeName)
-            ?? permissions.Require(
-                request.IsKey ? AclResource.Key : AclResource.Service,
-                AclAccess.Read,
-                request.Name.Span
-            )
-        )
-            is { } denial
-            ? denial
-            : reads?.Of(request) ?? ReaderList.Empty;
+    private RpcResult<ReaderList> List(ReaderRequest request, Authorizer permissions)
+    {
+        if (permissions.Require(AclResource.Agent, AclAccess.Read, settings.NodeName) is { } ofAgent)
+        {
+            return ofAgent;
+        }
+
+        var resource = request.IsKey ? AclResource.Key : AclResource.Service;
+        if (permissions.Require(resource, AclAccess.Read, request.Name.Span) is { } ofName)
+        {
+            return ofName;
+        }
+
+        return reads?.Of(request) ?? ReaderList.Empty;
+    }
 }

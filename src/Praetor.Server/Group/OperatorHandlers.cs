@@ -127,10 +127,17 @@ internal sealed class OperatorHandlers(
         }
 
         var target = new ServerId(request.ID);
-        return view.Configuration.Find(target) is null
-                ? RpcError.Invalid($"Could not find address for server id {request.ID}")
-            : target == view.Leader?.Id ? RpcError.Invalid("cannot transfer leadership to itself")
-            : Reply(await raft.TransferLeadershipAsync(target, cancellationToken));
+        if (view.Configuration.Find(target) is null)
+        {
+            return RpcError.Invalid($"Could not find address for server id {request.ID}");
+        }
+
+        if (target == view.Leader?.Id)
+        {
+            return RpcError.Invalid("cannot transfer leadership to itself");
+        }
+
+        return Reply(await raft.TransferLeadershipAsync(target, cancellationToken));
     }
 
     private ValueTask<RpcResult<AutopilotConfig>> GetConfigurationAsync(

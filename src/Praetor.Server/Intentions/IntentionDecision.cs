@@ -28,16 +28,13 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     /// <param name="newId">The ID that a created intention gets.</param>
     public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
     {
-        var fault =
-            requested.SourcePeer.Length > 0
-                ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
-            : requested.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
-            : requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects
-                ? SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records")
-            : NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+        if (FaultOfFields(requested) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
         return op switch
         {
-            _ when fault is not null => RpcError.Invalid(fault),
             IntentionRequest.Create => Create(requested, newId),
             IntentionRequest.Update => Update(requested),
             IntentionRequest.Upsert => Upsert(requested),
@@ -46,28 +43,55 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         };
     }
 
+    private static string? FaultOfFields(Intention requested)
+    {
+        if (requested.SourcePeer.Length > 0)
+        {
+            return "SourcePeer field is not supported on this endpoint. Use config entries instead";
+        }
+
+        if (requested.SourceSamenessGroup.Length > 0)
+        {
+            return IntentionEdit.GroupRefused;
+        }
+
+        if (requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects)
+        {
+            return SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records");
+        }
+
+        return NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+    }
+
     /// <summary>As for a whole entry: one byte of an empty record costs kilobytes when the entry is made.</summary>
     private static int RecordsIn(PermissionRule rule) =>
         1
         + (rule.Http?.Header?.Count ?? 0)
         + (rule.Jwt?.Providers?.Sum(static it => 1 + (it.VerifyClaims?.Count ?? 0)) ?? 0);
 
-    private RpcResult<IntentionMutation?> Create(Intention requested, string id) =>
-        (
-            DenialOf(requested.DestinationName)
-            ?? ErrorOf(
-                requested.ID.Length > 0
-                    ? "ID must be empty when creating a new intention"
-                    : IntentionRules.FaultOfLegacy(requested)
-            )
-        )
-        ?? RpcResult.Of<IntentionMutation?>(
-            new()
-            {
-                Destination = new ServiceName { Name = requested.DestinationName },
-                Value = new(LegacySourceOf(requested with { ID = id })),
-            }
-        );
+    private RpcResult<IntentionMutation?> Create(Intention requested, string id)
+    {
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
+        if (requested.ID.Length > 0)
+        {
+            return RpcError.Invalid("ID must be empty when creating a new intention");
+        }
+
+        if (IntentionRules.FaultOfLegacy(requested) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        return new IntentionMutation
+        {
+            Destination = new ServiceName { Name = requested.DestinationName },
+            Value = new(LegacySourceOf(requested with { ID = id })),
+        };
+    }
 
     private RpcResult<IntentionMutation?> Update(Intention requested)
     {
@@ -88,20 +112,46 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
     private RpcResult<IntentionMutation?> Upsert(Intention requested)
     {
-        var entry = EntryOf(requested.DestinationName);
-        var fault =
-            requested.ID.Length > 0 ? "ID must not be specified"
-            : requested.Meta is not { Count: > 0 } meta ? null
-            : entry is null ? "Meta must not be specified"
-            : entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any() ? null
-            : "Meta must not be specified, or should be unchanged during an update.";
-        return (DenialOf(requested.DestinationName) ?? ErrorOf(fault ?? FaultOfPeer(requested)))
-            ?? RpcResult.Of<IntentionMutation?>(
-                ByName(requested) with
-                {
-                    Value = new(IntentionSet.SourceOf(requested)),
-                }
-            );
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
+        var fault = FaultOfUpsert(requested, EntryOf(requested.DestinationName)) ?? FaultOfPeer(requested);
+        if (fault is not null)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        return ByName(requested) with
+        {
+            Value = new(IntentionSet.SourceOf(requested)),
+        };
+    }
+
+    private static string? FaultOfUpsert(Intention requested, ServiceIntentions? entry)
+    {
+        if (requested.ID.Length > 0)
+        {
+            return "ID must not be specified";
+        }
+
+        if (requested.Meta is not { Count: > 0 } meta)
+        {
+            return null;
+        }
+
+        if (entry is null)
+        {
+            return "Meta must not be specified";
+        }
+
+        if (entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any())
+        {
+            return null;
+        }
+
+        return "Meta must not be specified, or should be unchanged during an update.";
     }
 
     private RpcResult<IntentionMutation?> DeleteById(string id) =>
@@ -109,23 +159,39 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
     private RpcResult<IntentionMutation?> DeleteByName(Intention requested)
     {
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
         var ends = new IntentionQueryExact
         {
             SourceName = requested.SourceName,
             DestinationName = requested.DestinationName,
         };
-        var exists = view.IntentionBetween(null, ends) is not null;
-        return (DenialOf(requested.DestinationName) ?? ErrorOf(exists ? FaultOfPeer(requested) : null))
-            ?? RpcResult.Of<IntentionMutation?>(exists ? ByName(requested) : null);
+        if (view.IntentionBetween(null, ends) is null)
+        {
+            return RpcResult.Of<IntentionMutation?>(null);
+        }
+
+        return ErrorOf(FaultOfPeer(requested)) ?? RpcResult.Of<IntentionMutation?>(ByName(requested));
     }
 
     /// <summary>The intention with an ID, if the caller may change it.</summary>
-    private RpcResult<Intention> Stored(string id, string verb) =>
-        id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault
-            ? RpcError.Invalid($"Intention lookup failed: {fault}")
-        : view.IntentionWithId(null, id) is not { } stored
-            ? RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'")
-        : DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+    private RpcResult<Intention> Stored(string id, string verb)
+    {
+        if (id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault)
+        {
+            return RpcError.Invalid($"Intention lookup failed: {fault}");
+        }
+
+        if (view.IntentionWithId(null, id) is not { } stored)
+        {
+            return RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'");
+        }
+
+        return DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+    }
 
     /// <summary>
     /// Entries are found without regard to case, and rules match exact names: the stored name decides too.

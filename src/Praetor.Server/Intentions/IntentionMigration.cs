@@ -106,13 +106,28 @@ internal sealed class IntentionMigration(
     )
     {
         var view = store.View();
-        return kind != ConfigEntryKinds.ServiceIntentions ? null
-            : !settings.IsMeshEnabled ? RpcError.Invalid(WellKnownErrors.MeshDisabled)
-            : view.IntentionsAreEntries ? null
-            : view.HasLegacyIntentions || servers.HasServerWithoutFeatures()
-                ? RpcError.Invalid("Intentions are read only while being upgraded to config entries")
-            // A write can reach the first leader before its first round. A second switch changes only indexes.
-            : await SwitchAsync(author, cancellationToken);
+        if (kind != ConfigEntryKinds.ServiceIntentions)
+        {
+            return null;
+        }
+
+        if (!settings.IsMeshEnabled)
+        {
+            return RpcError.Invalid(WellKnownErrors.MeshDisabled);
+        }
+
+        if (view.IntentionsAreEntries)
+        {
+            return null;
+        }
+
+        if (view.HasLegacyIntentions || servers.HasServerWithoutFeatures())
+        {
+            return RpcError.Invalid("Intentions are read only while being upgraded to config entries");
+        }
+
+        // A write can reach the first leader before its first round. A second switch changes only indexes.
+        return await SwitchAsync(author, cancellationToken);
     }
 
     private ValueTask<RpcError?> SwitchAsync(CommandAuthor author, CancellationToken cancellationToken) =>

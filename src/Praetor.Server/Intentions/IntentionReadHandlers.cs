@@ -95,9 +95,17 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             },
             cancellationToken
         );
-        return !result.TryGet(out var reply, out _) || reply.Intentions is [_] ? result
-            : reply.Intentions is null || request.Exact is not null ? RpcError.Of(WellKnownErrors.IntentionNotFound)
-            : RpcError.PermissionDenied;
+        if (!result.TryGet(out var reply, out _) || reply.Intentions is [_])
+        {
+            return result;
+        }
+
+        if (reply.Intentions is null || request.Exact is not null)
+        {
+            return RpcError.Of(WellKnownErrors.IntentionNotFound);
+        }
+
+        return RpcError.PermissionDenied;
     }
 
     private async ValueTask<RpcResult<IndexedIntentions>> ListAsync(
@@ -214,16 +222,30 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         );
     }
 
-    private static RpcError? FaultOf(IntentionQueryMatch match) =>
-        match.Type is not (IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination)
-            ? RpcError.Invalid($"invalid intention match type: {match.Type}")
-        : match.Entries?.Count > MatchNamesMax ? RpcError.Invalid($"A match may have at most {MatchNamesMax} names")
-        : match.Entries?.FirstOrDefault(static it => it.Namespace is not ("" or Intention.DefaultNamespace))
-            is { } foreign
-            ? RpcError.Invalid(
+    private static RpcError? FaultOf(IntentionQueryMatch match)
+    {
+        if (match.Type is not (IntentionQueryMatch.BySource or IntentionQueryMatch.ByDestination))
+        {
+            return RpcError.Invalid($"invalid intention match type: {match.Type}");
+        }
+
+        if (match.Entries?.Count > MatchNamesMax)
+        {
+            return RpcError.Invalid($"A match may have at most {MatchNamesMax} names");
+        }
+
+        if (
+            match.Entries?.FirstOrDefault(static it => it.Namespace is not ("" or Intention.DefaultNamespace)) is
+            { } foreign
+        )
+        {
+            return RpcError.Invalid(
                 $"Invalid match entry namespace {GoQuote.Quote(foreign.Namespace)}: Namespaces is a Consul Enterprise feature"
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     private static RpcError? DenialOf(IntentionQueryMatch match, StateView view, Authorizer permissions)
     {
@@ -254,13 +276,19 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
             return RpcError.Invalid("Check must be specified on args");
         }
 
-        var refusal =
-            check.SourceType == IntentionSource.ConsulType
-                ? caller.Permissions.Require(AclResource.Service, AclAccess.Read, check.DestinationName)
-                : RpcError.Invalid($"unsupported SourceType: {GoQuote.Quote(check.SourceType)}");
-        if ((Disabled ?? refusal) is { } error)
+        if (Disabled is { } disabled)
         {
-            return error;
+            return disabled;
+        }
+
+        if (check.SourceType != IntentionSource.ConsulType)
+        {
+            return RpcError.Invalid($"unsupported SourceType: {GoQuote.Quote(check.SourceType)}");
+        }
+
+        if (caller.Permissions.Require(AclResource.Service, AclAccess.Read, check.DestinationName) is { } denial)
+        {
+            return denial;
         }
 
         // The answer has no index to wait for, but a consistent one needs a confirmed leader.

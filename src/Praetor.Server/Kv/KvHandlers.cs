@@ -110,16 +110,23 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         KeyListRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) =>
-        caller.Permissions.RequireKeyList(request.Prefix.Span, acl) is { } denial
-            ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial)
-        : request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes
-            ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(
+    )
+    {
+        if (caller.Permissions.RequireKeyList(request.Prefix.Span, acl) is { } denial)
+        {
+            return ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial);
+        }
+
+        if (request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes)
+        {
+            return ValueTask.FromResult<RpcResult<IndexedKeyList>>(
                 RpcError.Invalid(
                     SizeLimits.Reject($"The separator is longer than {SizeLimits.Requests.KvSeparatorBytes} bytes")
                 )
-            )
-        : queries.RunAsync<IndexedKeyList>(
+            );
+        }
+
+        return queries.RunAsync<IndexedKeyList>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -147,6 +154,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             },
             cancellationToken
         );
+    }
 
     private static RpcError? DenialOfWrite(Authorizer permissions, string op, ByteString key) =>
         op == KvOp.DeleteTree

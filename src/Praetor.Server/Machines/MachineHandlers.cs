@@ -123,34 +123,55 @@ internal sealed partial class MachineHandlers(
         return created;
     }
 
-    private RpcError? DenialOf(MachineRequest request, StateView view) =>
-        view.AclTokenBySecret(request.Token) is not { } token || token.IsExpired(seams.Time.GetUtcNow())
-            ? RpcError.Of($"{WellKnownErrors.PermissionDenied}: the join token has expired or was revoked")
-        : token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer)
-            ? RpcError.Of(
+    private RpcError? DenialOf(MachineRequest request, StateView view)
+    {
+        if (view.AclTokenBySecret(request.Token) is not { } token || token.IsExpired(seams.Time.GetUtcNow()))
+        {
+            return RpcError.Of($"{WellKnownErrors.PermissionDenied}: the join token has expired or was revoked");
+        }
+
+        if (token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer))
+        {
+            return RpcError.Of(
                 $"{WellKnownErrors.PermissionDenied}: this is not a join token for {MachineTokens.RoleOf(request.IsServer)}s"
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// The new token may write the node of this name, so no other machine may have it, however that one has joined.
     /// </summary>
-    private RpcError? FaultOfName(string node, StateView view) =>
-        node.Length > NameLengthMax || !ObjectNames.IsIdentity(node)
-            ? RpcError.Invalid(
+    private RpcError? FaultOfName(string node, StateView view)
+    {
+        if (node.Length > NameLengthMax || !ObjectNames.IsIdentity(node))
+        {
+            return RpcError.Invalid(
                 $"a node name must consist of up to {NameLengthMax} lowercase letters, digits, '-' and '_'"
-            )
-        : view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
-        || view.Node(watch: null, node).Value is not null
-        || seams.Lan.View.Members.Any(it => NameCase.Same(it.Name, node))
-            ? RpcError.Invalid(
+            );
+        }
+
+        if (
+            view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
+            || view.Node(watch: null, node).Value is not null
+            || seams.Lan.View.Members.Any(it => NameCase.Same(it.Name, node))
+        )
+        {
+            return RpcError.Invalid(
                 $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {node}`"
-            )
-        : IsGranted(node, view)
-            ? RpcError.Invalid(
+            );
+        }
+
+        if (IsGranted(node, view))
+        {
+            return RpcError.Invalid(
                 $"an ACL token, role or policy already refers to the node {node}. Choose another name with -node, or remove that reference"
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// A holder of the gossip key can remove an agent from the members and the catalog, but not the rights that were

@@ -153,11 +153,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
             }
 
             var decision = side.Decisions[name] = SummaryOf(decidingOf(name));
-            side.Sources[name] =
-                isDeclared ? TopologySources.Registration
-                : decision.HasExact ? TopologySources.SpecificIntention
-                : allowsByDefault ? TopologySources.DefaultAllow
-                : TopologySources.WildcardIntention;
+            side.Sources[name] = SourceOf(isDeclared, decision);
             var proxies = Read(view.CheckConnectServiceNodes(watch, name))
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
             List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name)), .. proxies];
@@ -166,6 +162,26 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         }
 
         return side;
+    }
+
+    private string SourceOf(bool isDeclared, IntentionSummary decision)
+    {
+        if (isDeclared)
+        {
+            return TopologySources.Registration;
+        }
+
+        if (decision.HasExact)
+        {
+            return TopologySources.SpecificIntention;
+        }
+
+        if (allowsByDefault)
+        {
+            return TopologySources.DefaultAllow;
+        }
+
+        return TopologySources.WildcardIntention;
     }
 
     private IntentionSummary SummaryOf(Intention? deciding) =>
@@ -193,10 +209,22 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
                     .Find(ConfigEntryKinds.ApiGateway, service)
                     ?.As<ApiGateway>()
                     .Listeners?.Select(static it => it.Protocol);
-        return kind == ServiceKinds.Typical ? Protocols.Of(_entries, service)
-            : listeners is null ? ""
-            : listeners.All(Protocols.IsHttp) ? "http"
-            : Protocols.Tcp;
+        if (kind == ServiceKinds.Typical)
+        {
+            return Protocols.Of(_entries, service);
+        }
+
+        if (listeners is null)
+        {
+            return "";
+        }
+
+        if (listeners.All(Protocols.IsHttp))
+        {
+            return "http";
+        }
+
+        return Protocols.Tcp;
     }
 
     /// <summary>The upstreams, or the downstreams.</summary>

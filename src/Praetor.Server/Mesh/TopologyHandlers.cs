@@ -10,6 +10,7 @@ using Praetor.Server.Commands;
 using Praetor.Server.Gateways;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
+using Praetor.State;
 
 namespace Praetor.Server.Mesh;
 
@@ -107,18 +108,7 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         queries.RunCheckedAsync<IndexedServiceTopology>(
             request,
             caller,
-            view =>
-                FaultOfName(request)
-                ?? (
-                    request.ServiceKind
-                        is ServiceKinds.Typical
-                            or ServiceKinds.IngressGateway
-                            or ServiceKinds.ApiGateway
-                        ? null
-                        : RpcError.Invalid($"unsupported kind {GoQuote.Quote(request.ServiceKind)}")
-                )
-                ?? caller.Permissions.RequireDefaultsRead(view, request.ServiceName)
-                ?? caller.Permissions.RequireGatewayRead(view, request.ServiceName),
+            view => DenialOfTopology(request, caller.Permissions, view),
             (view, watch, permissions) =>
                 new Topology(view, watch, request.ServiceName, settings.Acl.AllowsWithoutIntention).Neighbours(
                     request.ServiceKind,
@@ -126,6 +116,26 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
                 ),
             cancellationToken
         );
+
+    private static RpcError? DenialOfTopology(ServiceSpecificRequest request, Authorizer permissions, StateView view)
+    {
+        if (FaultOfName(request) is { } fault)
+        {
+            return fault;
+        }
+
+        if (request.ServiceKind is not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway))
+        {
+            return RpcError.Invalid($"unsupported kind {GoQuote.Quote(request.ServiceKind)}");
+        }
+
+        if (permissions.RequireDefaultsRead(view, request.ServiceName) is { } denial)
+        {
+            return denial;
+        }
+
+        return permissions.RequireGatewayRead(view, request.ServiceName);
+    }
 
     /// <summary>Any proxy may know them all, as it may read all imported instances.</summary>
     private ValueTask<RpcResult<IndexedPeeredServices>> ImportsAsync(
@@ -154,17 +164,20 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
         CancellationToken cancellationToken
     )
     {
+        if (caller.Permissions.Require(AclResource.Mesh, AclAccess.Write) is { } denial)
+        {
+            return denial;
+        }
+
         var addresses = request.ManualVIPs ?? [];
-        var fault =
-            caller.Permissions.Require(AclResource.Mesh, AclAccess.Write)
-            ?? (
-                addresses.Count > ManualAddressesMax
-                    ? RpcError.Invalid(
-                        $"cannot associate more than {ManualAddressesMax} manual virtual IPs with the same service"
-                    )
-                    : null
-            )
-            ?? addresses.Select(FaultOfAddress).FirstOrDefault(static it => it is not null);
+        if (addresses.Count > ManualAddressesMax)
+        {
+            return RpcError.Invalid(
+                $"cannot associate more than {ManualAddressesMax} manual virtual IPs with the same service"
+            );
+        }
+
+        var fault = addresses.Select(FaultOfAddress).FirstOrDefault(static it => it is not null);
         var command = new ServiceVirtualIP
         {
             Service = new() { ServiceName = new() { Name = request.Service } },
@@ -177,9 +190,18 @@ internal sealed class TopologyHandlers(BlockingQuery queries, Proposals proposal
     /// .NET also reads forms that Go refuses, such as <c>1</c>. Consul's text has <c>&lt;nil&gt;</c> for what is no
     /// address.
     /// </summary>
-    private static RpcError? FaultOfAddress(string text) =>
-        IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal)
-            ? RpcError.Invalid($"\"{address}\" is not a valid IPv4 address")
-        : address?.ToString() != text ? RpcError.Invalid("\"<nil>\" is not a valid IPv4 address")
-        : null;
+    private static RpcError? FaultOfAddress(string text)
+    {
+        if (IPAddress.TryParse(text, out var address) && text.Contains(':', StringComparison.Ordinal))
+        {
+            return RpcError.Invalid($"\"{address}\" is not a valid IPv4 address");
+        }
+
+        if (address?.ToString() != text)
+        {
+            return RpcError.Invalid("\"<nil>\" is not a valid IPv4 address");
+        }
+
+        return null;
+    }
 }

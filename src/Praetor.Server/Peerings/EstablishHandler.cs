@@ -104,14 +104,23 @@ internal sealed class EstablishHandler(
         var fault =
             (token.CA ?? []).Select(FaultOfRoot).FirstOrDefault(static it => it is not null)
             ?? token.Fault()
-            ?? (
-                token.ServerName == PeeringRules.ServerName(store.View(), settings)
-                    ? $"cannot create a peering within the same cluster {GoQuote.Quote(token.ServerName)}. Refer to the `exported-services` documentation if you want to export between partitions without peering"
-                : present is { IsDialer: false }
-                    ? $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is an existing peering expecting to be dialed"
-                : null
-            );
+            ?? FaultOfConflict(request, token, present);
         return fault is null ? token : RpcError.Invalid(fault);
+    }
+
+    private string? FaultOfConflict(EstablishPeeringRequest request, PeeringToken token, Peering? present)
+    {
+        if (token.ServerName == PeeringRules.ServerName(store.View(), settings))
+        {
+            return $"cannot create a peering within the same cluster {GoQuote.Quote(token.ServerName)}. Refer to the `exported-services` documentation if you want to export between partitions without peering";
+        }
+
+        if (present is { IsDialer: false })
+        {
+            return $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is an existing peering expecting to be dialed";
+        }
+
+        return null;
     }
 
     private string? FaultOfRoot(string root)

@@ -70,9 +70,19 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             request,
             caller,
             _ =>
-                !settings.IsPeeringEnabled ? PeeringRules.Disabled
-                : caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write) ? null
-                : caller.Permissions.Denial(AclResource.Service, AclAccess.Write, "any service"),
+            {
+                if (!settings.IsPeeringEnabled)
+                {
+                    return PeeringRules.Disabled;
+                }
+
+                if (caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write))
+                {
+                    return null;
+                }
+
+                return caller.Permissions.Denial(AclResource.Service, AclAccess.Write, "any service");
+            },
             (view, watch, _) =>
             {
                 var (index, bundle) = view.TrustBundle(watch, request.Name);
@@ -94,10 +104,19 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
             request,
             caller,
             _ =>
-                !settings.IsPeeringEnabled
-                    ? PeeringRules.Disabled
-                    : caller.Permissions.Require(AclResource.Service, AclAccess.Write, request.ServiceName)
-                        ?? FaultOf(request),
+            {
+                if (!settings.IsPeeringEnabled)
+                {
+                    return PeeringRules.Disabled;
+                }
+
+                if (caller.Permissions.Require(AclResource.Service, AclAccess.Write, request.ServiceName) is { } denial)
+                {
+                    return denial;
+                }
+
+                return FaultOf(request);
+            },
             (view, watch, _) => BundlesOf(view, watch, request),
             cancellationToken
         );

@@ -28,21 +28,38 @@ internal static class PeeringRules
     /// <summary>
     /// The same for a write, which is decided on the state: a new leader holds it until it has applied its log.
     /// </summary>
-    public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals) =>
-        FaultOfCall(settings, caller, AclAccess.Write) ?? (proposals.HasNewestState ? null : RpcError.NoLeader);
+    public static RpcError? FaultOfWrite(ServerSettings settings, Caller caller, Proposals proposals)
+    {
+        if (FaultOfCall(settings, caller, AclAccess.Write) is { } fault)
+        {
+            return fault;
+        }
+
+        return proposals.HasNewestState ? null : RpcError.NoLeader;
+    }
 
     /// <summary>The name in the certificates that the servers of this datacenter show to peers.</summary>
     public static string ServerName(StateView view, ServerSettings settings) =>
         PeeringToken.ServerNameOf(settings.Datacenter, view.CARoots(null).TrustDomain);
 
     /// <summary>Null if a peering may have this name and these pairs.</summary>
-    public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta) =>
-        name is not [not '-', ..] or [.., '-'] or { Length: > NameLengthMax }
-        || name.AsSpan().ContainsAnyExcept(NameCharacters)
-            ? RpcError.Invalid(
+    public static RpcError? FaultOf(string name, IReadOnlyDictionary<string, string>? meta)
+    {
+        if (
+            name is not [not '-', ..] or [.., '-'] or { Length: > NameLengthMax }
+            || name.AsSpan().ContainsAnyExcept(NameCharacters)
+        )
+        {
+            return RpcError.Invalid(
                 $"{name} is not a valid peer name: a valid peering name must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character"
-            )
-        : MetadataRules.FaultOfService(ServiceKinds.Typical, meta) is { } fault
-            ? RpcError.Invalid($"meta tags failed validation: {fault}")
-        : null;
+            );
+        }
+
+        if (MetadataRules.FaultOfService(ServiceKinds.Typical, meta) is { } fault)
+        {
+            return RpcError.Invalid($"meta tags failed validation: {fault}");
+        }
+
+        return null;
+    }
 }

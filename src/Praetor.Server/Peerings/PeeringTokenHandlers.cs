@@ -83,15 +83,33 @@ internal sealed partial class PeeringTokenHandlers(
 
     private RpcError? FaultOf(PeeringTokenRequest request, StateView view)
     {
-        var fault =
-            !settings.IsMeshEnabled
-                ? "connect.enabled must be set to true in the server's configuration when generating peering tokens"
-            : !settings.HasGrpcTls ? "TLS for gRPC must be enabled when generating peering tokens"
-            : view.CARoots(null).ActiveRootID.Length == 0 ? WellKnownErrors.CANotInitialized
-            : view.PeeringByName(null, request.PeerName).Value is { IsDialer: true }
-                ? $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering"
-            : null;
+        var fault = FaultOfCluster(request, view);
         return PeeringRules.FaultOf(request.PeerName, request.Meta) ?? (fault is null ? null : RpcError.Invalid(fault));
+    }
+
+    private string? FaultOfCluster(PeeringTokenRequest request, StateView view)
+    {
+        if (!settings.IsMeshEnabled)
+        {
+            return "connect.enabled must be set to true in the server's configuration when generating peering tokens";
+        }
+
+        if (!settings.HasGrpcTls)
+        {
+            return "TLS for gRPC must be enabled when generating peering tokens";
+        }
+
+        if (view.CARoots(null).ActiveRootID.Length == 0)
+        {
+            return WellKnownErrors.CANotInitialized;
+        }
+
+        if (view.PeeringByName(null, request.PeerName).Value is { IsDialer: true })
+        {
+            return $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering";
+        }
+
+        return null;
     }
 
     private PeeringToken TokenOf(

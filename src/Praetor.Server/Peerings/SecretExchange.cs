@@ -87,12 +87,19 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
         var reason = status.Text[..Math.Min(status.Text.Length, ReasonLengthMax)];
 
         // Servers of Consul can store only a UUID.
-        return given is not null && Guid.TryParseExact(given, "D", out _) ? given
-            : status.Code == CallCode.PermissionDenied
-                ? new RpcError(RpcErrorKind.PermissionDenied, $"a new peering token must be generated: {reason}")
-            : new RpcError(
-                RpcErrorKind.Unavailable,
-                given is null ? reason : "the secret in the response is not a UUID"
-            );
+        if (given is not null && Guid.TryParseExact(given, "D", out _))
+        {
+            return given;
+        }
+
+        if (status.Code == CallCode.PermissionDenied)
+        {
+            return new RpcError(RpcErrorKind.PermissionDenied, $"a new peering token must be generated: {reason}");
+        }
+
+        return new RpcError(
+            RpcErrorKind.Unavailable,
+            given is null ? reason : "the secret in the response is not a UUID"
+        );
     }
 }

@@ -107,18 +107,44 @@ internal sealed class PreparedQueryHandlers(
             return RpcError.Invalid($"Unknown prepared query operation: {request.Op}");
         }
 
-        return permissions.RequireWrite(query) is { } denial ? denial
-            : QueryRules.FaultOf(query) is { } fault ? RpcError.Invalid($"Invalid prepared query: {fault}")
-            : query.Service.SamenessGroup.Length > 0 && servers.ConsulServer(inAnyDatacenter: false) is { } consul
-                ? RpcError.Invalid(
-                    $"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul"
-                )
-            : DenialOfQuery(query, permissions) is { } excess ? excess
-            : GoPattern.IsTooLarge(query.Template.Regexp)
-                ? RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large")
-            : !QueryTemplate.TryRead(query, out _, out var unread) && unread == QueryTemplate.TooLarge
-                ? RpcError.Invalid($"Invalid prepared query: {unread}")
-            : request with { Query = query };
+        return FaultOfDefinition(query, permissions) ?? RpcResult.Of(request with { Query = query });
+    }
+
+    private RpcError? FaultOfDefinition(PreparedQuery query, Authorizer permissions)
+    {
+        if (permissions.RequireWrite(query) is { } denial)
+        {
+            return denial;
+        }
+
+        if (QueryRules.FaultOf(query) is { } fault)
+        {
+            return RpcError.Invalid($"Invalid prepared query: {fault}");
+        }
+
+        if (query.Service.SamenessGroup.Length > 0 && servers.ConsulServer(inAnyDatacenter: false) is { } consul)
+        {
+            return RpcError.Invalid(
+                $"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul"
+            );
+        }
+
+        if (DenialOfQuery(query, permissions) is { } excess)
+        {
+            return excess;
+        }
+
+        if (GoPattern.IsTooLarge(query.Template.Regexp))
+        {
+            return RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large");
+        }
+
+        if (!QueryTemplate.TryRead(query, out _, out var unread) && unread == QueryTemplate.TooLarge)
+        {
+            return RpcError.Invalid($"Invalid prepared query: {unread}");
+        }
+
+        return null;
     }
 
     /// <summary>
@@ -147,11 +173,20 @@ internal sealed class PreparedQueryHandlers(
     }
 
     /// <summary>Why the query with the ID cannot be changed or deleted; null if it can.</summary>
-    private RpcError? FaultOfChange(string id, Authorizer permissions) =>
-        QueryRules.FaultOfId(id) is { } fault ? RpcError.Invalid($"Prepared Query lookup failed: {fault}")
-        : store.View().PreparedQuery(null, id).Value is not { } present
-            ? RpcError.Invalid($"Cannot modify non-existent prepared query: '{id}'")
-        : permissions.RequireWrite(present);
+    private RpcError? FaultOfChange(string id, Authorizer permissions)
+    {
+        if (QueryRules.FaultOfId(id) is { } fault)
+        {
+            return RpcError.Invalid($"Prepared Query lookup failed: {fault}");
+        }
+
+        if (store.View().PreparedQuery(null, id).Value is not { } present)
+        {
+            return RpcError.Invalid($"Cannot modify non-existent prepared query: '{id}'");
+        }
+
+        return permissions.RequireWrite(present);
+    }
 
     private async ValueTask<RpcResult<IndexedPreparedQueries>> GetAsync(
         PreparedQuerySpecificRequest request,

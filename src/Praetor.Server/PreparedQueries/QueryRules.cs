@@ -17,37 +17,85 @@ internal static class QueryRules
     public const string HiddenToken = AclToken.HiddenSecret;
 
     /// <summary>Why a definition is refused; null if it is not.</summary>
-    public static string? FaultOf(PreparedQuery query) =>
-        query is { Name: "", Session: "", Template.Type: "" } ? "Must be bound to a session"
-        : query.Token == HiddenToken
-            ? $"Bad Token '{HiddenToken}', it looks like a query definition with a redacted token was submitted"
-        : FaultOf(query.Service) ?? FaultOfTtl(query.Dns.Ttl);
+    public static string? FaultOf(PreparedQuery query)
+    {
+        if (query is { Name: "", Session: "", Template.Type: "" })
+        {
+            return "Must be bound to a session";
+        }
+
+        if (query.Token == HiddenToken)
+        {
+            return $"Bad Token '{HiddenToken}', it looks like a query definition with a redacted token was submitted";
+        }
+
+        return FaultOf(query.Service) ?? FaultOfTtl(query.Dns.Ttl);
+    }
 
     /// <summary>Why a text is no ID; null if it is one.</summary>
     public static string? FaultOfId(string id) => UuidText.FaultOfLookup(id, "prepared query");
 
-    private static string? FaultOf(ServiceQuery service) =>
-        service.Service.Length == 0 ? "Must provide a Service name to query"
-        : service is { SamenessGroup: not "", Peer: not "" } ? "SamenessGroup cannot be set with Peer"
-        : service
-            is {
+    private static string? FaultOf(ServiceQuery service)
+    {
+        if (service.Service.Length == 0)
+        {
+            return "Must provide a Service name to query";
+        }
+
+        if (service is { SamenessGroup: not "", Peer: not "" })
+        {
+            return "SamenessGroup cannot be set with Peer";
+        }
+
+        if (
+            service is
+            {
                 SamenessGroup: not "",
                 Failover: { NearestN: not 0 } or { Datacenters.Count: > 0 } or { Targets.Count: > 0 }
             }
-            ? "SamenessGroup cannot be set with Failover"
-        : service.Failover.NearestN < 0 ? $"Bad NearestN '{service.Failover.NearestN}', must be >= 0"
-        : service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 })
-            ? "Targets cannot be populated with NearestN or Datacenters"
-        : service.Failover.Targets?.Count > SizeLimits.Requests.QueryTargets
-            ? SizeLimits.Reject($"Failover cannot have more than {SizeLimits.Requests.QueryTargets} Targets")
-        : FaultOfMeta(service.NodeMeta) ?? FaultOfMeta(service.ServiceMeta);
+        )
+        {
+            return "SamenessGroup cannot be set with Failover";
+        }
+
+        if (service.Failover.NearestN < 0)
+        {
+            return $"Bad NearestN '{service.Failover.NearestN}', must be >= 0";
+        }
+
+        if (service.Failover is { Targets.Count: > 0 } and ({ NearestN: > 0 } or { Datacenters.Count: > 0 }))
+        {
+            return "Targets cannot be populated with NearestN or Datacenters";
+        }
+
+        if (service.Failover.Targets?.Count > SizeLimits.Requests.QueryTargets)
+        {
+            return SizeLimits.Reject($"Failover cannot have more than {SizeLimits.Requests.QueryTargets} Targets");
+        }
+
+        return FaultOfMeta(service.NodeMeta) ?? FaultOfMeta(service.ServiceMeta);
+    }
 
     private static string? FaultOfMeta(IReadOnlyDictionary<string, string>? meta) =>
         meta is null ? null : MetadataRules.FaultOf(meta, allowsReserved: true);
 
-    private static string? FaultOfTtl(string text) =>
-        text.Length == 0 ? null
-        : !GoDuration.TryParse(text, out var ttl, out var error) ? $"Bad DNS TTL '{text}': {error}"
-        : ttl < GoDuration.Zero ? $"DNS TTL '{ttl.Nanoseconds}', must be >=0"
-        : null;
+    private static string? FaultOfTtl(string text)
+    {
+        if (text.Length == 0)
+        {
+            return null;
+        }
+
+        if (!GoDuration.TryParse(text, out var ttl, out var error))
+        {
+            return $"Bad DNS TTL '{text}': {error}";
+        }
+
+        if (ttl < GoDuration.Zero)
+        {
+            return $"DNS TTL '{ttl.Nanoseconds}', must be >=0";
+        }
+
+        return null;
+    }
 }

@@ -31,11 +31,20 @@ internal sealed class IncomingLink(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
-    ) =>
-        limiter.FaultOf(method.Name, request is QueryOptions) is { } refusal
-            ? ValueTask.FromResult<RpcResult<TReply>>(refusal)
-        : metrics.MeasuresCalls ? MeasureAsync(method, request, cancellationToken)
-        : inner.CallAsync(method, request, cancellationToken);
+    )
+    {
+        if (limiter.FaultOf(method.Name, request is QueryOptions) is { } refusal)
+        {
+            return ValueTask.FromResult<RpcResult<TReply>>(refusal);
+        }
+
+        if (metrics.MeasuresCalls)
+        {
+            return MeasureAsync(method, request, cancellationToken);
+        }
+
+        return inner.CallAsync(method, request, cancellationToken);
+    }
 
     private async ValueTask<RpcResult<TReply>> MeasureAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,

@@ -25,13 +25,20 @@ internal sealed class GatewayChanges
 
         // Without instances it is the change of an entry, which may have added or removed a destination.
         var hasWildcard = _after is not null && StateView.HasWildcard(_after);
-        Services =
-            Writes.Count > 0 || !ReferenceEquals(_before, _after) || (hasWildcard && writes.Count == 0) ? null
-            : hasWildcard
-                ? writes
-                    .Select(static write => (write.After ?? write.Before)?.Service?.Service ?? "")
-                    .Distinct(NameCase.Comparer)
-            : [];
+        if (Writes.Count > 0 || !ReferenceEquals(_before, _after) || (hasWildcard && writes.Count == 0))
+        {
+            Services = null;
+        }
+        else if (hasWildcard)
+        {
+            Services = writes
+                .Select(static write => (write.After ?? write.Before)?.Service?.Service ?? "")
+                .Distinct(NameCase.Comparer);
+        }
+        else
+        {
+            Services = [];
+        }
 
         bool IsInstance(CheckServiceNode? instance) =>
             instance?.Service is { Kind: ServiceKinds.TerminatingGateway, PeerName: "" } service

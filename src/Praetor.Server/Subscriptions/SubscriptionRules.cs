@@ -12,11 +12,17 @@ internal static class SubscriptionRules
         var topic = request.Topic;
         if (request.IsWildcard)
         {
-            return topic is SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect
-                    ? new CallStatus(CallCode.Unknown, $"topic {topic} does not support wildcard subscriptions")
-                : topic is SubscriptionTopic.ServiceList or SubscriptionTopic.IPRateLimit || KindOf(topic) is not null
-                    ? null
-                : new CallStatus(CallCode.Unknown, $"unknown topic {topic}");
+            if (topic is SubscriptionTopic.ServiceHealth or SubscriptionTopic.ServiceHealthConnect)
+            {
+                return new CallStatus(CallCode.Unknown, $"topic {topic} does not support wildcard subscriptions");
+            }
+
+            if (topic is SubscriptionTopic.ServiceList or SubscriptionTopic.IPRateLimit || KindOf(topic) is not null)
+            {
+                return null;
+            }
+
+            return new CallStatus(CallCode.Unknown, $"unknown topic {topic}");
         }
 
         if (request.Key.Length == 0)

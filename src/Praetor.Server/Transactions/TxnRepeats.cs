@@ -32,13 +32,25 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     private long _bytesLeft = FreeBytes;
 
     /// <summary>The error of a transaction that repeats too much; null for any other. Called once.</summary>
-    public TxnError? Excess() =>
-        operations.Count < 2 ? null
-        : (ExcessOfListings() ?? ExcessOfKeys()) is { } ofKeys
-            ? new TxnError { OpIndex = ofKeys, What = "Transaction reads the same keys too often" }
-        : ExcessOfRecords() is { } ofRecords
-            ? new TxnError { OpIndex = ofRecords, What = "Transaction reads the same records too often" }
-        : null;
+    public TxnError? Excess()
+    {
+        if (operations.Count < 2)
+        {
+            return null;
+        }
+
+        if ((ExcessOfListings() ?? ExcessOfKeys()) is { } ofKeys)
+        {
+            return new TxnError { OpIndex = ofKeys, What = "Transaction reads the same keys too often" };
+        }
+
+        if (ExcessOfRecords() is { } ofRecords)
+        {
+            return new TxnError { OpIndex = ofRecords, What = "Transaction reads the same records too often" };
+        }
+
+        return null;
+    }
 
     private int? ExcessOfListings()
     {

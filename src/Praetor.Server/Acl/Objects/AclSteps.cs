@@ -111,6 +111,13 @@ internal static class AclSteps
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 
-    private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault) =>
-        caller.Permissions.Require(AclResource.Acl, access) ?? (fault is null ? null : RpcError.Invalid(fault));
+    private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault)
+    {
+        if (caller.Permissions.Require(AclResource.Acl, access) is { } denial)
+        {
+            return denial;
+        }
+
+        return fault is null ? null : RpcError.Invalid(fault);
+    }
 }

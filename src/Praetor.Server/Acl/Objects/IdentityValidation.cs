@@ -49,25 +49,63 @@ internal static class IdentityValidation
             ? all
             : null;
 
-    private static string? FaultOf(AclServiceIdentity identity, string owner, bool isLocal) =>
-        identity.ServiceName.Length == 0 ? $"Service identity is missing the service name field on this {owner}"
-        : isLocal && identity.Datacenters is [_, ..]
-            ? $"Service identity {GoQuote.Quote(identity.ServiceName)} cannot specify a list of datacenters on a local token"
-        : !ObjectNames.IsIdentity(identity.ServiceName)
-            ? $"Service identity {GoQuote.Quote(identity.ServiceName)} {InvalidName}"
-        : null;
+    private static string? FaultOf(AclServiceIdentity identity, string owner, bool isLocal)
+    {
+        if (identity.ServiceName.Length == 0)
+        {
+            return $"Service identity is missing the service name field on this {owner}";
+        }
 
-    private static string? FaultOf(AclNodeIdentity identity, string owner) =>
-        identity.NodeName.Length == 0 ? $"Node identity is missing the node name field on this {owner}"
-        : identity.Datacenter.Length == 0 ? $"Node identity is missing the datacenter field on this {owner}"
-        : !ObjectNames.IsIdentity(identity.NodeName) ? $"Node identity {InvalidName}"
-        : null;
+        if (isLocal && identity.Datacenters is [_, ..])
+        {
+            return $"Service identity {GoQuote.Quote(identity.ServiceName)} cannot specify a list of datacenters on a local token";
+        }
 
-    private static string? FaultOf(AclTemplatedPolicy policy, string owner) =>
-        policy.TemplateName.Length == 0 ? $"templated policy is missing the template name field on this {owner}"
-        : PolicyTemplate.Find(policy.TemplateName) is not { } template
-            ? $"no such ACL templated policy with Name {GoQuote.Quote(policy.TemplateName)}"
-        : template.FaultOf(policy.TemplateVariables?.Name ?? "") is { } fault
-            ? $"validation error for templated policy {GoQuote.Quote(policy.TemplateName)}: {fault}"
-        : null;
+        if (!ObjectNames.IsIdentity(identity.ServiceName))
+        {
+            return $"Service identity {GoQuote.Quote(identity.ServiceName)} {InvalidName}";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOf(AclNodeIdentity identity, string owner)
+    {
+        if (identity.NodeName.Length == 0)
+        {
+            return $"Node identity is missing the node name field on this {owner}";
+        }
+
+        if (identity.Datacenter.Length == 0)
+        {
+            return $"Node identity is missing the datacenter field on this {owner}";
+        }
+
+        if (!ObjectNames.IsIdentity(identity.NodeName))
+        {
+            return $"Node identity {InvalidName}";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOf(AclTemplatedPolicy policy, string owner)
+    {
+        if (policy.TemplateName.Length == 0)
+        {
+            return $"templated policy is missing the template name field on this {owner}";
+        }
+
+        if (PolicyTemplate.Find(policy.TemplateName) is not { } template)
+        {
+            return $"no such ACL templated policy with Name {GoQuote.Quote(policy.TemplateName)}";
+        }
+
+        if (template.FaultOf(policy.TemplateVariables?.Name ?? "") is { } fault)
+        {
+            return $"validation error for templated policy {GoQuote.Quote(policy.TemplateName)}: {fault}";
+        }
+
+        return null;
+    }
 }

@@ -72,10 +72,17 @@ internal sealed class TokenListHandlers(BlockingQuery queries, ServerSettings se
     private static string? FaultOfFilters(AclTokenListRequest request)
     {
         string[] filters = [request.Policy, request.Role, request.AuthMethod, request.ServiceName];
-        return filters.Count(filter => filter.Length > 0) > 1
-                ? "can only filter by one of policy, role, serviceName, or methodName at a time"
-            : request.Policy + request.Role is { Length: > 0 } id ? UuidText.FaultOfLookup(id, "acl token")
-            : null;
+        if (filters.Count(filter => filter.Length > 0) > 1)
+        {
+            return "can only filter by one of policy, role, serviceName, or methodName at a time";
+        }
+
+        if (request.Policy + request.Role is { Length: > 0 } id)
+        {
+            return UuidText.FaultOfLookup(id, "acl token");
+        }
+
+        return null;
     }
 
     private static bool Matches(AclTokenListRequest request, AclToken token) =>

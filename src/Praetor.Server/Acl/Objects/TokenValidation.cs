@@ -68,17 +68,7 @@ internal static class TokenValidation
             );
         }
 
-        var changesEnd =
-            token.ExpirationTtl != GoDuration.Zero
-            || (EndOf(token) is { } end && end.CompareTo(EndOf(present) ?? GoTime.Zero) != 0);
-        var fault =
-            token.SecretID.Length > 0 && token.SecretID != present.SecretID
-                ? "Changing a token's SecretID is not permitted"
-            : token.Local != present.Local ? $"Cannot toggle local mode of {accessor}"
-            : token.AuthMethod.Length > 0 && token.AuthMethod != present.AuthMethod
-                ? $"Cannot change AuthMethod of {accessor}"
-            : changesEnd ? $"Cannot change expiration time of {accessor}"
-            : null;
+        var fault = FaultOfUpdate(token, present);
         return fault is null
             ? WithGrantsOf(token, view, present with { Description = token.Description })
             : RpcError.Invalid(fault);
@@ -88,23 +78,73 @@ internal static class TokenValidation
     /// Why a new token cannot have the ID in a field. Accessors are not confidential, so none may be another token's
     /// secret.
     /// </summary>
-    public static string? FaultOfId(string field, StateView view, string id) =>
-        !UuidText.IsValid(id) ? $"Invalid Token: {field} - not a valid UUID"
-        : id.StartsWith(ReservedPrefix, StringComparison.Ordinal)
-            ? $"Invalid Token: {field} - UUIDs with the prefix \"{ReservedPrefix}\" are reserved"
-        : (view.AclTokenByAccessor(id) ?? view.AclTokenBySecret(id)) is not null
-            ? $"Invalid Token: {field} is already in use"
-        : null;
+    public static string? FaultOfId(string field, StateView view, string id)
+    {
+        if (!UuidText.IsValid(id))
+        {
+            return $"Invalid Token: {field} - not a valid UUID";
+        }
+
+        if (id.StartsWith(ReservedPrefix, StringComparison.Ordinal))
+        {
+            return $"Invalid Token: {field} - UUIDs with the prefix \"{ReservedPrefix}\" are reserved";
+        }
+
+        if ((view.AclTokenByAccessor(id) ?? view.AclTokenBySecret(id)) is not null)
+        {
+            return $"Invalid Token: {field} is already in use";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfUpdate(AclToken token, AclToken present)
+    {
+        var accessor = token.AccessorID;
+        if (token.SecretID.Length > 0 && token.SecretID != present.SecretID)
+        {
+            return "Changing a token's SecretID is not permitted";
+        }
+
+        if (token.Local != present.Local)
+        {
+            return $"Cannot toggle local mode of {accessor}";
+        }
+
+        if (token.AuthMethod.Length > 0 && token.AuthMethod != present.AuthMethod)
+        {
+            return $"Cannot change AuthMethod of {accessor}";
+        }
+
+        if (
+            token.ExpirationTtl != GoDuration.Zero
+            || (EndOf(token) is { } end && end.CompareTo(EndOf(present) ?? GoTime.Zero) != 0)
+        )
+        {
+            return $"Cannot change expiration time of {accessor}";
+        }
+
+        return null;
+    }
 
     // Logs and errors name the accessor.
     private static string? FaultOfEqualIds(AclToken token) =>
         NameCase.Same(token.SecretID, token.AccessorID) ? "Invalid Token: SecretID must differ from AccessorID" : null;
 
-    private static string? FaultOfTtl(AclToken token) =>
-        token.ExpirationTtl < GoDuration.Zero ? $"Token Expiration TTL '{token.ExpirationTtl}' should be > 0"
-        : token.ExpirationTtl > GoDuration.Zero && EndOf(token) is not null
-            ? "Token Expiration TTL and Expiration Time cannot both be set"
-        : null;
+    private static string? FaultOfTtl(AclToken token)
+    {
+        if (token.ExpirationTtl < GoDuration.Zero)
+        {
+            return $"Token Expiration TTL '{token.ExpirationTtl}' should be > 0";
+        }
+
+        if (token.ExpirationTtl > GoDuration.Zero && EndOf(token) is not null)
+        {
+            return "Token Expiration TTL and Expiration Time cannot both be set";
+        }
+
+        return null;
+    }
 
     private static GoTime? EndOf(AclToken token) => token.ExpirationTime is { IsZero: false } end ? end : null;
 

@@ -80,14 +80,31 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
     )
     {
         var accessor = request.TokenID;
-        var fault =
-            !UuidText.IsValid(accessor) ? "Accessor ID is missing or an invalid UUID"
-            : accessor == AnonymousToken.AccessorId ? "Delete operation not permitted on the anonymous token"
-            : store.View().AclTokenByAccessor(accessor)?.SecretID == caller.Token
-                ? "Deletion of the request's authorization token is not permitted"
-            : null;
-        return caller.DenialOfAclWrite(fault)
-            ?? await writer.DeleteAsync(accessor, caller.Author, cancellationToken)
-            ?? RpcResult.Of(accessor);
+        if (caller.DenialOfAclWrite(FaultOfDeletion(accessor, caller)) is { } denial)
+        {
+            return denial;
+        }
+
+        return await writer.DeleteAsync(accessor, caller.Author, cancellationToken) ?? RpcResult.Of(accessor);
+    }
+
+    private string? FaultOfDeletion(string accessor, Caller caller)
+    {
+        if (!UuidText.IsValid(accessor))
+        {
+            return "Accessor ID is missing or an invalid UUID";
+        }
+
+        if (accessor == AnonymousToken.AccessorId)
+        {
+            return "Delete operation not permitted on the anonymous token";
+        }
+
+        if (store.View().AclTokenByAccessor(accessor)?.SecretID == caller.Token)
+        {
+            return "Deletion of the request's authorization token is not permitted";
+        }
+
+        return null;
     }
 }
