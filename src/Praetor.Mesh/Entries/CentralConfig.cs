@@ -5,8 +5,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// Merges what configuration entries say into the registration of a proxy or gateway, which has the last word. Agents
-/// do it for their own services before they register them, and servers for clients that ask with
+/// Merges the settings from config entries into the registration of a proxy or gateway. The registration's own settings
+/// take precedence. An agent merges its services before it registers them, and a server merges for requests with
 /// <c>merge-central-config</c>.
 /// </summary>
 public static class CentralConfig

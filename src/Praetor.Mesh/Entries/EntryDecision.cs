@@ -6,7 +6,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Mesh.Entries;
 
-/// <summary>Decides what of a client's configuration entry goes into the log. Pure.</summary>
+/// <summary>Validates and normalizes the config entry of a client, before the leader proposes it. Pure.</summary>
 public static class EntryDecision
 {
     // They are shown unchecked: one without a JSON form breaks every listing of the kind, and a Go client takes "name"
@@ -15,7 +15,8 @@ public static class EntryDecision
         "The entry has a field that this version does not know, which needs mesh:write";
 
     /// <summary>
-    /// The entry as it is stored; null if the state has one that says the same; or why it is refused.
+    /// Returns the config entry as it will be stored, or an error. Returns null if an equal config entry is stored
+    /// already.
     /// </summary>
     /// <param name="entry">As the client sent it.</param>
     /// <param name="entries">The stored config entries to which it will be applied.</param>

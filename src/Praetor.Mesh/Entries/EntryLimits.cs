@@ -12,15 +12,17 @@ using Praetor.Model.Rpc;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What our leader refuses before it proposes a change of an entry, and Consul does not: what would cost every server
-/// much time or memory, and what servers of Consul in the cluster could not keep. Applying the log stays as it is, so
-/// the log of a leader of Consul is decided as Consul decides it. Pure.
+/// The limits that a Praetor leader checks before it proposes a change of a config entry. Consul does not have them.
+/// They reject changes that would cost every server much time or memory, and changes that a Consul server in the
+/// cluster could not store. The limits do not affect how servers apply the log, so a log from a Consul leader has the
+/// same result as in Consul. Pure.
 /// </summary>
 /// <param name="entries">The stored config entries to which the change will be applied.</param>
 /// <param name="isLimited">
-/// With <c>mesh:write</c> only the limits of the chain compiler apply: that permission can stop the whole mesh anyway.
+/// Whether the token lacks <c>mesh:write</c>. A token with that permission can stop the whole mesh anyway, so only the
+/// limits of the chain compiler apply to it.
 /// </param>
-/// <param name="consulServer">The name of a server of Consul that will get the entry; null if there is none.</param>
+/// <param name="consulServer">The name of a Consul server that will get the entry; null if there is none.</param>
 public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consulServer)
 {
     private readonly ChainLimits _limits = new(BoundsCost: isLimited, HasConsulServers: consulServer is not null);
@@ -28,7 +30,10 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
     /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
     public bool IsLimited => _limits.BoundsCost;
 
-    /// <summary>Why a server of Consul must not get an entry; null if it may, or if there is no such server.</summary>
+    /// <summary>
+    /// Returns an error if the config entry has fields that the Consul server does not know. Returns null if there is
+    /// no Consul server.
+    /// </summary>
     public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)
     {
         try
@@ -41,7 +46,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
         }
         catch (WireFormatException malformed)
         {
-            // An entry from another datacenter is first decoded here.
+            // A config entry from another datacenter is decoded here for the first time.
             return RpcError.Invalid(malformed.Message);
         }
     }
@@ -51,8 +56,8 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
         ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(entries, changed, isDeleted)));
 
     /// <summary>
-    /// Why a normalized, valid entry is not proposed; null if it is. It includes the checks that applying it would
-    /// fail.
+    /// Returns the error for a normalized, valid config entry that the leader must not propose, or null. For a limited
+    /// token or with Consul servers, this also runs the checks that applying the log would run.
     /// </summary>
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
@@ -62,7 +67,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
                 ?? FaultOfChainSize(entries, entry)
                 ?? ErrorOf(EntryChecks.FaultOfWrite(entries, entry, _limits));
 
-    /// <summary>The same for the entry that the change of one intention leaves.</summary>
+    /// <summary>Checks the config entry that results from the change of one intention.</summary>
     public RpcError? FaultOf(string op, IntentionMutation mutation) =>
         _limits == default
             ? null
@@ -74,7 +79,8 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
             };
 
     /// <summary>
-    /// The same for a deletion. It can enlarge a chain, since a splitter hides the resolver of its service.
+    /// Checks a deletion. A deletion can enlarge a discovery chain, because a splitter hides the resolver of its
+    /// service.
     /// </summary>
     public RpcError? FaultOfDeletion(ConfigEntry stored) =>
         FaultOfChainSize(entries, stored, isDeleted: true)
@@ -86,8 +92,8 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
             : null;
 
     /// <summary>
-    /// An entry that an operator or Consul has made larger than a limit may still be changed, as long as it does not
-    /// grow.
+    /// Checks the size limits. If an operator or Consul has made a config entry larger than a limit, a client may still
+    /// change the config entry as long as it does not grow.
     /// </summary>
     private string? FaultOfSize(ConfigEntry entry)
     {
@@ -134,7 +140,10 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
             ? sources.Count * WireRecords.LengthOf(intentions with { Sources = null })
             : 0;
 
-    /// <summary>An override is repeated too, for each datacenter in which a registration names its service.</summary>
+    /// <summary>
+    /// Returns the most that the config entry adds to one upstream. This includes the longest override, because a
+    /// registration can name the same service in many datacenters.
+    /// </summary>
     private static long UpstreamBytesOf(ServiceDefaults service)
     {
         var longest = 0L;

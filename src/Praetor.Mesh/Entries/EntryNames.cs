@@ -5,8 +5,8 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// The names in the entries of a service. Queries and a proxy's resources repeat them, often for each instance or
-/// route.
+/// Lists the names in the config entries of a service. <see cref="EntryLimits"/> limits their length, because queries
+/// and the resources of a proxy repeat them, often for each instance or route.
 /// </summary>
 internal static class EntryNames
 {

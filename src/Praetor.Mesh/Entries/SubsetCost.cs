@@ -6,8 +6,8 @@ using Praetor.Model.ConfigEntries.Routing;
 namespace Praetor.Mesh.Entries;
 
 /// <summary>
-/// What the subsets of a resolver count in <see cref="EntryLimits"/>. Each is a cluster in every mesh gateway, and its
-/// filter a query that every change of the instances repeats.
+/// Computes the cost of a resolver's subsets for <see cref="EntryLimits"/>. Each subset is a cluster in every mesh
+/// gateway, and its filter runs again after every change of the instances.
 /// </summary>
 internal static class SubsetCost
 {

@@ -18,7 +18,7 @@ public sealed record AutoConfigSettings(JwtConfig Jwt, IReadOnlyList<string> Ass
     public bool VerifiesOutgoingGossip { get; init; } = true;
 }
 
-/// <summary>What a server tells new client agents about the TLS of its port.</summary>
-/// <param name="Rules">As the agents are to use them.</param>
-/// <param name="CACertificates">Those of the server's files, each in PEM.</param>
+/// <summary>The TLS settings of the server port, which a server sends to new client agents.</summary>
+/// <param name="Rules">The settings that the agents must use.</param>
+/// <param name="CACertificates">The CA certificates from the server's files, each in PEM.</param>
 public sealed record ServerTlsDetails(AutoConfigTls Rules, IReadOnlyList<string> CACertificates);

@@ -10,9 +10,9 @@ using Praetor.State.Catalog;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// The rights that a change of the catalog needs: for what the request names, and for the stored record that it
-/// replaces or removes. The two differ because records are found by ID and without regard to case, while rules match
-/// exact names. Each method returns the refusal, or null.
+/// Checks the ACL permissions for a change of the catalog. The token needs them both for the names in the request and
+/// for the stored record that the request replaces or removes. These can differ, because the store finds records by ID
+/// and regardless of case, while ACL rules match exact names. Each method returns the denial, or null.
 /// </summary>
 internal readonly struct CatalogWritePermissions(Authorizer permissions, StateView view)
 {
@@ -50,8 +50,8 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
 
     /// <summary>
-    /// The right to write a node includes removing everything on it: its agent removes the services that it does not
-    /// know.
+    /// The permission to write a node includes removing everything on that node, because the node's agent removes the
+    /// services that it does not know.
     /// </summary>
     public RpcError? Deregister(DeregisterRequest request)
     {
@@ -135,8 +135,9 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
     }
 
     /// <summary>
-    /// An agent registers a proxy with what it has merged from the configuration entries, and registers it again with
-    /// the proxy's token. So code needs its right only if neither the entries nor the stored instance have it.
+    /// Returns the code in a proxy's registration that neither the config entries nor the stored instance have. Only
+    /// such code needs a permission, because an agent merges the config entries into a registration and sends the
+    /// result with the proxy's token.
     /// </summary>
     private static IEnumerable<string> NewCodeOf(StateView view, string node, NodeService service)
     {

@@ -7,14 +7,14 @@ using Praetor.State;
 namespace Praetor.Server.Catalog;
 
 /// <summary>
-/// Records are found without regard to case, and rules match exact names. So a request needs its right for the stored
-/// name too.
+/// Checks an ACL permission both for the name in a request and for the stored name. The two can differ, because the
+/// store finds records regardless of case, while ACL rules match exact names.
 /// </summary>
 internal static class StoredNamePermissions
 {
     extension(Authorizer permissions)
     {
-        /// <summary>The right to write a node, or the sessions of one.</summary>
+        /// <summary>Requires the permission to write a node or its sessions.</summary>
         public RpcError? RequireWriteOnNode(StateView view, AclResource resource, string node)
         {
             if (permissions.Require(resource, AclAccess.Write, node) is { } denial)
@@ -27,7 +27,9 @@ internal static class StoredNamePermissions
                 : null;
         }
 
-        /// <summary>The right to read what is derived from the <c>service-defaults</c> of a service.</summary>
+        /// <summary>
+        /// Requires the permission to read what is derived from the <c>service-defaults</c> of a service.
+        /// </summary>
         public RpcError? RequireDefaultsRead(StateView view, string service)
         {
             if (permissions.Require(AclResource.Service, AclAccess.Read, service) is { } denial)
@@ -40,7 +42,7 @@ internal static class StoredNamePermissions
                 : null;
         }
 
-        /// <summary>The right to read which services a gateway serves.</summary>
+        /// <summary>Requires the permission to read which services a gateway serves.</summary>
         public RpcError? RequireGatewayRead(StateView view, string gateway) =>
             (
                 (string[])
@@ -53,7 +55,8 @@ internal static class StoredNamePermissions
                 .FirstOrDefault(static denial => denial is not null);
 
         /// <summary>
-        /// The right to read the discovery chain of a service, and to send requests to it from another service's entry.
+        /// Requires the permission to read the discovery chain of a service. A config entry that routes requests to the
+        /// service needs the same permission.
         /// </summary>
         public RpcError? RequireChainRead(StateView view, string service)
         {

@@ -16,7 +16,8 @@ internal abstract record BootstrapStep
     internal sealed record Refuse(string Reason, string Member) : BootstrapStep;
 
     /// <summary>
-    /// Enough voters are alive: ask each server whether there is a group already, and found it if there is none.
+    /// Enough voters are alive. The server now queries each of them for its Raft peers, and bootstraps the cluster if
+    /// none has any.
     /// </summary>
     /// <param name="Servers">The servers, this one included, in the order of the configuration.</param>
     internal sealed record QueryServers(IReadOnlyList<GroupMember> Servers) : BootstrapStep

@@ -155,7 +155,7 @@ internal sealed partial class GroupBootstrap(
     }
 
     private static bool IsSame(BootstrapStep.QueryServers before, BootstrapStep now) =>
-        now is BootstrapStep.QueryServers send && send.Configuration.Equals(before.Configuration);
+        now is BootstrapStep.QueryServers query && query.Configuration.Equals(before.Configuration);
 
     private sealed record PeersResponse(GroupMember Member, bool IsKnown, bool HasGroup);
 

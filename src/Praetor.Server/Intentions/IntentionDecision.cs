@@ -14,17 +14,17 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>
-/// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log
-/// is applied. Pure.
+/// Authorizes and validates a request that changes one intention, and returns the mutation for the Raft log. The
+/// servers validate the whole config entry when they apply the log. Pure.
 /// </summary>
 /// <param name="view">The leader's state.</param>
-/// <param name="permissions">What the caller may do.</param>
+/// <param name="permissions">The permissions of the request's ACL token.</param>
 /// <param name="now">The time of the change.</param>
 internal sealed class IntentionDecision(StateView view, Authorizer permissions, GoTime now)
 {
-    /// <summary>The change for the log; null if there is nothing to change; or why the request is refused.</summary>
+    /// <summary>Returns the mutation for the log, or an error. Returns null if there is nothing to change.</summary>
     /// <param name="op">One of the operations of <see cref="IntentionRequest"/>.</param>
-    /// <param name="requested">The caller's intention.</param>
+    /// <param name="requested">The intention in the request.</param>
     /// <param name="newId">The ID that a created intention gets.</param>
     public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
     {
@@ -63,7 +63,10 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         return NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
     }
 
-    /// <summary>As for a whole entry: one byte of an empty record costs kilobytes when the entry is made.</summary>
+    /// <summary>
+    /// Counts the nested records. Their number is limited, because an empty record takes one byte in the request and
+    /// kilobytes after decoding.
+    /// </summary>
     private static int RecordsIn(PermissionRule rule) =>
         1
         + (rule.Http?.Header?.Count ?? 0)
@@ -177,7 +180,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         return ErrorOf(FaultOfPeer(requested)) ?? RpcResult.Of<IntentionMutation?>(ByName(requested));
     }
 
-    /// <summary>The intention with an ID, if the caller may change it.</summary>
+    /// <summary>Returns the intention with the ID, or an error if the token may not change it.</summary>
     private RpcResult<Intention> Stored(string id, string verb)
     {
         if (id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault)
@@ -194,7 +197,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     }
 
     /// <summary>
-    /// Entries are found without regard to case, and rules match exact names: the stored name decides too.
+    /// The token also needs the permission for the stored name, because the store finds config entries regardless of
+    /// case, while ACL rules match exact names.
     /// </summary>
     private RpcError? DenialOf(string destination) =>
         destination.Length > 0
@@ -204,8 +208,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             : RpcError.PermissionDenied;
 
     /// <summary>
-    /// Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer
-    /// or a group.
+    /// Servers apply the change to the first source with the name, as Consul 1.16 does. That source must therefore not
+    /// belong to a peer or a sameness group.
     /// </summary>
     private string? FaultOfPeer(Intention requested) =>
         EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
@@ -220,7 +224,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     private ServiceIntentions? EntryOf(string destination) =>
         view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, destination).Value?.As<ServiceIntentions>();
 
-    /// <summary>An update keeps the stored time of creation when it is applied.</summary>
+    /// <summary>Sets both times to now. When the servers apply an update, they keep the stored creation time.</summary>
     private IntentionSource LegacySourceOf(Intention requested) =>
         IntentionSet.SourceOf(
             requested with

@@ -11,8 +11,8 @@ using Praetor.State.Operations;
 namespace Praetor.Server.Leadership;
 
 /// <summary>
-/// The leader's task that writes the missing <see cref="FeatureFlags"/> into the system metadata, once all servers know
-/// them.
+/// A leader task that writes the missing <see cref="FeatureFlags"/> to the system metadata, as soon as all servers
+/// support those features.
 /// </summary>
 internal sealed partial class FeatureFlagWriter(
     StateStore store,

@@ -5,18 +5,16 @@ using Praetor.State;
 namespace Praetor.Server.Queries;
 
 /// <summary>
-/// Reads whose right depends on the state: while a query waits, a record can appear whose name differs from the asked
-/// one in case.
+/// Runs reads whose ACL check depends on the state. For example, while a query blocks, a record can appear whose name
+/// differs from the requested name only in case.
 /// </summary>
 internal static class CheckedQuery
 {
     /// <summary>
-    /// Like <see cref="BlockingQuery.RunAsync"/>, but each run first decides the caller's right, on the state that it
-    /// then reads.
+    /// Like <see cref="BlockingQuery.RunAsync"/>, but each run first checks the permissions on the state that it then
+    /// reads.
     /// </summary>
-    /// <param name="denialOf">
-    /// Why the caller may not read; null if it may. A denial ends the wait, and is the answer.
-    /// </param>
+    /// <param name="denialOf">Returns the denial, or null. A denial ends the wait, and becomes the response.</param>
     public static ValueTask<RpcResult<TReply>> RunCheckedAsync<TReply>(
         this BlockingQuery queries,
         QueryOptions options,

@@ -4,8 +4,8 @@ using Praetor.Server.Commands;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Who sent a request, and what that token allows. <see cref="RequestPath"/> makes it before a method runs, so that no
-/// method can forget to ask.
+/// The ACL token of a request, and its permissions. <see cref="RequestPath"/> resolves the token before a method runs,
+/// so that no method can forget to do so.
 /// </summary>
 /// <param name="Method">The method that was called, for logs.</param>
 /// <param name="Token">The secret of the token; empty for the anonymous token.</param>

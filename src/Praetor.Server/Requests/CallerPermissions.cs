@@ -5,11 +5,14 @@ using Praetor.State;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>Runs a method with the rights of the request's token: step 3 of <see cref="RequestPath"/>.</summary>
+/// <summary>
+/// Resolves the ACL token of a request, and runs the RPC method with the token's permissions. This is step 3 of
+/// <see cref="RequestPath"/>.
+/// </summary>
 /// <remarks>
-/// A query that waits is ended when its token gets other rules, expires or is deleted, and its answer is dropped if
-/// that happened just before it. The whole method then runs again without waiting, so no method has to repeat its own
-/// checks.
+/// A blocking query is cancelled when its token gets other rules, expires or is deleted. Its response is dropped if the
+/// token changed just before the query returned. The whole method then runs again without blocking, so no method has to
+/// repeat its own checks.
 /// </remarks>
 internal sealed class CallerPermissions(TokenResolver tokens, StateStore store, bool namesAuthors)
 {

@@ -12,15 +12,15 @@ using Praetor.Server.Queries;
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Lets a follower answer consistent reads from its own state (thesis, 6.4), so that the leader neither runs them nor
-/// sends their replies. Where that is not possible, the caller forwards the read to the leader, as Consul's followers
-/// always do. From any thread.
+/// Lets a follower serve consistent reads from its own state (Raft thesis, section 6.4), so that the leader neither
+/// runs the reads nor sends their replies. If that is not possible, <see cref="RequestPath"/> forwards the read to the
+/// leader, as Consul's followers always do. Thread-safe.
 /// </summary>
 /// <remarks>
 /// <list type="number">
 /// <item>
-/// The loop takes all reads that wait. A read that arrives later waits for the next round: the index of this one may be
-/// too old for it.
+/// The loop takes all waiting reads. A read that arrives later waits for the next round, because this round's index may
+/// be too old for it.
 /// </item>
 /// <item>
 /// The leader confirms with a majority that it still leads, and returns its commit index (<c>Praetor.ReadIndex</c>).
@@ -38,24 +38,26 @@ internal sealed partial class FollowerReads(
     ILogger<FollowerReads> logger
 )
 {
-    // As many as calls fit on one connection to the leader. Further reads are forwarded.
+    // This many calls fit on one connection to the leader. Further reads are forwarded.
     private const int WaitingMax = 4096;
 
-    // More than a round trip between continents. A follower that needs longer is behind, and the leader answers sooner.
+    // This is longer than a round trip between continents. A follower that needs more time lags behind, and the leader
+    // will respond sooner.
     private static readonly TimeSpan RoundMax = TimeSpan.FromMilliseconds(500);
 
-    // How long reads are forwarded after a round has failed: a follower that stays behind delays reads for a tenth of
-    // the time.
+    // After a failed round, reads are forwarded for this time. A follower that keeps lagging thus delays reads for only
+    // a tenth of the time.
     private static readonly TimeSpan PauseAfterFailure = TimeSpan.FromSeconds(5);
 
-    // Not RpcError.NoLeader, for which the server would hold the call and the follower's reads with it.
+    // This is not RpcError.NoLeader, because the server would then hold and retry the call, which would delay the
+    // follower's reads.
     private static readonly RpcError NotLeader = RpcError.Invalid("node is not the leader");
 
     private readonly Channel<TaskCompletionSource<bool>> _waiting = Channel.CreateBounded<TaskCompletionSource<bool>>(
         new BoundedChannelOptions(WaitingMax) { SingleReader = true }
     );
 
-    // The timestamp at which the pause ends. Written by the loop only.
+    // The timestamp at which the pause ends. Only the loop writes it.
     private long _pausedUntil = long.MinValue;
 
     /// <summary>Adds the method that followers call on the leader.</summary>
@@ -71,8 +73,8 @@ internal sealed partial class FollowerReads(
         );
 
     /// <summary>
-    /// Waits until this server has applied everything that was committed before the call. False if the leader must
-    /// answer the read.
+    /// Waits until this server has applied everything that was committed before the call. Returns false if the leader
+    /// must serve the read.
     /// </summary>
     public ValueTask<bool> TryConfirmAsync(CancellationToken cancellationToken)
     {
@@ -107,13 +109,14 @@ internal sealed partial class FollowerReads(
     }
 
     /// <summary>
-    /// In a secondary datacenter, rights may come from each server's own cache of the primary's answers. When the
-    /// primary is down, a follower that has not cached a token would filter out everything that the leader shows.
+    /// In a secondary datacenter, each server may take permissions from its own cache of the primary's responses. While
+    /// the primary is down, a follower that has not cached a token would filter out everything that the leader returns.
     /// </summary>
     private bool HasPermissionsInState => !settings.Acl.Enabled || settings.IsPrimary;
 
     /// <summary>
-    /// Null without a leader, for a leader of Consul, which lacks the method, and during the pause after a failure.
+    /// Returns null if there is no leader, if the leader runs Consul and so lacks the method, and during the pause
+    /// after a failure.
     /// </summary>
     private ServerAddress? LeaderToQuery(RaftView view) =>
         time.GetTimestamp() >= Volatile.Read(ref _pausedUntil)
@@ -160,7 +163,7 @@ internal sealed partial class FollowerReads(
             return isApplied;
         }
 
-        // No warning: this happens at each change of the leader, and the reads are answered nevertheless.
+        // This is not a warning, because it happens at each change of the leader, and the reads still succeed.
         LogForwarding(logger, PauseAfterFailure.TotalSeconds, error.Text);
         Volatile.Write(ref _pausedUntil, time.TimestampAfter(PauseAfterFailure));
         return false;

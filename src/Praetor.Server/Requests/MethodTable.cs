@@ -3,23 +3,21 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Server.Requests;
 
-/// <summary>
-/// The code that answers one method. It gets the caller's rights and must apply them before any effect.
-/// </summary>
+/// <summary>The handler of one RPC method. It must check the caller's permissions before it has any effect.</summary>
 internal delegate ValueTask<RpcResult<TReply>> ServerMethod<TRequest, TReply>(
     TRequest request,
     Caller caller,
     CancellationToken cancellationToken
 );
 
-/// <summary>A method as this server answers it.</summary>
+/// <summary>An RPC method with its handler.</summary>
 /// <param name="Method">The method.</param>
 /// <param name="ServedBy">Which server may run it.</param>
 /// <param name="Run">The code.</param>
 /// <param name="ResolvesToken">
-/// False for a method that needs no rights, or checks the token itself: its caller has none.
+/// False for a method that needs no permission, or that checks the token itself. Its caller then has no permissions.
 /// </param>
-/// <param name="Redirect">Names another datacenter in a request that this one must not answer.</param>
+/// <param name="Redirect">Sets another datacenter in a request that this datacenter must not serve.</param>
 internal sealed record MethodEntry<TRequest, TReply>(
     RpcMethod<TRequest, TReply> Method,
     ServedBy ServedBy,
@@ -28,7 +26,7 @@ internal sealed record MethodEntry<TRequest, TReply>(
     Func<TRequest, TRequest>? Redirect
 );
 
-/// <summary>The methods that this server answers. Filled before the server starts, and then only read.</summary>
+/// <summary>The RPC methods of this server. Features add them before the server starts.</summary>
 internal sealed class MethodTable(MethodMetrics metrics)
 {
     private readonly Dictionary<RpcMethod, object> _entries = [];
@@ -51,7 +49,7 @@ internal sealed class MethodTable(MethodMetrics metrics)
         );
     }
 
-    /// <summary>How this server answers the method; null if it does not.</summary>
+    /// <summary>Returns null if this server does not have the method.</summary>
     public MethodEntry<TRequest, TReply>? Find<TRequest, TReply>(RpcMethod<TRequest, TReply> method) =>
         (MethodEntry<TRequest, TReply>?)_entries.GetValueOrDefault(method);
 }

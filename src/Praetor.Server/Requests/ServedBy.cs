@@ -1,23 +1,23 @@
 namespace Praetor.Server.Requests;
 
-/// <summary>Which server of a datacenter may answer a method.</summary>
+/// <summary>Says which servers of a datacenter may run an RPC method.</summary>
 internal enum ServedBy
 {
-    /// <summary>Only the leader, unless the request is a read that allows stale answers.</summary>
+    /// <summary>Only the leader runs the method, unless the request is a stale read.</summary>
     Leader,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the answer is not read from the state, so that a server gives a stale one before it
-    /// has applied its log.
+    /// Like <see cref="Leader"/>, but the response does not come from the state. A server can therefore serve a stale
+    /// read before it has applied its log.
     /// </summary>
     LeaderWithoutState,
 
     /// <summary>
-    /// As <see cref="Leader"/>; and the answer depends on nothing but the state, so that a follower answers a
+    /// Like <see cref="Leader"/>, but the response depends only on the state. A follower can therefore serve a
     /// consistent read once it has applied the leader's read index (<see cref="FollowerReads"/>).
     /// </summary>
     UpToDateServer,
 
-    /// <summary>The server that gets the request.</summary>
+    /// <summary>The server that receives the request runs the method.</summary>
     AnyServer,
 }

@@ -7,8 +7,8 @@ using Praetor.State;
 namespace Praetor.Server.Subscriptions;
 
 /// <summary>
-/// What one log entry does to the instances of one terminating gateway, as the subscribers to a service's mesh traffic
-/// see it. Pure.
+/// Computes how one log entry changes the instances of one terminating gateway, for the subscribers to a service's mesh
+/// instances. Pure.
 /// </summary>
 internal sealed class GatewayChanges
 {
@@ -23,7 +23,7 @@ internal sealed class GatewayChanges
         _after = state.After.ConfigEntry(null, ConfigEntryKinds.TerminatingGateway, name).Value;
         Writes = [.. writes.Where(write => IsInstance(write.Before) || IsInstance(write.After))];
 
-        // Without instances it is the change of an entry, which may have added or removed a destination.
+        // If no instance has changed, a config entry has. That change may have added or removed a destination.
         var hasWildcard = _after is not null && StateView.HasWildcard(_after);
         if (Writes.Count > 0 || !ReferenceEquals(_before, _after) || (hasWildcard && writes.Count == 0))
         {
@@ -48,10 +48,10 @@ internal sealed class GatewayChanges
     /// <summary>The changes of the gateway's own instances.</summary>
     public IReadOnlyList<RecordWrite<CheckServiceNode>> Writes { get; }
 
-    /// <summary>The services for which something may have changed; null for any.</summary>
+    /// <summary>The services that may be affected. Null means that any service may be affected.</summary>
     public IEnumerable<string>? Services { get; }
 
-    /// <summary>One for each gateway that has an entry before or after.</summary>
+    /// <summary>Returns the changes of each gateway that has a config entry before or after the log entry.</summary>
     public static IEnumerable<GatewayChanges> In(
         StateChange state,
         IReadOnlyList<RecordWrite<CheckServiceNode>> writes
@@ -69,7 +69,7 @@ internal sealed class GatewayChanges
             (not null, not null) => Writes.Select(static write =>
                 write.After is { Service.Kind: ServiceKinds.TerminatingGateway } after
                     ? new InstanceChange(after, IsGone: false)
-                    // Not null: it was an instance of the gateway, since it is none now.
+                    // Before is not null: the write concerns the gateway, and After is not its instance.
                     : new InstanceChange(write.Before!, IsGone: true)
             ),
             ({ } old, null) => _state

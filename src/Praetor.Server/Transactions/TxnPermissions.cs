@@ -10,8 +10,8 @@ using Praetor.State;
 namespace Praetor.Server.Transactions;
 
 /// <summary>
-/// The rights of one transaction. An operation needs what the same change needs outside of a transaction; one that only
-/// gets records needs nothing, and its results are filtered.
+/// Checks the ACL permissions for the operations of one transaction. An operation needs the same permission as outside
+/// of a transaction. An operation that only gets records needs no permission, and its results are filtered.
 /// </summary>
 internal sealed class TxnPermissions(Authorizer permissions, StateView view, AclSettings acl)
 {
