@@ -1,4 +1,5 @@
 using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Proxies;

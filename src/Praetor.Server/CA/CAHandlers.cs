@@ -28,7 +28,12 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     )
     {
         var reply = ValueOf(
-            await queries.RunAsync(request, caller, static (view, watch, _) => view.CARoots(watch), cancellationToken)
+            await queries.RunAsync<IndexedCARoots>(
+                request,
+                caller,
+                static (view, watch, _) => view.CARoots(watch),
+                cancellationToken
+            )
         );
         return reply.ActiveRootID.Length > 0 ? reply : throw new CAException(WellKnownErrors.CANotInitialized);
     }
@@ -49,7 +54,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     {
         RequireOperator(caller);
         var given = (request.Config?.Value ?? new CAConfiguration()) with { ClusterID = "" };
-        ValueOf(await changes.ConfigureAsync(given, cancellationToken));
+        ValueOf(await changes.ConfigureAsync(given, caller.Author, cancellationToken));
         return new EmptyReply();
     }
 

@@ -47,15 +47,21 @@ internal sealed class ConfigEntryHandlers(
                 ?? await ToPrimaryAsync(ConfigEntryMethods.Apply, request, cancellationToken);
         }
 
-        return (
-                DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
-            )
-            ?? await turns.RunAsync(
-                caller.Permissions,
-                (view, limits) => WriteAsync(request, caller.Permissions, view, limits),
-                cancellationToken
-            );
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        {
+            return fault;
+        }
+
+        return await turns.RunAsync(
+            caller.Permissions,
+            (view, limits) => WriteAsync(request, caller, view, limits),
+            cancellationToken
+        );
     }
 
     /// <summary>
@@ -72,23 +78,26 @@ internal sealed class ConfigEntryHandlers(
 
     private async ValueTask<RpcResult<bool>> WriteAsync(
         ConfigEntryRequest request,
-        Authorizer permissions,
+        Caller caller,
         StateView view,
         EntryLimits limits
     )
     {
-        if (!EntryDecision.OfWrite(request.Entry, view, limits.IsLimited).TryGet(out var entry, out var refusal))
+        var decision = EntryDecision.OfWrite(request.Entry, view.EntrySet(null).Value, limits.IsLimited);
+        if (!decision.TryGet(out var entry, out var refusal))
         {
             return refusal;
         }
 
         // Only now is the entry known to be decodable, and the stored one may be another than before the turn.
-        if (
-            (DenialOfWrite(request.Entry, permissions) ?? DenialOfContent(request.Entry, permissions, view)) is
-            { } denial
-        )
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
         {
             return denial;
+        }
+
+        if (DenialOfContent(request.Entry, caller.Permissions, view) is { } ofContent)
+        {
+            return ofContent;
         }
 
         // As Consul does: an entry that says the same is neither written nor compared with the caller's index.
@@ -100,7 +109,7 @@ internal sealed class ConfigEntryHandlers(
         var op = request.Op == ConfigEntryOp.UpsertCas ? ConfigEntryOp.UpsertCas : ConfigEntryOp.Upsert;
         if (limits.FaultOf(entry) is not { } fault)
         {
-            return await ProposeAsync(request with { Entry = entry, Op = op });
+            return await ProposeAsync(request with { Entry = entry, Op = op }, caller);
         }
 
         // As in the log, a condition that fails comes before the checks.
@@ -120,20 +129,26 @@ internal sealed class ConfigEntryHandlers(
             return await ToPrimaryAsync(ConfigEntryMethods.Delete, request, cancellationToken);
         }
 
-        return (
-                DenialOfWrite(request.Entry, caller.Permissions)
-                ?? await intentions.FaultOfChangeAsync(request.Entry.Kind, cancellationToken)
-            )
-            ?? await turns.RunAsync(
-                caller.Permissions,
-                (_, limits) => RemoveAsync(request, caller.Permissions, limits),
-                cancellationToken
-            );
+        if (DenialOfWrite(request.Entry, caller.Permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        if (await intentions.FaultOfChangeAsync(request.Entry.Kind, caller.Author, cancellationToken) is { } fault)
+        {
+            return fault;
+        }
+
+        return await turns.RunAsync(
+            caller.Permissions,
+            (_, limits) => RemoveAsync(request, caller, limits),
+            cancellationToken
+        );
     }
 
     private async ValueTask<RpcResult<ConfigEntryDeleteResponse>> RemoveAsync(
         ConfigEntryRequest request,
-        Authorizer permissions,
+        Caller caller,
         EntryLimits limits
     )
     {
@@ -143,7 +158,7 @@ internal sealed class ConfigEntryHandlers(
             return new ConfigEntryDeleteResponse { Deleted = true };
         }
 
-        if (permissions.RequireWrite(stored) is { } denial)
+        if (caller.Permissions.RequireWrite(stored) is { } denial)
         {
             return denial;
         }
@@ -160,7 +175,7 @@ internal sealed class ConfigEntryHandlers(
         // another spelling.
         var named = ConfigEntry.ForDeletion(request.Entry.Kind, stored.Name, request.Entry.ModifyIndex);
         var op = request.Op == ConfigEntryOp.DeleteCas ? ConfigEntryOp.DeleteCas : ConfigEntryOp.Delete;
-        var result = await ProposeAsync(request with { Entry = named, Op = op });
+        var result = await ProposeAsync(request with { Entry = named, Op = op }, caller);
         return result.TryGet(out var held, out var error) ? new ConfigEntryDeleteResponse { Deleted = held } : error;
     }
 
@@ -169,14 +184,19 @@ internal sealed class ConfigEntryHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<ConfigEntryResponse>(
             request,
             caller,
             view =>
-                caller.Permissions.RequireEntryRead(
-                    request.Kind,
-                    view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name
-                ) ?? (IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind))),
+            {
+                var name = view.ConfigEntry(null, request.Kind, request.Name).Value?.Name ?? request.Name;
+                if (caller.Permissions.RequireEntryRead(request.Kind, name) is { } denial)
+                {
+                    return denial;
+                }
+
+                return IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind));
+            },
             (view, watch, _) =>
             {
                 var (index, entry) = view.ConfigEntry(watch, request.Kind, request.Name);
@@ -191,11 +211,7 @@ internal sealed class ConfigEntryHandlers(
         CancellationToken cancellationToken
     )
     {
-        var fault =
-            !IsKind(request.Kind) ? ConfigEntryKinds.InvalidKindText(request.Kind)
-            : request.Filter.Length > 0 && request.Kind != ConfigEntryKinds.ServiceDefaults
-                ? $"filtering not supported for config entry kind={request.Kind}"
-            : null;
+        var fault = FaultOfList(request);
         return fault is not null
             ? ValueTask.FromResult<RpcResult<IndexedConfigEntries>>(RpcError.Invalid(fault))
             : queries.RunFilteredAsync<ServiceDefaults, IndexedConfigEntries>(
@@ -219,12 +235,27 @@ internal sealed class ConfigEntryHandlers(
             );
     }
 
+    private string? FaultOfList(ConfigEntryQuery request)
+    {
+        if (!IsKind(request.Kind))
+        {
+            return ConfigEntryKinds.InvalidKindText(request.Kind);
+        }
+
+        if (request.Filter.Length > 0 && request.Kind != ConfigEntryKinds.ServiceDefaults)
+        {
+            return $"filtering not supported for config entry kind={request.Kind}";
+        }
+
+        return null;
+    }
+
     private ValueTask<RpcResult<IndexedGenericConfigEntries>> ListAllAsync(
         ConfigEntryListAllRequest request,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<IndexedGenericConfigEntries>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -246,34 +277,35 @@ internal sealed class ConfigEntryHandlers(
             cancellationToken
         );
 
-    private async ValueTask<RpcResult<ServiceConfigResponse>> ResolveServiceConfigAsync(
+    private ValueTask<RpcResult<ServiceConfigResponse>> ResolveServiceConfigAsync(
         ServiceConfigRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    )
-    {
-        // The largest index marks the error, which is not waited for.
-        var result = await queries.RunCheckedAsync(
+    ) =>
+        queries.RunCheckedAsync<ServiceConfigResponse>(
             request,
             caller,
             view => caller.Permissions.RequireDefaultsRead(view, request.Name),
             (view, watch, _) =>
-                ServiceConfigResolution.Resolve(view, watch, request)
-                ?? new ServiceConfigResponse { Index = ulong.MaxValue },
+                ServiceConfigResolution.Resolve(view, watch, request) is { } reply
+                    ? reply
+                    : RpcError.Invalid(
+                        SizeLimits.Reject(
+                            $"The settings of the upstreams are longer than {SizeLimits.Proxies.CentralUpstreamBytes} bytes"
+                        )
+                    ),
             cancellationToken
         );
-        return result.TryGet(out var reply, out _) && reply.Index == ulong.MaxValue
-            ? RpcError.Invalid(
-                SizeLimits.Reject(
-                    $"The settings of the upstreams are longer than {SizeLimits.Proxies.CentralUpstreamBytes} bytes"
-                )
-            )
-            : result;
-    }
 
-    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions) =>
-        permissions.RequireWrite(entry)
-        ?? (Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null);
+    private RpcError? DenialOfWrite(ConfigEntry entry, Authorizer permissions)
+    {
+        if (permissions.RequireWrite(entry) is { } denial)
+        {
+            return denial;
+        }
+
+        return Stored(entry.Kind, entry.Name) is { } replaced ? permissions.RequireWrite(replaced) : null;
+    }
 
     /// <summary>An entry needs the right to read the services that it names, and <c>mesh:write</c> for code.</summary>
     private static RpcError? DenialOfContent(ConfigEntry entry, Authorizer permissions, StateView view) =>
@@ -294,8 +326,8 @@ internal sealed class ConfigEntryHandlers(
     private bool IsKind(string kind) =>
         ConfigEntryKinds.All.Contains(kind) || store.View().ConfigEntries(null, kind).Value.Count > 0;
 
-    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request) =>
-        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, CancellationToken.None);
+    private ValueTask<RpcResult<bool>> ProposeAsync(ConfigEntryRequest request, Caller caller) =>
+        proposals.ProposeConditionalAsync(MessageType.ConfigEntry, request, caller.Author, CancellationToken.None);
 
     private ValueTask<RpcResult<TReply>> ToPrimaryAsync<TReply>(
         RpcMethod<ConfigEntryRequest, TReply> method,

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -108,6 +109,7 @@ internal sealed partial class EntryReplication(
                     {
                         Datacenter = settings.Datacenter,
                     },
+                    CommandAuthor.None,
                     cancellationToken
                 );
             // A refused entry may need one that comes later in this round. The next round then writes it.

@@ -54,8 +54,8 @@ internal sealed class FederationHandlers(
         };
         var error = request.Op switch
         {
-            "" or FederationStateRequest.Upsert => await log.UpsertAsync(stamped, cancellationToken),
-            FederationStateRequest.Delete => await log.DeleteAsync(state.Datacenter, cancellationToken),
+            "" or FederationStateRequest.Upsert => await log.UpsertAsync(stamped, caller.Author, cancellationToken),
+            FederationStateRequest.Delete => await log.DeleteAsync(state.Datacenter, caller.Author, cancellationToken),
             _ => RpcError.Invalid($"Invalid federation state operation: {request.Op}"),
         };
         return error is null ? true : error;
@@ -66,7 +66,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<FederationStateReply>(
             request,
             caller,
             _ => FaultOfRead(caller),
@@ -87,7 +87,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedFederationStates>(
             request,
             caller,
             _ => FaultOfRead(caller),
@@ -107,7 +107,7 @@ internal sealed class FederationHandlers(
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunAsync(
+        queries.RunAsync<DatacenterGateways>(
             request,
             caller,
             (view, watch, permissions) =>

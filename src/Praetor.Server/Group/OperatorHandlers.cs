@@ -127,10 +127,17 @@ internal sealed class OperatorHandlers(
         }
 
         var target = new ServerId(request.ID);
-        return view.Configuration.Find(target) is null
-                ? RpcError.Invalid($"Could not find address for server id {request.ID}")
-            : target == view.Leader?.Id ? RpcError.Invalid("cannot transfer leadership to itself")
-            : Reply(await raft.TransferLeadershipAsync(target, cancellationToken));
+        if (view.Configuration.Find(target) is null)
+        {
+            return RpcError.Invalid($"Could not find address for server id {request.ID}");
+        }
+
+        if (target == view.Leader?.Id)
+        {
+            return RpcError.Invalid("cannot transfer leadership to itself");
+        }
+
+        return Reply(await raft.TransferLeadershipAsync(target, cancellationToken));
     }
 
     private ValueTask<RpcResult<AutopilotConfig>> GetConfigurationAsync(
@@ -155,7 +162,12 @@ internal sealed class OperatorHandlers(
             return denial;
         }
 
-        var result = await proposals.ProposeConditionalAsync(MessageType.Autopilot, request, cancellationToken);
+        var result = await proposals.ProposeConditionalAsync(
+            MessageType.Autopilot,
+            request,
+            caller.Author,
+            cancellationToken
+        );
         // Consul's servers answer false where there was no condition.
         return result.TryGet(out var isDone, out var error) ? request.CompareAndSet && isDone : error;
     }

@@ -14,30 +14,27 @@ using Praetor.State;
 namespace Praetor.Server.Intentions;
 
 /// <summary>
-/// Decides what of a request to change one intention goes into the log. The entry as a whole is validated when the log
-/// is applied. Pure.
+/// Authorizes and validates a request that changes one intention, and returns the mutation for the Raft log. The
+/// servers validate the whole config entry when they apply the log. Pure.
 /// </summary>
 /// <param name="view">The leader's state.</param>
-/// <param name="permissions">What the caller may do.</param>
+/// <param name="permissions">The permissions of the request's ACL token.</param>
 /// <param name="now">The time of the change.</param>
 internal sealed class IntentionDecision(StateView view, Authorizer permissions, GoTime now)
 {
-    /// <summary>The change for the log; null if there is nothing to change; or why the request is refused.</summary>
+    /// <summary>Returns the mutation for the log, or an error. Returns null if there is nothing to change.</summary>
     /// <param name="op">One of the operations of <see cref="IntentionRequest"/>.</param>
-    /// <param name="requested">The caller's intention.</param>
+    /// <param name="requested">The intention in the request.</param>
     /// <param name="newId">The ID that a created intention gets.</param>
     public RpcResult<IntentionMutation?> Of(string op, Intention requested, string newId)
     {
-        var fault =
-            requested.SourcePeer.Length > 0
-                ? "SourcePeer field is not supported on this endpoint. Use config entries instead"
-            : requested.SourceSamenessGroup.Length > 0 ? IntentionEdit.GroupRefused
-            : requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects
-                ? SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records")
-            : NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+        if (FaultOfFields(requested) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
         return op switch
         {
-            _ when fault is not null => RpcError.Invalid(fault),
             IntentionRequest.Create => Create(requested, newId),
             IntentionRequest.Update => Update(requested),
             IntentionRequest.Upsert => Upsert(requested),
@@ -46,28 +43,58 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
         };
     }
 
-    /// <summary>As for a whole entry: one byte of an empty record costs kilobytes when the entry is made.</summary>
+    private static string? FaultOfFields(Intention requested)
+    {
+        if (requested.SourcePeer.Length > 0)
+        {
+            return "SourcePeer field is not supported on this endpoint. Use config entries instead";
+        }
+
+        if (requested.SourceSamenessGroup.Length > 0)
+        {
+            return IntentionEdit.GroupRefused;
+        }
+
+        if (requested.Permissions?.Sum(RecordsIn) > SizeLimits.ConfigEntries.Objects)
+        {
+            return SizeLimits.Reject($"The intention has more than {SizeLimits.ConfigEntries.Objects} records");
+        }
+
+        return NameLength.FaultOf(("SourceName", requested.SourceName), ("DestinationName", requested.DestinationName));
+    }
+
+    /// <summary>
+    /// Counts the nested records. Their number is limited, because an empty record takes one byte in the request and
+    /// kilobytes after decoding.
+    /// </summary>
     private static int RecordsIn(PermissionRule rule) =>
         1
         + (rule.Http?.Header?.Count ?? 0)
         + (rule.Jwt?.Providers?.Sum(static it => 1 + (it.VerifyClaims?.Count ?? 0)) ?? 0);
 
-    private RpcResult<IntentionMutation?> Create(Intention requested, string id) =>
-        (
-            DenialOf(requested.DestinationName)
-            ?? ErrorOf(
-                requested.ID.Length > 0
-                    ? "ID must be empty when creating a new intention"
-                    : IntentionRules.FaultOfLegacy(requested)
-            )
-        )
-        ?? RpcResult.Of<IntentionMutation?>(
-            new()
-            {
-                Destination = new ServiceName { Name = requested.DestinationName },
-                Value = new(LegacySourceOf(requested with { ID = id })),
-            }
-        );
+    private RpcResult<IntentionMutation?> Create(Intention requested, string id)
+    {
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
+        if (requested.ID.Length > 0)
+        {
+            return RpcError.Invalid("ID must be empty when creating a new intention");
+        }
+
+        if (IntentionRules.FaultOfLegacy(requested) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        return new IntentionMutation
+        {
+            Destination = new ServiceName { Name = requested.DestinationName },
+            Value = new(LegacySourceOf(requested with { ID = id })),
+        };
+    }
 
     private RpcResult<IntentionMutation?> Update(Intention requested)
     {
@@ -88,20 +115,46 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
     private RpcResult<IntentionMutation?> Upsert(Intention requested)
     {
-        var entry = EntryOf(requested.DestinationName);
-        var fault =
-            requested.ID.Length > 0 ? "ID must not be specified"
-            : requested.Meta is not { Count: > 0 } meta ? null
-            : entry is null ? "Meta must not be specified"
-            : entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any() ? null
-            : "Meta must not be specified, or should be unchanged during an update.";
-        return (DenialOf(requested.DestinationName) ?? ErrorOf(fault ?? FaultOfPeer(requested)))
-            ?? RpcResult.Of<IntentionMutation?>(
-                ByName(requested) with
-                {
-                    Value = new(IntentionSet.SourceOf(requested)),
-                }
-            );
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
+        var fault = FaultOfUpsert(requested, EntryOf(requested.DestinationName)) ?? FaultOfPeer(requested);
+        if (fault is not null)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        return ByName(requested) with
+        {
+            Value = new(IntentionSet.SourceOf(requested)),
+        };
+    }
+
+    private static string? FaultOfUpsert(Intention requested, ServiceIntentions? entry)
+    {
+        if (requested.ID.Length > 0)
+        {
+            return "ID must not be specified";
+        }
+
+        if (requested.Meta is not { Count: > 0 } meta)
+        {
+            return null;
+        }
+
+        if (entry is null)
+        {
+            return "Meta must not be specified";
+        }
+
+        if (entry.Meta?.Count == meta.Count && !meta.Except(entry.Meta).Any())
+        {
+            return null;
+        }
+
+        return "Meta must not be specified, or should be unchanged during an update.";
     }
 
     private RpcResult<IntentionMutation?> DeleteById(string id) =>
@@ -109,26 +162,43 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
 
     private RpcResult<IntentionMutation?> DeleteByName(Intention requested)
     {
+        if (DenialOf(requested.DestinationName) is { } denial)
+        {
+            return denial;
+        }
+
         var ends = new IntentionQueryExact
         {
             SourceName = requested.SourceName,
             DestinationName = requested.DestinationName,
         };
-        var exists = view.IntentionBetween(null, ends) is not null;
-        return (DenialOf(requested.DestinationName) ?? ErrorOf(exists ? FaultOfPeer(requested) : null))
-            ?? RpcResult.Of<IntentionMutation?>(exists ? ByName(requested) : null);
+        if (view.IntentionBetween(null, ends) is null)
+        {
+            return RpcResult.Of<IntentionMutation?>(null);
+        }
+
+        return ErrorOf(FaultOfPeer(requested)) ?? RpcResult.Of<IntentionMutation?>(ByName(requested));
     }
 
-    /// <summary>The intention with an ID, if the caller may change it.</summary>
-    private RpcResult<Intention> Stored(string id, string verb) =>
-        id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault
-            ? RpcError.Invalid($"Intention lookup failed: {fault}")
-        : view.IntentionWithId(null, id) is not { } stored
-            ? RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'")
-        : DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+    /// <summary>Returns the intention with the ID, or an error if the token may not change it.</summary>
+    private RpcResult<Intention> Stored(string id, string verb)
+    {
+        if (id.Length > 0 && UuidText.FaultOfLookup(id, "config entry") is { } fault)
+        {
+            return RpcError.Invalid($"Intention lookup failed: {fault}");
+        }
+
+        if (view.IntentionWithId(null, id) is not { } stored)
+        {
+            return RpcError.Invalid($"Cannot {verb} non-existent intention: '{id}'");
+        }
+
+        return DenialOf(stored.DestinationName) ?? RpcResult.Of(stored);
+    }
 
     /// <summary>
-    /// Entries are found without regard to case, and rules match exact names: the stored name decides too.
+    /// The token also needs the permission for the stored name, because the store finds config entries regardless of
+    /// case, while ACL rules match exact names.
     /// </summary>
     private RpcError? DenialOf(string destination) =>
         destination.Length > 0
@@ -138,8 +208,8 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
             : RpcError.PermissionDenied;
 
     /// <summary>
-    /// Servers apply the change to the first source of the name, as Consul 1.16 does, so it must not be that of a peer
-    /// or a group.
+    /// Servers apply the change to the first source with the name, as Consul 1.16 does. That source must therefore not
+    /// belong to a peer or a sameness group.
     /// </summary>
     private string? FaultOfPeer(Intention requested) =>
         EntryOf(requested.DestinationName)?.Sources?.FirstOrDefault(it => it.Name == requested.SourceName) switch
@@ -154,7 +224,7 @@ internal sealed class IntentionDecision(StateView view, Authorizer permissions, 
     private ServiceIntentions? EntryOf(string destination) =>
         view.ConfigEntry(null, ConfigEntryKinds.ServiceIntentions, destination).Value?.As<ServiceIntentions>();
 
-    /// <summary>An update keeps the stored time of creation when it is applied.</summary>
+    /// <summary>Sets both times to now. When the servers apply an update, they keep the stored creation time.</summary>
     private IntentionSource LegacySourceOf(Intention requested) =>
         IntentionSet.SourceOf(
             requested with

@@ -50,7 +50,12 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             return false;
         }
 
-        var result = await proposals.ProposeConditionalAsync(MessageType.Kvs, request, cancellationToken);
+        var result = await proposals.ProposeConditionalAsync(
+            MessageType.Kvs,
+            request,
+            caller.Author,
+            cancellationToken
+        );
         return result.TryGet(out var held, out var error) ? held
             : error.Kind == RpcErrorKind.Invalid ? error with { Text = WellKnownErrors.ApplyPrefix + error.Text }
             : error;
@@ -63,7 +68,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Permissions.Require(AclResource.Key, AclAccess.Read, request.Key.Span) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedDirEntries>(
                 request,
                 caller,
                 (view, watch, _) =>
@@ -81,7 +86,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
     ) =>
         caller.Permissions.RequireKeyList(request.Key.Span, acl) is { } denial
             ? ValueTask.FromResult<RpcResult<IndexedDirEntries>>(denial)
-            : queries.RunAsync(
+            : queries.RunAsync<IndexedDirEntries>(
                 request,
                 caller,
                 (view, watch, permissions) =>
@@ -105,16 +110,23 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
         KeyListRequest request,
         Caller caller,
         CancellationToken cancellationToken
-    ) =>
-        caller.Permissions.RequireKeyList(request.Prefix.Span, acl) is { } denial
-            ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial)
-        : request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes
-            ? ValueTask.FromResult<RpcResult<IndexedKeyList>>(
+    )
+    {
+        if (caller.Permissions.RequireKeyList(request.Prefix.Span, acl) is { } denial)
+        {
+            return ValueTask.FromResult<RpcResult<IndexedKeyList>>(denial);
+        }
+
+        if (request.Separator.Length > SizeLimits.Requests.KvSeparatorBytes)
+        {
+            return ValueTask.FromResult<RpcResult<IndexedKeyList>>(
                 RpcError.Invalid(
                     SizeLimits.Reject($"The separator is longer than {SizeLimits.Requests.KvSeparatorBytes} bytes")
                 )
-            )
-        : queries.RunAsync(
+            );
+        }
+
+        return queries.RunAsync<IndexedKeyList>(
             request,
             caller,
             (view, watch, permissions) =>
@@ -142,6 +154,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             },
             cancellationToken
         );
+    }
 
     private static RpcError? DenialOfWrite(Authorizer permissions, string op, ByteString key) =>
         op == KvOp.DeleteTree

@@ -30,7 +30,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedPeering>(
             request,
             caller,
             _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
@@ -47,7 +47,7 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedPeerings>(
             request,
             caller,
             _ => PeeringRules.FaultOfCall(settings, caller, AclAccess.Read),
@@ -66,13 +66,23 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedTrustBundle>(
             request,
             caller,
             _ =>
-                !settings.IsPeeringEnabled ? PeeringRules.Disabled
-                : caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write) ? null
-                : caller.Permissions.Denial(AclResource.Service, AclAccess.Write, "any service"),
+            {
+                if (!settings.IsPeeringEnabled)
+                {
+                    return PeeringRules.Disabled;
+                }
+
+                if (caller.Permissions.AllowsAny(AclResource.Service, AclAccess.Write))
+                {
+                    return null;
+                }
+
+                return caller.Permissions.Denial(AclResource.Service, AclAccess.Write, "any service");
+            },
             (view, watch, _) =>
             {
                 var (index, bundle) = view.TrustBundle(watch, request.Name);
@@ -90,14 +100,23 @@ internal sealed class PeeringReadHandlers(BlockingQuery queries, StreamStatuses 
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.RunCheckedAsync(
+        queries.RunCheckedAsync<IndexedTrustBundles>(
             request,
             caller,
             _ =>
-                !settings.IsPeeringEnabled
-                    ? PeeringRules.Disabled
-                    : caller.Permissions.Require(AclResource.Service, AclAccess.Write, request.ServiceName)
-                        ?? FaultOf(request),
+            {
+                if (!settings.IsPeeringEnabled)
+                {
+                    return PeeringRules.Disabled;
+                }
+
+                if (caller.Permissions.Require(AclResource.Service, AclAccess.Write, request.ServiceName) is { } denial)
+                {
+                    return denial;
+                }
+
+                return FaultOf(request);
+            },
             (view, watch, _) => BundlesOf(view, watch, request),
             cancellationToken
         );

@@ -1,10 +1,11 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Server.Commands;
 
 namespace Praetor.Server.Requests;
 
 /// <summary>
-/// Who sent a request, and what that token allows. <see cref="RequestPath"/> makes it before a method runs, so that no
-/// method can forget to ask.
+/// The ACL token of a request, and its permissions. <see cref="RequestPath"/> resolves the token before a method runs,
+/// so that no method can forget to do so.
 /// </summary>
 /// <param name="Method">The method that was called, for logs.</param>
 /// <param name="Token">The secret of the token; empty for the anonymous token.</param>
@@ -16,4 +17,11 @@ namespace Praetor.Server.Requests;
 /// Whether this follower has applied everything that was committed when the request arrived, see
 /// <see cref="FollowerReads"/>.
 /// </param>
-internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed);
+internal readonly record struct Caller(string Method, string Token, Authorizer Permissions, bool IsStateConfirmed)
+{
+    /// <summary>True if the journal is on, the request is a write, and its ACL token was resolved.</summary>
+    public bool IsAuthor { get; init; }
+
+    /// <summary>The author of the commands that this request proposes.</summary>
+    public CommandAuthor Author => IsAuthor ? new CommandAuthor(Permissions.AccessorId) : CommandAuthor.None;
+}

@@ -1,4 +1,5 @@
 using Praetor.Acl.Authorizer;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
@@ -41,9 +42,11 @@ internal static class AclSteps
         this Proposals proposals,
         MessageType type,
         TEntry entry,
+        CommandAuthor author,
         CancellationToken cancellationToken
     )
-        where TEntry : IWireRecord<TEntry> => (await proposals.ProposeAsync(type, entry, cancellationToken)).Error;
+        where TEntry : IWireRecord<TEntry> =>
+        (await proposals.ProposeAsync(type, entry, author, cancellationToken)).Error;
 
     /// <summary>Checks and completes a policy or role for a caller with <c>acl:write</c>, and writes it.</summary>
     public static async ValueTask<RpcResult<T>> SetAsync<T>(
@@ -69,12 +72,52 @@ internal static class AclSteps
         return findStored(decided) ?? decided;
     }
 
+    /// <summary>Checks the ID of a policy or role, and that no other one has its name.</summary>
+    /// <param name="kind">"Policy" or "Role".</param>
+    /// <param name="requested">The ID and the name in the request. The ID is empty for a new object.</param>
+    /// <param name="foundById">The ID of the stored object with the requested ID; null if there is none.</param>
+    /// <param name="foundByName">The ID of the stored object with the requested name; null if there is none.</param>
+    public static string? FaultOfIdOrName(
+        string kind,
+        (string Id, string Name) requested,
+        string? foundById,
+        string? foundByName
+    )
+    {
+        if (requested.Id.Length > 0 && !UuidText.IsValid(requested.Id))
+        {
+            return $"{kind} ID invalid UUID";
+        }
+
+        if (requested.Id.Length > 0 && foundById is null)
+        {
+            return $"cannot find {NameCase.Lower(kind)} {requested.Id}";
+        }
+
+        if (foundByName is null || foundByName == foundById)
+        {
+            return null;
+        }
+
+        // Consul's texts for a creation and for an update differ in case.
+        return foundById is null
+            ? $"Invalid {kind}: A {kind} with Name \"{requested.Name}\" already exists"
+            : $"Invalid {kind}: A {NameCase.Lower(kind)} with name \"{requested.Name}\" already exists";
+    }
+
     /// <summary>
     /// The objects with the IDs, as far as they exist. Each comes once, so that a reply is no larger than its table.
     /// </summary>
     public static T[] Existing<T>(IEnumerable<string>? ids, Func<string, T?> find)
         where T : class => [.. (ids ?? []).Distinct(NameCase.Comparer).Select(find).OfType<T>()];
 
-    private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault) =>
-        caller.Permissions.Require(AclResource.Acl, access) ?? (fault is null ? null : RpcError.Invalid(fault));
+    private static RpcError? DenialOf(Caller caller, AclAccess access, string? fault)
+    {
+        if (caller.Permissions.Require(AclResource.Acl, access) is { } denial)
+        {
+            return denial;
+        }
+
+        return fault is null ? null : RpcError.Invalid(fault);
+    }
 }

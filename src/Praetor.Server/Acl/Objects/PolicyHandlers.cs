@@ -29,7 +29,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyReply>(
             request,
             caller,
             request.PolicyID.Length > 0 ? UuidText.FaultOfLookup(request.PolicyID, "acl policy") : null,
@@ -49,7 +49,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyBatchReply>(
             request,
             caller,
             fault: null,
@@ -67,7 +67,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclPolicyListReply>(
             request,
             caller,
             fault: null,
@@ -104,6 +104,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
                 proposals.WriteAsync(
                     MessageType.AclPolicySet,
                     new AclPolicySetEntry { Policies = [policy] },
+                    caller.Author,
                     cancellationToken
                 ),
             policy => store.View().AclPolicyById(policy.ID)
@@ -112,18 +113,21 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
     /// <summary>The policy as it goes into the log.</summary>
     private RpcResult<AclPolicy> Decide(AclPolicy policy, StateView view)
     {
-        var (present, named) = (view.AclPolicyById(policy.ID), view.AclPolicyByName(policy.Name));
+        if (policy.Name.Length == 0)
+        {
+            return RpcError.Invalid("Invalid Policy: no Name is set");
+        }
+
+        if (policy.Name != BuiltinOf(policy)?.Name && ObjectNames.FaultOfPolicy(policy.Name) is { } invalid)
+        {
+            return RpcError.Invalid($"Invalid Policy: invalid Name. {invalid}");
+        }
+
+        var present = view.AclPolicyById(policy.ID);
+        var named = view.AclPolicyByName(policy.Name);
         var fault =
-            policy.Name.Length == 0 ? "Invalid Policy: no Name is set"
-            : policy.Name != BuiltinOf(policy)?.Name && ObjectNames.FaultOfPolicy(policy.Name) is { } invalid
-                ? $"Invalid Policy: invalid Name. {invalid}"
-            : policy.ID.Length > 0 && !UuidText.IsValid(policy.ID) ? "Policy ID invalid UUID"
-            : policy.ID.Length > 0 && present is null ? $"cannot find policy {policy.ID}"
-            : named is not null && present is null
-                ? $"Invalid Policy: A Policy with Name \"{policy.Name}\" already exists"
-            : named is not null && named.ID != present?.ID
-                ? $"Invalid Policy: A policy with name \"{policy.Name}\" already exists"
-            : FaultOfRules(policy, present?.Rules);
+            AclSteps.FaultOfIdOrName("Policy", (policy.ID, policy.Name), present?.ID, named?.ID)
+            ?? FaultOfRules(policy, present?.Rules);
         return fault is null ? (policy with { ID = present?.ID ?? ids.NewUuid() }).Hashed() : RpcError.Invalid(fault);
     }
 
@@ -162,7 +166,7 @@ internal sealed class PolicyHandlers(Proposals proposals, BlockingQuery queries,
         }
 
         var entry = new AclPolicyDeleteEntry { PolicyIDs = [policy.ID] };
-        return await proposals.WriteAsync(MessageType.AclPolicyDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclPolicyDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(policy.Name);
     }
 }

@@ -29,7 +29,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleReply>(
             request,
             caller,
             request.RoleID.Length > 0 ? UuidText.FaultOfLookup(request.RoleID, "acl role") : null,
@@ -49,7 +49,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleListReply>(
             request,
             caller,
             fault: null,
@@ -71,7 +71,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         Caller caller,
         CancellationToken cancellationToken
     ) =>
-        queries.ReadAclAsync(
+        queries.ReadAclAsync<AclRoleListReply>(
             request,
             caller,
             request.Policy.Length > 0 ? UuidText.FaultOfLookup(request.Policy, "acl role") : null,
@@ -103,25 +103,37 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
             caller,
             () => Decide(request.Role, store.View()),
             role =>
-                proposals.WriteAsync(MessageType.AclRoleSet, new AclRoleSetEntry { Roles = [role] }, cancellationToken),
+                proposals.WriteAsync(
+                    MessageType.AclRoleSet,
+                    new AclRoleSetEntry { Roles = [role] },
+                    caller.Author,
+                    cancellationToken
+                ),
             role => store.View().AclRoleById(role.ID)
         );
 
     /// <summary>The role as it goes into the log.</summary>
     private RpcResult<AclRole> Decide(AclRole role, StateView view)
     {
-        var (present, named) = (view.AclRoleById(role.ID), view.AclRoleByName(role.Name));
+        if (role.Name.Length == 0)
+        {
+            return RpcError.Invalid("Invalid Role: no Name is set");
+        }
+
+        if (!ObjectNames.IsRole(role.Name))
+        {
+            return RpcError.Invalid(
+                "Invalid Role: invalid Name. Only alphanumeric characters, '-' and '_' are allowed"
+            );
+        }
+
+        var present = view.AclRoleById(role.ID);
+        var named = view.AclRoleByName(role.Name);
         var policies = AclLinks.ToPolicies(view, role.Policies);
         var fault =
-            role.Name.Length == 0 ? "Invalid Role: no Name is set"
-            : !ObjectNames.IsRole(role.Name)
-                ? "Invalid Role: invalid Name. Only alphanumeric characters, '-' and '_' are allowed"
-            : role.ID.Length > 0 && !UuidText.IsValid(role.ID) ? "Role ID invalid UUID"
-            : role.ID.Length > 0 && present is null ? $"cannot find role {role.ID}"
-            : named is not null && present is null ? $"Invalid Role: A Role with Name \"{role.Name}\" already exists"
-            : named is not null && named.ID != present?.ID
-                ? $"Invalid Role: A role with name \"{role.Name}\" already exists"
-            : policies.Error?.Text ?? IdentityValidation.FaultOf(role);
+            AclSteps.FaultOfIdOrName("Role", (role.ID, role.Name), present?.ID, named?.ID)
+            ?? policies.Error?.Text
+            ?? IdentityValidation.FaultOf(role);
         if (fault is not null)
         {
             return RpcError.Invalid(fault);
@@ -155,7 +167,7 @@ internal sealed class RoleHandlers(Proposals proposals, BlockingQuery queries, S
         }
 
         var entry = new AclRoleDeleteEntry { RoleIDs = [role.ID] };
-        return await proposals.WriteAsync(MessageType.AclRoleDelete, entry, cancellationToken)
+        return await proposals.WriteAsync(MessageType.AclRoleDelete, entry, caller.Author, cancellationToken)
             ?? RpcResult.Of(role.Name);
     }
 }

@@ -38,8 +38,8 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
         caller.DenialOfAclWrite()
         ?? await (
             request.Create || request.AclToken.AccessorID.Length == 0
-                ? writer.CreateAsync(request.AclToken, isFromLogin: false, cancellationToken)
-                : writer.UpdateAsync(request.AclToken, cancellationToken)
+                ? writer.CreateAsync(request.AclToken, isFromLogin: false, caller.Author, cancellationToken)
+                : writer.UpdateAsync(request.AclToken, caller.Author, cancellationToken)
         );
 
     private async ValueTask<RpcResult<AclToken>> CloneAsync(
@@ -70,7 +70,7 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
             SecretID = "",
             Description = requested.Description.Length > 0 ? requested.Description : original.Description,
         };
-        return await writer.CreateAsync(clone, isFromLogin: false, cancellationToken);
+        return await writer.CreateAsync(clone, isFromLogin: false, caller.Author, cancellationToken);
     }
 
     private async ValueTask<RpcResult<string>> DeleteAsync(
@@ -80,14 +80,31 @@ internal sealed class TokenWriteHandlers(TokenWriter writer, StateStore store, R
     )
     {
         var accessor = request.TokenID;
-        var fault =
-            !UuidText.IsValid(accessor) ? "Accessor ID is missing or an invalid UUID"
-            : accessor == AnonymousToken.AccessorId ? "Delete operation not permitted on the anonymous token"
-            : store.View().AclTokenByAccessor(accessor)?.SecretID == caller.Token
-                ? "Deletion of the request's authorization token is not permitted"
-            : null;
-        return caller.DenialOfAclWrite(fault)
-            ?? await writer.DeleteAsync(accessor, cancellationToken)
-            ?? RpcResult.Of(accessor);
+        if (caller.DenialOfAclWrite(FaultOfDeletion(accessor, caller)) is { } denial)
+        {
+            return denial;
+        }
+
+        return await writer.DeleteAsync(accessor, caller.Author, cancellationToken) ?? RpcResult.Of(accessor);
+    }
+
+    private string? FaultOfDeletion(string accessor, Caller caller)
+    {
+        if (!UuidText.IsValid(accessor))
+        {
+            return "Accessor ID is missing or an invalid UUID";
+        }
+
+        if (accessor == AnonymousToken.AccessorId)
+        {
+            return "Delete operation not permitted on the anonymous token";
+        }
+
+        if (store.View().AclTokenByAccessor(accessor)?.SecretID == caller.Token)
+        {
+            return "Deletion of the request's authorization token is not permitted";
+        }
+
+        return null;
     }
 }

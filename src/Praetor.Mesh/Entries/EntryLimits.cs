@@ -1,0 +1,170 @@
+using System.Text;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Intentions;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Mesh.Entries;
+
+/// <summary>
+/// The limits that a Praetor leader checks before it proposes a change of a config entry. Consul does not have them.
+/// They reject changes that would cost every server much time or memory, and changes that a Consul server in the
+/// cluster could not store. The limits do not affect how servers apply the log, so a log from a Consul leader has the
+/// same result as in Consul. Pure.
+/// </summary>
+/// <param name="entries">The stored config entries to which the change will be applied.</param>
+/// <param name="isLimited">
+/// Whether the token lacks <c>mesh:write</c>. A token with that permission can stop the whole mesh anyway, so only the
+/// limits of the chain compiler apply to it.
+/// </param>
+/// <param name="consulServer">The name of a Consul server that will get the entry; null if there is none.</param>
+public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consulServer)
+{
+    private readonly ChainLimits _limits = new(BoundsCost: isLimited, HasConsulServers: consulServer is not null);
+
+    /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
+    public bool IsLimited => _limits.BoundsCost;
+
+    /// <summary>
+    /// Returns an error if the config entry has fields that the Consul server does not know. Returns null if there is
+    /// no Consul server.
+    /// </summary>
+    public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)
+    {
+        try
+        {
+            return consulServer is not null && NewerFields.In(entry) is { Count: > 0 } fields
+                ? RpcError.Invalid(
+                    $"{entry.Kind} {GoQuote.Quote(entry.Name)} uses {string.Join(", ", fields)}, which Consul 1.16 does not have, and the server {GoQuote.Quote(consulServer)} runs Consul"
+                )
+                : null;
+        }
+        catch (WireFormatException malformed)
+        {
+            // A config entry from another datacenter is decoded here for the first time.
+            return RpcError.Invalid(malformed.Message);
+        }
+    }
+
+    /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
+    public static RpcError? FaultOfChainSize(EntrySet entries, ConfigEntry changed, bool isDeleted = false) =>
+        ErrorOf(SizeLimits.Reject(ChainLimits.FaultOfSize(entries, changed, isDeleted)));
+
+    /// <summary>
+    /// Returns the error for a normalized, valid config entry that the leader must not propose, or null. For a limited
+    /// token or with Consul servers, this also runs the checks that applying the log would run.
+    /// </summary>
+    public RpcError? FaultOf(ConfigEntry entry) =>
+        _limits == default
+            ? FaultOfChainSize(entries, entry)
+            : FaultOfNewerFields(entry, consulServer)
+                ?? ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
+                ?? FaultOfChainSize(entries, entry)
+                ?? ErrorOf(EntryChecks.FaultOfWrite(entries, entry, _limits));
+
+    /// <summary>Checks the config entry that results from the change of one intention.</summary>
+    public RpcError? FaultOf(string op, IntentionMutation mutation) =>
+        _limits == default
+            ? null
+            : IntentionEdit.Of(entries, op, mutation) switch
+            {
+                { Fault: { } fault } => ErrorOf(fault),
+                { Entry: { } entry, IsDeleted: false } => FaultOf(entry),
+                _ => null,
+            };
+
+    /// <summary>
+    /// Checks a deletion. A deletion can enlarge a discovery chain, because a splitter hides the resolver of its
+    /// service.
+    /// </summary>
+    public RpcError? FaultOfDeletion(ConfigEntry stored) =>
+        FaultOfChainSize(entries, stored, isDeleted: true)
+        ?? (_limits == default ? null : ErrorOf(EntryChecks.FaultOfDeletion(entries, stored, _limits)));
+
+    private string? FaultOfNames(ConfigEntry entry) =>
+        _limits.BoundsCost
+            ? NameLength.FaultOf(("A name in the entry", EntryNames.In(entry).MaxBy(Encoding.UTF8.GetByteCount) ?? ""))
+            : null;
+
+    /// <summary>
+    /// Checks the size limits. If an operator or Consul has made a config entry larger than a limit, a client may still
+    /// change the config entry as long as it does not grow.
+    /// </summary>
+    private string? FaultOfSize(ConfigEntry entry)
+    {
+        var stored = entries.Find(entry.Kind, entry.Name);
+        if (Exceeds(static it => it.WithIndexes(0, 0).Content.Encoded.Length, SizeLimits.ConfigEntries.EntryBytes))
+        {
+            return $"The entry would be larger than {SizeLimits.ConfigEntries.EntryBytes} bytes, which needs mesh:write";
+        }
+
+        if (Exceeds(SubsetCost.Of, SizeLimits.ConfigEntries.Subsets))
+        {
+            return SubsetCost.TooHigh;
+        }
+
+        if (Exceeds(RepeatedBytesOf, SizeLimits.ConfigEntries.RepeatedBySourcesBytes))
+        {
+            return $"JWT and Meta, repeated for each source, would be larger than {SizeLimits.ConfigEntries.RepeatedBySourcesBytes} bytes, which needs mesh:write";
+        }
+
+        if (entry.Kind != ConfigEntryKinds.ServiceDefaults)
+        {
+            return null;
+        }
+
+        if (Exceeds(static it => UpstreamBytesOf(it.As<ServiceDefaults>()), SizeLimits.ConfigEntries.PerUpstreamBytes))
+        {
+            return $"The entry would add more than {SizeLimits.ConfigEntries.PerUpstreamBytes} bytes to each upstream, which needs mesh:write";
+        }
+
+        if (Exceeds(ProxyBytesOf, SizeLimits.ConfigEntries.PerProxyBytes))
+        {
+            return $"The entry would add more than {SizeLimits.ConfigEntries.PerProxyBytes} bytes to each proxy, which needs mesh:write";
+        }
+
+        return null;
+
+        bool Exceeds(Func<ConfigEntry, long> sizeOf, int max) =>
+            _limits.BoundsCost && sizeOf(entry) is var size && size > max && (stored is null || size > sizeOf(stored));
+    }
+
+    private static long RepeatedBytesOf(ConfigEntry entry) =>
+        entry.Kind == ConfigEntryKinds.ServiceIntentions
+        && entry.As<ServiceIntentions>() is { Sources: { } sources } intentions
+            ? sources.Count * WireRecords.LengthOf(intentions with { Sources = null })
+            : 0;
+
+    /// <summary>
+    /// Returns the most that the config entry adds to one upstream. This includes the longest override, because a
+    /// registration can name the same service in many datacenters.
+    /// </summary>
+    private static long UpstreamBytesOf(ServiceDefaults service)
+    {
+        var longest = 0L;
+        foreach (var upstream in service.UpstreamConfig?.Overrides ?? [])
+        {
+            longest = Math.Max(longest, WireRecords.LengthOf(upstream with { Name = "", Peer = "" }));
+        }
+
+        return CommonBytesOf(service) + longest;
+    }
+
+    private static long ProxyBytesOf(ConfigEntry entry)
+    {
+        var service = entry.As<ServiceDefaults>();
+        return entry.WithIndexes(0, 0).Content.Encoded.Length
+            + ((service.UpstreamConfig?.Overrides?.Count ?? 0) * CommonBytesOf(service));
+    }
+
+    private static long CommonBytesOf(ServiceDefaults service) =>
+        WireRecords.LengthOf(service.MeshGateway)
+        + (service.UpstreamConfig?.Defaults is { } defaults ? WireRecords.LengthOf(defaults) : 0);
+
+    private static RpcError? ErrorOf(string? fault) => fault is null ? null : RpcError.Invalid(fault);
+}
