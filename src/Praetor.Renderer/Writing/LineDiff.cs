@@ -1,35 +1,29 @@
 using System.Globalization;
 using System.Text;
+using DiffPlex;
+using DiffPlex.Chunkers;
 
 namespace Praetor.Renderer.Writing;
 
-/// <summary>The lines in which two texts differ, as the hunks of <c>diff -U0</c>. Pure.</summary>
+/// <summary>Prints the lines in which two texts differ, as the hunks of <c>diff -U0</c>. Pure.</summary>
 internal static class LineDiff
 {
-    // How far it looks ahead on each side for equal lines. A longer difference is shown with the lines that follow it;
-    // it is still correct.
-    private const int SearchLinesMax = 1000;
+    // DiffPlex's own chunkers also end a line at a carriage return, and its renderer does not mark a missing final
+    // newline. This class therefore splits the lines and prints the hunks itself.
+    private static readonly CustomFunctionChunker Lines = new(LinesOf);
 
-    /// <summary>Empty if the texts are equal.</summary>
+    /// <summary>Returns an empty string if the texts are equal.</summary>
     public static string Of(string before, string after)
     {
-        var (old, next, hunks) = (LinesOf(before), LinesOf(after), new StringBuilder());
-        for (int from = 0, to = 0; from < old.Length || to < next.Length; )
+        var diff = Differ.Instance.CreateDiffs(before, after, ignoreWhiteSpace: false, ignoreCase: false, Lines);
+        var hunks = new StringBuilder();
+        foreach (var block in diff.DiffBlocks)
         {
-            var (removed, added) = NearestMatch(old.AsSpan(from), next.AsSpan(to));
-            if (removed + added == 0)
-            {
-                (from, to) = (from + 1, to + 1);
-                continue;
-            }
-
-            hunks.Append(
-                CultureInfo.InvariantCulture,
-                $"@@ -{from + Math.Sign(removed)},{removed} +{to + Math.Sign(added)},{added} @@\n"
-            );
-            Append(hunks, '-', old.AsSpan(from, removed));
-            Append(hunks, '+', next.AsSpan(to, added));
-            (from, to) = (from + removed, to + added);
+            var removed = RangeOf(block.DeleteStartA, block.DeleteCountA);
+            var added = RangeOf(block.InsertStartB, block.InsertCountB);
+            hunks.Append(CultureInfo.InvariantCulture, $"@@ -{removed} +{added} @@\n");
+            Append(hunks, '-', diff.PiecesOld.Skip(block.DeleteStartA).Take(block.DeleteCountA));
+            Append(hunks, '+', diff.PiecesNew.Skip(block.InsertStartB).Take(block.InsertCountB));
         }
 
         return hunks.ToString();
@@ -45,28 +39,11 @@ internal static class LineDiff
         ];
     }
 
-    /// <summary>The fewest lines to skip on the two sides until they agree again.</summary>
-    private static (int Removed, int Added) NearestMatch(ReadOnlySpan<string> old, ReadOnlySpan<string> next)
-    {
-        for (var skipped = 0; skipped < Math.Min(old.Length + next.Length, SearchLinesMax); skipped++)
-        {
-            for (
-                var removed = Math.Max(0, skipped - next.Length + 1);
-                removed <= skipped && removed < old.Length;
-                removed++
-            )
-            {
-                if (old[removed] == next[skipped - removed])
-                {
-                    return (removed, skipped - removed);
-                }
-            }
-        }
+    // Lines are numbered from 1. An empty range has the number of the line before it.
+    private static string RangeOf(int start, int count) =>
+        string.Create(CultureInfo.InvariantCulture, $"{start + Math.Sign(count)},{count}");
 
-        return (old.Length, next.Length);
-    }
-
-    private static void Append(StringBuilder hunks, char sign, ReadOnlySpan<string> lines)
+    private static void Append(StringBuilder hunks, char sign, IEnumerable<string> lines)
     {
         foreach (var line in lines)
         {
