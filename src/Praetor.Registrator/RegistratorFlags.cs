@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Flags;
 using Praetor.Registrator.Services;
 using Praetor.RestClient;
@@ -77,10 +78,10 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     /// <summary>The settings, once the flags are parsed.</summary>
     /// <param name="uri">The back end, such as <c>consul://localhost:8500</c>.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
-    /// <param name="warn">Gets a line for what has no effect.</param>
+    /// <param name="logger">Receives a warning for each setting that has no effect.</param>
     /// <exception cref="FormatException">A value is wrong.</exception>
     /// <exception cref="TemplateException"><c>-tags</c> is no template.</exception>
-    internal RegistratorSettings SettingsOf(string uri, Func<string, string?> variable, Action<string> warn)
+    internal RegistratorSettings SettingsOf(string uri, Func<string, string?> variable, ILogger logger)
     {
         if (FaultOfPeriods() is { } fault)
         {
@@ -89,13 +90,13 @@ public sealed class RegistratorFlags(GoFlagSet flags)
 
         if (_ttl.Value > 0)
         {
-            warn("-ttl and -ttl-refresh have no effect with Consul. Use SERVICE_CHECK_TTL to create a TTL check");
+            logger.LogTtlIgnored();
         }
 
         var engineTls = EngineTlsOf(variable);
         return new RegistratorSettings
         {
-            Agent = AgentOf(uri, ClientEnvironment.Read(variable, (name, why) => warn($"{name} is ignored: {why}"))),
+            Agent = AgentOf(uri, ClientEnvironment.Read(variable, logger.LogVariableIgnored)),
             Engine = EngineOf(variable("DOCKER_HOST"), usesTls: engineTls is not null),
             EngineTls = engineTls,
             Services = Options(),

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Network;
 using Praetor.Registrator.Sync;
 using Praetor.RestClient;
@@ -11,8 +12,8 @@ namespace Praetor.Registrator;
 /// </summary>
 /// <param name="web">For <c>httpGet</c> in <c>-tags</c>.</param>
 /// <param name="time">The clock of all periods and time limits.</param>
-/// <param name="log">Gets each line of the log, from one thread at a time.</param>
-public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action<string> log)
+/// <param name="logger">The program calls it from one thread at a time.</param>
+public sealed class RegistratorProgram(IWebClient web, TimeProvider time, ILogger logger)
 {
     /// <summary>Runs with parsed flags.</summary>
     /// <param name="uri">The back end, such as <c>consul://localhost:8500</c>.</param>
@@ -27,7 +28,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
     {
         try
         {
-            var settings = flags.SettingsOf(uri, variable, log);
+            var settings = flags.SettingsOf(uri, variable, logger);
             using var agent = new ApiClient(settings.Agent);
             using var engine = new EngineClient(settings.Engine, settings.EngineTls, time);
             await ReachAsync(agent, settings, stopping);
@@ -35,7 +36,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
         }
         catch (Exception failure) when (failure is FormatException or TemplateException or ApiException)
         {
-            log(failure.Message);
+            logger.LogStartFailed(failure.Message);
             return false;
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
@@ -51,7 +52,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
     /// </summary>
     private async Task ReachAsync(ApiClient agent, RegistratorSettings settings, CancellationToken stopping)
     {
-        var writer = new AgentWriter(agent.Agent, time, log);
+        var writer = new AgentWriter(agent.Agent, time, logger);
         for (var left = settings.RetryAttempts; left >= 0; left--)
         {
             try
@@ -61,7 +62,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
             }
             catch (ApiException failure) when (left > 0)
             {
-                log($"The agent does not respond: {failure.Message}");
+                logger.LogAgentUnreachable(failure.Message);
                 await Task.Delay(settings.RetryInterval, time, stopping);
             }
         }
@@ -75,7 +76,7 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, Action
     )
     {
         var events = new EngineEvents(engine, time);
-        var loop = new RegistratorLoop(settings, new(engine, settings, web, time), agent.Agent, time, log);
+        var loop = new RegistratorLoop(settings, new(engine, settings, web, time), agent.Agent, time, logger);
         Task[] both = [events.RunAsync(stopping), loop.RunAsync(events.Inbox, stopping)];
         // Both end only by an exception. An unexpected one ends the process, so the other task is not waited for.
         var first = await Task.WhenAny(both);

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Registrator.Services;
 using Praetor.RestClient;
@@ -8,7 +9,7 @@ using Praetor.RestClient.Agents;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>Sends requests to the agent, each within a time limit. Called by the loop only.</summary>
-internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<string> log)
+internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger logger)
 {
     // An agent without a leader holds a registration for seven seconds.
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
@@ -72,7 +73,7 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, Action<stri
         {
             if (await RequestAsync(limit => SendAsync(change, limit), stopping) is { } done)
             {
-                log($"{done}: {change.Container} {change.Id}");
+                logger.LogServiceChanged(done, change.Container, change.Id);
             }
 
             return null;

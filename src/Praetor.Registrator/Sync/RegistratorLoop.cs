@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Registrator.Containers;
 using Praetor.Registrator.Services;
@@ -23,7 +24,7 @@ internal sealed class RegistratorLoop(
     ContainerReader reader,
     AgentApi agent,
     TimeProvider time,
-    Action<string> log
+    ILogger logger
 )
 {
     // How long an agent that has restarted empty lacks the services at most. An idle round reads its services and
@@ -35,7 +36,7 @@ internal sealed class RegistratorLoop(
 
     private readonly long _began = time.GetTimestamp();
     private readonly KnownContainers _containers = new();
-    private readonly AgentWriter _writer = new(agent, time, log);
+    private readonly AgentWriter _writer = new(agent, time, logger);
 
     // Null until the engine has listed its containers: before that nothing may be removed.
     private Machine? _machine;
@@ -73,7 +74,7 @@ internal sealed class RegistratorLoop(
             // A note is logged when it begins to hold, and not in every round.
             foreach (var note in notes.Distinct().Where(note => !_logged.Contains(note)))
             {
-                log(note);
+                logger.LogNote(note);
             }
 
             _logged = [.. notes];
@@ -168,7 +169,7 @@ internal sealed class RegistratorLoop(
         var listed = await reader.ListAsync(stopping);
         if (isFirst)
         {
-            log($"Syncing services on {listed.Count} containers");
+            logger.LogSyncStarted(listed.Count);
         }
 
         _containers.Compare(listed);

@@ -1,4 +1,5 @@
 using System.Globalization;
+using Microsoft.Extensions.Logging;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Platform.Network;
@@ -47,15 +48,30 @@ internal sealed class RegistratorCommand : Command
         }
 
         using var end = new EndSignal(context, cancellationToken);
-        var program = new RegistratorProgram(new SocketWebClient(context.Clock), context.Clock, Log);
+        var program = new RegistratorProgram(new SocketWebClient(context.Clock), context.Clock, new Logger(context));
         return await program.RunAsync(_flags, uri, context.Environment, end.Token)
             ? ExitCodes.Success
             : ExitCodes.Failure;
+    }
 
-        void Log(string line)
+    /// <summary>Writes each message to standard error as one line with the local time, and without a level.</summary>
+    private sealed class Logger(CommandContext context) : ILogger
+    {
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
         {
             var time = context.Clock.GetLocalNow().ToString("yyyy/MM/dd HH:mm:ss", CultureInfo.InvariantCulture);
-            context.Error.Log($"{time} {line.ReplaceLineEndings(" ")}");
+            context.Error.Log($"{time} {formatter(state, exception).ReplaceLineEndings(" ")}");
         }
     }
 }

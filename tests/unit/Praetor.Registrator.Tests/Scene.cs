@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
@@ -49,7 +50,7 @@ internal sealed class Scene(params string[] flags)
         var set = new GoFlagSet();
         var declared = new RegistratorFlags(set);
         Assert.Equal(FlagOutcome.Parsed, set.Parse(line));
-        return declared.SettingsOf(uri, environment.ToDictionary().GetValueOrDefault, static _ => { });
+        return declared.SettingsOf(uri, environment.ToDictionary().GetValueOrDefault, NullLogger.Instance);
     }
 
     public static EngineJson JsonOf(JsonNode node) => EngineJson.Of(Encoding.UTF8.GetBytes(node.ToJsonString()));
