@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net.Sockets;
 using System.Text;
+using Microsoft.Extensions.Logging;
 
 namespace Praetor.Platform.Logging;
 
@@ -32,6 +33,20 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
 
     /// <summary>The name by which rules of syslog daemons know the program.</summary>
     public string Tag { get; init; } = "consul";
+
+    /// <summary>
+    /// Maps a log level as Consul and consul-template do. Debug and information are one step higher in syslog, where
+    /// few rules keep debug messages.
+    /// </summary>
+    public static SyslogSeverity SeverityOf(LogLevel level) =>
+        level switch
+        {
+            LogLevel.Trace => SyslogSeverity.Debug,
+            LogLevel.Debug => SyslogSeverity.Informational,
+            LogLevel.Information => SyslogSeverity.Notice,
+            LogLevel.Warning => SyslogSeverity.Warning,
+            _ => SyslogSeverity.Error,
+        };
 
     /// <summary>Sends one line to the local syslog daemon.</summary>
     /// <exception cref="SocketException">

@@ -17,14 +17,7 @@ namespace Praetor.Renderer.Running;
 internal sealed partial class RendererLog(Stream standardError, TimeProvider time) : ILogger<Background>, IDisposable
 {
     // In the order of LogLevel.
-    private static readonly (string Name, SyslogSeverity Severity)[] Levels =
-    [
-        ("TRACE", SyslogSeverity.Debug),
-        ("DEBUG", SyslogSeverity.Informational),
-        ("INFO", SyslogSeverity.Notice),
-        ("WARN", SyslogSeverity.Warning),
-        ("ERR", SyslogSeverity.Error),
-    ];
+    private static readonly string[] Levels = ["TRACE", "DEBUG", "INFO", "WARN", "ERR"];
 
     private LogLevel _level = LogLevel.Warning;
 
@@ -38,11 +31,9 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
     public void Configure(SettingValues values)
     {
         var name = values.Text("log_level").ToUpperInvariant();
-        _level = Array.FindIndex(Levels, it => it.Name == name) is >= 0 and var level
+        _level = Array.IndexOf(Levels, name) is >= 0 and var level
             ? (LogLevel)level
-            : throw Wrong(
-                $"invalid log level {GoQuote.Quote(name)}, valid log levels are {string.Join(", ", Levels.Select(static it => it.Name))}"
-            );
+            : throw Wrong($"invalid log level {GoQuote.Quote(name)}, valid log levels are {string.Join(", ", Levels)}");
         Dispose();
         _file = values.Text("log_file.path") is { Length: > 0 } path ? OpenFile(path, values) : null;
         if (values.IsOn("syslog"))
@@ -71,7 +62,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         Func<TState, Exception?, string> formatter
     )
     {
-        var (name, severity) = Levels[Math.Min((int)logLevel, Levels.Length - 1)];
+        var name = Levels[Math.Min((int)logLevel, Levels.Length - 1)];
         var message = Escaped(formatter(state, exception) + (exception is null ? "" : $"\n{exception}"));
         var line = string.Create(
             CultureInfo.InvariantCulture,
@@ -81,7 +72,7 @@ internal sealed partial class RendererLog(Stream standardError, TimeProvider tim
         {
             Attempt(() => standardError.Write(GoString.ToBytes(line)));
             Attempt(() => _file?.Write(line));
-            Attempt(() => _syslog?.Send(severity, message));
+            Attempt(() => _syslog?.Send(Syslog.SeverityOf(logLevel), message));
         }
     }
 

@@ -148,7 +148,7 @@ internal sealed class AgentLog : ILoggerProvider
     {
         try
         {
-            _syslog?.Send(SeverityOf(level), line);
+            _syslog?.Send(Syslog.SeverityOf(level), line);
         }
         catch (SocketException failure)
         {
@@ -198,19 +198,6 @@ internal sealed class AgentLog : ILoggerProvider
             // Standard output is closed, or a file on a full disk. The text is lost; the loop that logs must go on.
         }
     }
-
-    /// <summary>
-    /// Consul's choice: its levels are one step higher in syslog, where few rules keep debug messages.
-    /// </summary>
-    private static SyslogSeverity SeverityOf(LogLevel level) =>
-        level switch
-        {
-            LogLevel.Trace => SyslogSeverity.Debug,
-            LogLevel.Debug => SyslogSeverity.Informational,
-            LogLevel.Information => SyslogSeverity.Notice,
-            LogLevel.Warning => SyslogSeverity.Warning,
-            _ => SyslogSeverity.Error,
-        };
 
     private sealed class Logger(AgentLog log, string name) : ILogger
     {
