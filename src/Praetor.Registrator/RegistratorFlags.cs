@@ -109,11 +109,25 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         };
     }
 
-    private string? FaultOfPeriods() =>
-        (_ttl.Value > 0) != (_ttlRefresh.Value > 0) ? "-ttl and -ttl-refresh must be given together or not at all"
-        : _ttl.Value > 0 && _ttl.Value <= _ttlRefresh.Value ? "-ttl must be greater than -ttl-refresh"
-        : _retryInterval.Value <= 0 ? "-retry-interval must be greater than 0"
-        : null;
+    private string? FaultOfPeriods()
+    {
+        if ((_ttl.Value > 0) != (_ttlRefresh.Value > 0))
+        {
+            return "-ttl and -ttl-refresh must be given together or not at all";
+        }
+
+        if (_ttl.Value > 0 && _ttl.Value <= _ttlRefresh.Value)
+        {
+            return "-ttl must be greater than -ttl-refresh";
+        }
+
+        if (_retryInterval.Value <= 0)
+        {
+            return "-retry-interval must be greater than 0";
+        }
+
+        return null;
+    }
 
     private ServiceOptions Options() =>
         new()

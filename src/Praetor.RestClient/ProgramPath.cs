@@ -11,15 +11,25 @@ public static class ProgramPath
     /// <summary>
     /// The name itself if it is a path, else the first program of that name in <c>PATH</c>; null if there is none.
     /// </summary>
-    public static string? Of(string name) =>
-        OperatingSystem.IsWindows() ? name
-        : name.Contains('/', StringComparison.Ordinal) ? Path.Combine(Environment.CurrentDirectory, name)
-        : Environment
+    public static string? Of(string name)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return name;
+        }
+
+        if (name.Contains('/', StringComparison.Ordinal))
+        {
+            return Path.Combine(Environment.CurrentDirectory, name);
+        }
+
+        return Environment
             .GetEnvironmentVariable("PATH")
             ?.Split(':')
             .Where(Path.IsPathRooted)
             .Select(folder => Path.Combine(folder, name))
             .FirstOrDefault(IsProgram);
+    }
 
     private static bool IsProgram(string path) =>
         File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Executable) != 0);

@@ -78,19 +78,42 @@ internal sealed class ChainSearch(
     }
 
     private bool IsSignedBy(ChainCertificate certificate, ChainCertificate issuer) =>
-        Holds(
-            ++_signatures > SignaturesMax ? "signature check attempts limit reached while verifying certificate chain"
-            : !certificate.Signature.IsSupported ? "cannot verify signature: insecure or unknown algorithm"
-            : null
-        ) && certificate.Signature.IsMadeWith(issuer.Key);
+        Holds(FaultOfSignatureCheck(certificate)) && certificate.Signature.IsMadeWith(issuer.Key);
+
+    private string? FaultOfSignatureCheck(ChainCertificate certificate)
+    {
+        if (++_signatures > SignaturesMax)
+        {
+            return "signature check attempts limit reached while verifying certificate chain";
+        }
+
+        if (!certificate.Signature.IsSupported)
+        {
+            return "cannot verify signature: insecure or unknown algorithm";
+        }
+
+        return null;
+    }
 
     private string? FaultOfItself(ChainCertificate certificate)
     {
         const string Lapsed = "certificate has expired or is not yet valid: current time";
-        return certificate.HasUnknownCriticalExtension ? "unhandled critical extension"
-            : now < certificate.NotBefore ? $"{Lapsed} {TextOf(now)} is before {TextOf(certificate.NotBefore)}"
-            : now > certificate.NotAfter ? $"{Lapsed} {TextOf(now)} is after {TextOf(certificate.NotAfter)}"
-            : null;
+        if (certificate.HasUnknownCriticalExtension)
+        {
+            return "unhandled critical extension";
+        }
+
+        if (now < certificate.NotBefore)
+        {
+            return $"{Lapsed} {TextOf(now)} is before {TextOf(certificate.NotBefore)}";
+        }
+
+        if (now > certificate.NotAfter)
+        {
+            return $"{Lapsed} {TextOf(now)} is after {TextOf(certificate.NotAfter)}";
+        }
+
+        return null;
     }
 
     private string? FaultOfIssuer(ChainCertificate issuer, bool isCA) =>

@@ -23,11 +23,22 @@ internal static partial class HostNames
             return null;
         }
 
-        return names.Count > 0
-                ? $"certificate is valid for {string.Join(", ", names.Select(static name => name.Text))}, not {host}"
-            : address is not null ? $"cannot validate certificate for {host} because it doesn't contain any IP SANs"
-            : certificate.AlternativeNames.IsEmpty ? "certificate relies on legacy Common Name field, use SANs instead"
-            : $"certificate is not valid for any names, but wanted to match {host}";
+        if (names.Count > 0)
+        {
+            return $"certificate is valid for {string.Join(", ", names.Select(static name => name.Text))}, not {host}";
+        }
+
+        if (address is not null)
+        {
+            return $"cannot validate certificate for {host} because it doesn't contain any IP SANs";
+        }
+
+        if (certificate.AlternativeNames.IsEmpty)
+        {
+            return "certificate relies on legacy Common Name field, use SANs instead";
+        }
+
+        return $"certificate is not valid for any names, but wanted to match {host}";
     }
 
     /// <summary>

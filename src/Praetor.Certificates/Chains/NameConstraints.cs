@@ -60,12 +60,22 @@ internal sealed class NameConstraints
         }
 
         var labels = name.Kind == NameKind.Address ? [] : DomainOf(name);
-        return labels is null ? $"{KindOf(name)} \"{name.Text}\" cannot be matched against constraints"
-            : excluded.Find(subtree => Contains(subtree, name, labels)) is not null
-                ? $"{KindOf(name)} \"{name.Text}\" is excluded by a constraint"
-            : permitted.Count > 0 && !permitted.Exists(subtree => Contains(subtree, name, labels))
-                ? $"{KindOf(name)} \"{name.Text}\" is not permitted by any constraint"
-            : null;
+        if (labels is null)
+        {
+            return $"{KindOf(name)} \"{name.Text}\" cannot be matched against constraints";
+        }
+
+        if (excluded.Find(subtree => Contains(subtree, name, labels)) is not null)
+        {
+            return $"{KindOf(name)} \"{name.Text}\" is excluded by a constraint";
+        }
+
+        if (permitted.Count > 0 && !permitted.Exists(subtree => Contains(subtree, name, labels)))
+        {
+            return $"{KindOf(name)} \"{name.Text}\" is not permitted by any constraint";
+        }
+
+        return null;
     }
 
     /// <summary>The labels of the domain in a name that is no address; null if it has no valid one.</summary>

@@ -49,16 +49,36 @@ public sealed record TlsServer
             },
         };
 
-    private UntrustedPeerException? FaultOf(X509Certificate2? certificate, X509Chain? chain) =>
-        ClientTrust is null ? null
-        : certificate is null || chain is null ? new("tls: client didn't provide a certificate")
-        : (TrustFor is null ? ClientTrust : TrustFor(certificate)) is not { } trust
-            ? new("x509: certificate is of an unknown trust domain", certificate)
-        : trust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is { } fault
-        && (
-            FurtherTrust?.Invoke() is not { } further
-            || further.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is not null
+    private UntrustedPeerException? FaultOf(X509Certificate2? certificate, X509Chain? chain)
+    {
+        if (ClientTrust is null)
+        {
+            return null;
+        }
+
+        if (certificate is null || chain is null)
+        {
+            return new("tls: client didn't provide a certificate");
+        }
+
+        if ((TrustFor is null ? ClientTrust : TrustFor(certificate)) is not { } trust)
+        {
+            return new("x509: certificate is of an unknown trust domain", certificate);
+        }
+
+        if (trust.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is not { } fault)
+        {
+            return null;
+        }
+
+        if (
+            FurtherTrust?.Invoke() is { } further
+            && further.FaultOf(certificate, chain, CertificatePurpose.Client, host: null) is null
         )
-            ? new(fault, certificate)
-        : null;
+        {
+            return null;
+        }
+
+        return new(fault, certificate);
+    }
 }

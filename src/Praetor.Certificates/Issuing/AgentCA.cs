@@ -111,11 +111,20 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
 
     public void Dispose() => certificate.Dispose();
 
-    private X509SignatureGenerator Generator() =>
-        certificate.GetECDsaPrivateKey() is { } curve ? X509SignatureGenerator.CreateForECDsa(curve)
-        : certificate.GetRSAPrivateKey() is { } rsa
-            ? X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1)
-        : throw new CryptographicException("the key is neither ECDSA nor RSA");
+    private X509SignatureGenerator Generator()
+    {
+        if (certificate.GetECDsaPrivateKey() is { } curve)
+        {
+            return X509SignatureGenerator.CreateForECDsa(curve);
+        }
+
+        if (certificate.GetRSAPrivateKey() is { } rsa)
+        {
+            return X509SignatureGenerator.CreateForRSA(rsa, RSASignaturePadding.Pkcs1);
+        }
+
+        throw new CryptographicException("the key is neither ECDSA nor RSA");
+    }
 
     // Consul's subject, which scripts that look for its certificates know.
     private static X500DistinguishedName SubjectOf(string commonName)

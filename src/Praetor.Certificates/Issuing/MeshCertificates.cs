@@ -73,14 +73,23 @@ public static class MeshCertificates
     /// A signing request with all extensions that it asks for, which must never be signed as they are.
     /// </summary>
     /// <exception cref="CryptographicException">The first block is no request, or it is malformed.</exception>
-    public static CertificateRequest RequestFromPem(string pem) =>
-        !PemEncoding.TryFind(pem, out var block) ? throw new CryptographicException(PemBlocks.Missing)
-        : pem[block.Label] != "CERTIFICATE REQUEST"
-            ? throw new CryptographicException("first PEM-block should be CERTIFICATE REQUEST type")
-        : CertificateRequest.LoadSigningRequest(
+    public static CertificateRequest RequestFromPem(string pem)
+    {
+        if (!PemEncoding.TryFind(pem, out var block))
+        {
+            throw new CryptographicException(PemBlocks.Missing);
+        }
+
+        if (pem[block.Label] != "CERTIFICATE REQUEST")
+        {
+            throw new CryptographicException("first PEM-block should be CERTIFICATE REQUEST type");
+        }
+
+        return CertificateRequest.LoadSigningRequest(
             Convert.FromBase64String(pem[block.Base64Data]),
             HashAlgorithmName.SHA256,
             CertificateRequestLoadOptions.SkipSignatureValidation
                 | CertificateRequestLoadOptions.UnsafeLoadCertificateExtensions
         );
+    }
 }

@@ -8,10 +8,28 @@ namespace Praetor.Cli.Agents;
 internal static class EventFilterFlags
 {
     /// <summary>What is wrong with their values; null if nothing is.</summary>
-    public static string? FaultOf(string node, string service, string tag) =>
-        !GoPattern.TryRead(node, out _, out var error) ? $"Failed to compile node filter regexp: {error}"
-        : !GoPattern.TryRead(service, out _, out error) ? $"Failed to compile service filter regexp: {error}"
-        : !GoPattern.TryRead(tag, out _, out error) ? $"Failed to compile tag filter regexp: {error}"
-        : tag.Length > 0 && service.Length == 0 ? "Cannot provide tag filter without service filter."
-        : null;
+    public static string? FaultOf(string node, string service, string tag)
+    {
+        if (!GoPattern.TryRead(node, out _, out var error))
+        {
+            return $"Failed to compile node filter regexp: {error}";
+        }
+
+        if (!GoPattern.TryRead(service, out _, out error))
+        {
+            return $"Failed to compile service filter regexp: {error}";
+        }
+
+        if (!GoPattern.TryRead(tag, out _, out error))
+        {
+            return $"Failed to compile tag filter regexp: {error}";
+        }
+
+        if (tag.Length > 0 && service.Length == 0)
+        {
+            return "Cannot provide tag filter without service filter.";
+        }
+
+        return null;
+    }
 }

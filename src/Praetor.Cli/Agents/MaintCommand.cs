@@ -54,21 +54,42 @@ internal sealed class MaintCommand : ApiCommand
             return Task.FromResult(Fail(context, fault));
         }
 
-        return !_enable.Value && !_disable.Value
-                ? RequestAsync(
-                    context,
-                    "Error querying Consul agent",
-                    client => ListAsync(context, client, cancellationToken)
-                )
-            : _service.Value.Length == 0 ? SetNodeAsync(context, cancellationToken)
-            : SetServiceAsync(context, cancellationToken);
+        if (!_enable.Value && !_disable.Value)
+        {
+            return RequestAsync(
+                context,
+                "Error querying Consul agent",
+                client => ListAsync(context, client, cancellationToken)
+            );
+        }
+
+        if (_service.Value.Length == 0)
+        {
+            return SetNodeAsync(context, cancellationToken);
+        }
+
+        return SetServiceAsync(context, cancellationToken);
     }
 
-    private string? FaultOfFlags() =>
-        _enable.Value && _disable.Value ? "Only one of -enable or -disable may be provided"
-        : !_enable.Value && _reason.Value.Length > 0 ? "Reason may only be provided with -enable"
-        : !_enable.Value && !_disable.Value && _service.Value.Length > 0 ? "Service requires either -enable or -disable"
-        : null;
+    private string? FaultOfFlags()
+    {
+        if (_enable.Value && _disable.Value)
+        {
+            return "Only one of -enable or -disable may be provided";
+        }
+
+        if (!_enable.Value && _reason.Value.Length > 0)
+        {
+            return "Reason may only be provided with -enable";
+        }
+
+        if (!_enable.Value && !_disable.Value && _service.Value.Length > 0)
+        {
+            return "Service requires either -enable or -disable";
+        }
+
+        return null;
+    }
 
     private static async Task<int> ListAsync(
         CommandContext context,

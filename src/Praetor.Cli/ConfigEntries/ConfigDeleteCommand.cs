@@ -80,16 +80,27 @@ internal sealed class ConfigDeleteCommand : ApiCommand
         );
     }
 
-    private string? FaultOfFlags() =>
-        _filename.Value.Length > 0
-            ? _kind.Value.Length > 0 || _name.Value.Length > 0
+    private string? FaultOfFlags()
+    {
+        if (_filename.Value.Length > 0)
+        {
+            return _kind.Value.Length > 0 || _name.Value.Length > 0
                 ? "filename can't be used with kind or name"
-                : FaultOfIndex()
-            : _kind.Value.Length == 0
-                ? "Must specify the -kind or -filename parameter"
-                : _name.Value.Length == 0
-                    ? "Must specify the -name parameter"
-                    : FaultOfIndex();
+                : FaultOfIndex();
+        }
+
+        if (_kind.Value.Length == 0)
+        {
+            return "Must specify the -kind or -filename parameter";
+        }
+
+        if (_name.Value.Length == 0)
+        {
+            return "Must specify the -name parameter";
+        }
+
+        return FaultOfIndex();
+    }
 
     private string? FaultOfIndex() =>
         _cas.Value && _modifyIndex.Value == 0 ? "Must specify a -modify-index greater than 0 with -cas"

@@ -84,22 +84,51 @@ internal sealed class DebugCommand : ApiCommand
         var targets = DebugTargets.Of(_capture.Value, out var unknown);
         var now = context.Clock.GetUtcNow().ToString("yyyy-MM-dd'T'HH-mm-ss'Z'", CultureInfo.InvariantCulture);
         var folder = _output.Value.Length > 0 ? _output.Value : $"consul-debug-{now}";
-        var fault =
-            arguments.Count > 0 ? "Too many arguments: debug takes none"
-            : unknown is not null ? $"Capture validation failed: unknown target {GoQuote.Quote(unknown)}"
-            : _duration.Value < DurationMin ? $"Capture validation failed: duration must be longer than {DurationMin}"
-            : _interval.Value < IntervalMin ? $"Capture validation failed: interval must be longer than {IntervalMin}"
-            : _duration.Value < _interval.Value
-                ? $"Capture validation failed: duration ({_duration.Value}) must be longer than interval ({_interval.Value})"
-            : Path.Exists(folder) ? $"Capture validation failed: output directory already exists: {folder}"
-            : null;
-        return fault is not null
-            ? Fail(context, fault)
-            : await RequestAsync(
-                context,
-                "Capture validation failed: error querying target agent",
-                client => RecordAsync(context, client, folder, targets, cancellationToken)
-            );
+        if (FaultOf(arguments, unknown, folder) is { } fault)
+        {
+            return Fail(context, fault);
+        }
+
+        return await RequestAsync(
+            context,
+            "Capture validation failed: error querying target agent",
+            client => RecordAsync(context, client, folder, targets, cancellationToken)
+        );
+    }
+
+    private string? FaultOf(IReadOnlyList<string> arguments, string? unknownTarget, string directory)
+    {
+        if (arguments.Count > 0)
+        {
+            return "Too many arguments: debug takes none";
+        }
+
+        if (unknownTarget is not null)
+        {
+            return $"Capture validation failed: unknown target {GoQuote.Quote(unknownTarget)}";
+        }
+
+        if (_duration.Value < DurationMin)
+        {
+            return $"Capture validation failed: duration must be longer than {DurationMin}";
+        }
+
+        if (_interval.Value < IntervalMin)
+        {
+            return $"Capture validation failed: interval must be longer than {IntervalMin}";
+        }
+
+        if (_duration.Value < _interval.Value)
+        {
+            return $"Capture validation failed: duration ({_duration.Value}) must be longer than interval ({_interval.Value})";
+        }
+
+        if (Path.Exists(directory))
+        {
+            return $"Capture validation failed: output directory already exists: {directory}";
+        }
+
+        return null;
     }
 
     private async Task<int> RecordAsync(

@@ -35,11 +35,19 @@ internal sealed class IntentionMatchCommand : ApiCommand
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) =>
-        arguments is not [var name] ? Fail(context, "Error: command requires exactly one argument: src or dst")
-        : _source.Value && _destination.Value
-            ? Fail(context, "Error: only one of -source or -destination may be specified")
-        : await RequestAsync(
+    )
+    {
+        if (arguments is not [var name])
+        {
+            return Fail(context, "Error: command requires exactly one argument: src or dst");
+        }
+
+        if (_source.Value && _destination.Value)
+        {
+            return Fail(context, "Error: only one of -source or -destination may be specified");
+        }
+
+        return await RequestAsync(
             context,
             "Error matching the connection",
             async client =>
@@ -55,4 +63,5 @@ internal sealed class IntentionMatchCommand : ApiCommand
                 return ExitCodes.Success;
             }
         );
+    }
 }

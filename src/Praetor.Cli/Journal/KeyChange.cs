@@ -39,11 +39,19 @@ internal static class KeyChange
             );
         }
 
-        return change.HasValues ? change
-            : page.KeepsValues ? throw new CommandException("Error! The values of that change were purged or not kept")
-            : throw new CommandException(
-                $"Error! Old values of {key} are not kept. To keep future values, add the key's prefix in the web UI, "
-                    + "or with PUT /v1/praetor/journal/prefixes"
-            );
+        if (change.HasValues)
+        {
+            return change;
+        }
+
+        if (page.KeepsValues)
+        {
+            throw new CommandException("Error! The values of that change were purged or not kept");
+        }
+
+        throw new CommandException(
+            $"Error! Old values of {key} are not kept. To keep future values, add the key's prefix in the web UI, "
+                + "or with PUT /v1/praetor/journal/prefixes"
+        );
     }
 }

@@ -67,14 +67,35 @@ internal sealed class KvDeleteCommand : ApiCommand
     /// The error text for wrong arguments, or null. With several errors, the order of these checks decides, as in
     /// Consul.
     /// </summary>
-    private string? FaultOf(string key, int count) =>
-        count > 1 ? $"Too many arguments (expected 1, got {count})"
-        : key.Length == 0 && !_recurse.Value ? "Error! Missing KEY argument"
-        : !_cas.Value && _modifyIndex.Value != 0 ? "Cannot specify -modify-index without -cas!"
-        : _cas.Value && _modifyIndex.Value == 0
-            ? "Cannot delete a key that does not exist. Provide a -modify-index greater than than 0."
-        : _cas.Value && _recurse.Value ? "Cannot specify both -cas and -recurse!"
-        : null;
+    private string? FaultOf(string key, int count)
+    {
+        if (count > 1)
+        {
+            return $"Too many arguments (expected 1, got {count})";
+        }
+
+        if (key.Length == 0 && !_recurse.Value)
+        {
+            return "Error! Missing KEY argument";
+        }
+
+        if (!_cas.Value && _modifyIndex.Value != 0)
+        {
+            return "Cannot specify -modify-index without -cas!";
+        }
+
+        if (_cas.Value && _modifyIndex.Value == 0)
+        {
+            return "Cannot delete a key that does not exist. Provide a -modify-index greater than than 0.";
+        }
+
+        if (_cas.Value && _recurse.Value)
+        {
+            return "Cannot specify both -cas and -recurse!";
+        }
+
+        return null;
+    }
 
     private async Task<int> DeleteAsync(
         CommandContext context,

@@ -91,12 +91,33 @@ internal sealed class KvPutCommand : ApiCommand
         return await RequestAsync(
             context,
             "Error! Failed writing data",
-            client =>
-                _cas.Value ? CompareAndSetAsync(context, client, entry, cancellationToken)
-                : _acquire.Value ? AcquireAsync(context, client, entry, cancellationToken)
-                : _release.Value ? ReleaseAsync(context, client, entry, cancellationToken)
-                : PutAsync(context, client, entry, cancellationToken)
+            client => WriteAsync(context, client, entry, cancellationToken)
         );
+    }
+
+    private Task<int> WriteAsync(
+        CommandContext context,
+        ApiClient client,
+        DirEntry entry,
+        CancellationToken cancellationToken
+    )
+    {
+        if (_cas.Value)
+        {
+            return CompareAndSetAsync(context, client, entry, cancellationToken);
+        }
+
+        if (_acquire.Value)
+        {
+            return AcquireAsync(context, client, entry, cancellationToken);
+        }
+
+        if (_release.Value)
+        {
+            return ReleaseAsync(context, client, entry, cancellationToken);
+        }
+
+        return PutAsync(context, client, entry, cancellationToken);
     }
 
     /// <summary>

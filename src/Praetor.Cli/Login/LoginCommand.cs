@@ -102,15 +102,40 @@ internal sealed class LoginCommand : ApiCommand
             : await LoginAsync(context, client => client.Login.LoginAsync(login, cancellationToken), cancellationToken);
     }
 
-    private string? FaultOf(IReadOnlyList<string> arguments) =>
-        arguments.Count > 0 ? "Should have no non-flag arguments."
-        : _method.Value.Length == 0 ? "Missing required '-method' flag"
-        : _sinkFile.Value.Length == 0 ? "Missing required '-token-sink-file' flag"
-        : _aws.Fault is { } fault ? fault
-        : _aws.IsUsed && _bearerFile.Value.Length > 0
-            ? "Cannot use '-bearer-token-file' flag with '-aws-auto-bearer-token'"
-        : !_aws.IsUsed && !IsOidc && _bearerFile.Value.Length == 0 ? "Missing required '-bearer-token-file' flag"
-        : null;
+    private string? FaultOf(IReadOnlyList<string> arguments)
+    {
+        if (arguments.Count > 0)
+        {
+            return "Should have no non-flag arguments.";
+        }
+
+        if (_method.Value.Length == 0)
+        {
+            return "Missing required '-method' flag";
+        }
+
+        if (_sinkFile.Value.Length == 0)
+        {
+            return "Missing required '-token-sink-file' flag";
+        }
+
+        if (_aws.Fault is { } fault)
+        {
+            return fault;
+        }
+
+        if (_aws.IsUsed && _bearerFile.Value.Length > 0)
+        {
+            return "Cannot use '-bearer-token-file' flag with '-aws-auto-bearer-token'";
+        }
+
+        if (!_aws.IsUsed && !IsOidc && _bearerFile.Value.Length == 0)
+        {
+            return "Missing required '-bearer-token-file' flag";
+        }
+
+        return null;
+    }
 
     private Task<int> LoginAsync(
         CommandContext context,

@@ -56,12 +56,24 @@ internal sealed class MachineInviteCommand : ApiCommand
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) =>
-        arguments.Count > 0 ? throw new CommandException("Should have no non-flag arguments.")
-        : _lifetime.Value == GoDuration.Zero ? throw new CommandException("A join token must expire: -ttl cannot be 0.")
-        : _count.Value is < 0 or > MachineTokens.CountMax
-            ? throw new CommandException("-count must be between 1 and 1000.")
-        : RequestAsync(
+    )
+    {
+        if (arguments.Count > 0)
+        {
+            throw new CommandException("Should have no non-flag arguments.");
+        }
+
+        if (_lifetime.Value == GoDuration.Zero)
+        {
+            throw new CommandException("A join token must expire: -ttl cannot be 0.");
+        }
+
+        if (_count.Value is < 0 or > MachineTokens.CountMax)
+        {
+            throw new CommandException("-count must be between 1 and 1000.");
+        }
+
+        return RequestAsync(
             context,
             "Error creating the join token",
             async client =>
@@ -76,6 +88,7 @@ internal sealed class MachineInviteCommand : ApiCommand
                 return ExitCodes.Success;
             }
         );
+    }
 
     private string CACertificates()
     {

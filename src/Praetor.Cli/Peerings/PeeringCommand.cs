@@ -27,12 +27,19 @@ internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | Htt
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) =>
-        _required.Find(static it => it.Flag.Value.Length == 0).Name is { } missing
-            ? Task.FromResult(Fail(context, $"Missing the required -{missing} flag"))
-        : _format?.Value is not (null or "pretty" or "json")
-            ? Task.FromResult(Fail(context, "Invalid format, valid formats are {pretty|json}"))
-        : RequestAsync(
+    )
+    {
+        if (_required.Find(static it => it.Flag.Value.Length == 0).Name is { } missing)
+        {
+            return Task.FromResult(Fail(context, $"Missing the required -{missing} flag"));
+        }
+
+        if (_format?.Value is not (null or "pretty" or "json"))
+        {
+            return Task.FromResult(Fail(context, "Invalid format, valid formats are {pretty|json}"));
+        }
+
+        return RequestAsync(
             context,
             Failure,
             async client =>
@@ -41,6 +48,7 @@ internal abstract class PeeringCommand() : ApiCommand(HttpFlagKinds.Server | Htt
                 return ExitCodes.Success;
             }
         );
+    }
 
     protected GoFlag<string> AddName() => AddRequired("name", "This cluster's name for the peer. Required.");
 

@@ -43,17 +43,32 @@ internal sealed class RequestAdvice
         && last.Text.Contains(WellKnownErrors.NoLeader, StringComparison.Ordinal);
 
     /// <summary>One line; null if there is nothing to advise.</summary>
-    public async Task<string?> TextAsync(CommandContext context) =>
-        _isUnreachable
-            ? $"No agent listens at that address. Start one with `{context.Name} agent -dev`, or set the address "
-                + "with -http-addr or CONSUL_HTTP_ADDR."
-        : LacksToken ? "No token is set, and this cluster denies by default. Set CONSUL_HTTP_TOKEN, or use -token-file."
-        : LacksLeader
-            ? $"{await MissingServersAsync(context.Clock)}To read without a leader, pass -stale. To find the cause, "
-                + $"run `{context.Name} status`."
-        : _isFiltered
-            ? "Warning: the results are incomplete. The agent omitted the results that your ACL token may not read."
-        : null;
+    public async Task<string?> TextAsync(CommandContext context)
+    {
+        if (_isUnreachable)
+        {
+            return $"No agent listens at that address. Start one with `{context.Name} agent -dev`, or set the address "
+                + "with -http-addr or CONSUL_HTTP_ADDR.";
+        }
+
+        if (LacksToken)
+        {
+            return "No token is set, and this cluster denies by default. Set CONSUL_HTTP_TOKEN, or use -token-file.";
+        }
+
+        if (LacksLeader)
+        {
+            return $"{await MissingServersAsync(context.Clock)}To read without a leader, pass -stale. To find the cause, "
+                + $"run `{context.Name} status`.";
+        }
+
+        if (_isFiltered)
+        {
+            return "Warning: the results are incomplete. The agent omitted the results that your ACL token may not read.";
+        }
+
+        return null;
+    }
 
     private async Task<string> MissingServersAsync(TimeProvider clock)
     {

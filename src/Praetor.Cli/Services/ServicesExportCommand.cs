@@ -38,20 +38,41 @@ internal sealed class ServicesExportCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var fault =
-            _name.Value.Length == 0 ? "Missing the required -name flag"
-            : _peers.Value.Length == 0 && _partitions.Value.Length == 0
-                ? "Missing the required -consumer-peers or -consumer-partitions flag"
-            : Names(_peers.Value).Contains("") ? "Invalid peer \"\""
-            : Names(_partitions.Value).Contains("") ? "Invalid partition \"\""
-            : null;
-        return fault is not null
-            ? Task.FromResult(Fail(context, fault))
-            : RequestAsync(
-                context,
-                "Error writing config entry",
-                client => ExportAsync(context, client, cancellationToken)
-            );
+        if (FaultOfFlags() is { } fault)
+        {
+            return Task.FromResult(Fail(context, fault));
+        }
+
+        return RequestAsync(
+            context,
+            "Error writing config entry",
+            client => ExportAsync(context, client, cancellationToken)
+        );
+    }
+
+    private string? FaultOfFlags()
+    {
+        if (_name.Value.Length == 0)
+        {
+            return "Missing the required -name flag";
+        }
+
+        if (_peers.Value.Length == 0 && _partitions.Value.Length == 0)
+        {
+            return "Missing the required -consumer-peers or -consumer-partitions flag";
+        }
+
+        if (Names(_peers.Value).Contains(""))
+        {
+            return "Invalid peer \"\"";
+        }
+
+        if (Names(_partitions.Value).Contains(""))
+        {
+            return "Invalid partition \"\"";
+        }
+
+        return null;
     }
 
     private async Task<int> ExportAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)

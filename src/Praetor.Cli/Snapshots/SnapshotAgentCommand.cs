@@ -101,12 +101,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
     )
     {
         var plan = new BackupPlan(Place, _interval.Value.ToTimeSpan(), int.CreateSaturating(_retain.Value));
-        var fault =
-            arguments.Count > 0 ? "it takes no arguments"
-            : plan.Interval < TimeSpan.Zero || plan.Retain < 0 || _failuresMax.Value < 0
-                ? "-interval, -retain and -max-failures cannot be negative"
-            : plan.Place.Fault();
-        if (fault is not null)
+        if (FaultOf(arguments, plan) is { } fault)
         {
             return Fail(context, $"Error starting the snapshot agent: {fault}");
         }
@@ -125,5 +120,20 @@ internal sealed class SnapshotAgentCommand : ApiCommand
                 return isGood ? ExitCodes.Success : ExitCodes.Failure;
             }
         );
+    }
+
+    private string? FaultOf(IReadOnlyList<string> arguments, BackupPlan plan)
+    {
+        if (arguments.Count > 0)
+        {
+            return "it takes no arguments";
+        }
+
+        if (plan.Interval < TimeSpan.Zero || plan.Retain < 0 || _failuresMax.Value < 0)
+        {
+            return "-interval, -retain and -max-failures cannot be negative";
+        }
+
+        return plan.Place.Fault();
     }
 }

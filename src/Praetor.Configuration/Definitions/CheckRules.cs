@@ -19,14 +19,41 @@ public static class CheckRules
             || check.OSService.Length > 0;
         var interval = check.Interval.Nanoseconds > 0;
         var ttl = check.Ttl.Nanoseconds > 0;
-        return interval && ttl ? "Interval and TTL cannot both be specified"
-            : probe && !interval ? "Interval must be > 0 for Script, HTTP, H2PING, TCP, UDP or OSService checks"
-            : probe && alias ? "Interval cannot be set for Alias checks"
-            : alias && ttl ? "TTL must be not be set for Alias checks"
-            : !probe && !alias && !ttl ? "TTL must be > 0 for TTL checks"
-            : check.OutputMaxSize < 0 ? "MaxOutputMaxSize must be positive"
-            : check.FailuresBeforeWarning > check.FailuresBeforeCritical
-                ? "FailuresBeforeWarning can't be higher than FailuresBeforeCritical"
-            : null;
+        if (interval && ttl)
+        {
+            return "Interval and TTL cannot both be specified";
+        }
+
+        if (probe && !interval)
+        {
+            return "Interval must be > 0 for Script, HTTP, H2PING, TCP, UDP or OSService checks";
+        }
+
+        if (probe && alias)
+        {
+            return "Interval cannot be set for Alias checks";
+        }
+
+        if (alias && ttl)
+        {
+            return "TTL must be not be set for Alias checks";
+        }
+
+        if (!probe && !alias && !ttl)
+        {
+            return "TTL must be > 0 for TTL checks";
+        }
+
+        if (check.OutputMaxSize < 0)
+        {
+            return "MaxOutputMaxSize must be positive";
+        }
+
+        if (check.FailuresBeforeWarning > check.FailuresBeforeCritical)
+        {
+            return "FailuresBeforeWarning can't be higher than FailuresBeforeCritical";
+        }
+
+        return null;
     }
 }

@@ -138,10 +138,28 @@ internal static class DefinitionBuild
         }
     }
 
-    private static string? FaultOfWeights(Weights? weights) =>
-        weights is null ? null
-        : weights.Passing < 1 ? "Passing must be greater than 0"
-        : weights.Warning < 0 ? "Warning must be greater or equal than 0"
-        : weights.Passing > WeightMax || weights.Warning > WeightMax ? "DNS Weight must be between 0 and 65535"
-        : null;
+    private static string? FaultOfWeights(Weights? weights)
+    {
+        if (weights is null)
+        {
+            return null;
+        }
+
+        if (weights.Passing < 1)
+        {
+            return "Passing must be greater than 0";
+        }
+
+        if (weights.Warning < 0)
+        {
+            return "Warning must be greater or equal than 0";
+        }
+
+        if (weights.Passing > WeightMax || weights.Warning > WeightMax)
+        {
+            return "DNS Weight must be between 0 and 65535";
+        }
+
+        return null;
+    }
 }

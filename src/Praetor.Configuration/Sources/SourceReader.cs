@@ -103,9 +103,23 @@ internal sealed class SourceReader(
         return false;
     }
 
-    private string? FormatOf(string path) =>
-        format.Length > 0 ? format
-        : path.EndsWith(".json", StringComparison.Ordinal) ? "json"
-        : path.EndsWith(".hcl", StringComparison.Ordinal) ? "hcl"
-        : null;
+    private string? FormatOf(string path)
+    {
+        if (format.Length > 0)
+        {
+            return format;
+        }
+
+        if (path.EndsWith(".json", StringComparison.Ordinal))
+        {
+            return "json";
+        }
+
+        if (path.EndsWith(".hcl", StringComparison.Ordinal))
+        {
+            return "hcl";
+        }
+
+        return null;
+    }
 }

@@ -35,9 +35,16 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
             return null;
         }
 
-        return Term == own ? $"it claims to be the leader in term {Term}, but {known} is the leader in that term"
-            : group.Find(From) is null
-                ? $"it claims to be the leader in term {Term} but is not in the Raft configuration, and this server follows the leader {known}"
-            : null;
+        if (Term == own)
+        {
+            return $"it claims to be the leader in term {Term}, but {known} is the leader in that term";
+        }
+
+        if (group.Find(From) is null)
+        {
+            return $"it claims to be the leader in term {Term} but is not in the Raft configuration, and this server follows the leader {known}";
+        }
+
+        return null;
     }
 }

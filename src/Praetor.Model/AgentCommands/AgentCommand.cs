@@ -74,13 +74,27 @@ public sealed partial record AgentCommand
             _ => false,
         };
         string[] texts = [Node, ServiceID, ServiceName, Reason, Address, ServiceToken];
-        return !isComplete ? "The order has an unknown action, or lacks a field that its action needs"
-            : (ServiceID.Length == 0) != (ServiceName.Length == 0)
-                ? "An order about an instance needs both ServiceID and ServiceName"
-            : Port is < 0 or > ushort.MaxValue ? "The order has an invalid port"
-            : texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax
-                ? $"The order has more than {LengthMax} characters"
-            : null;
+        if (!isComplete)
+        {
+            return "The order has an unknown action, or lacks a field that its action needs";
+        }
+
+        if ((ServiceID.Length == 0) != (ServiceName.Length == 0))
+        {
+            return "An order about an instance needs both ServiceID and ServiceName";
+        }
+
+        if (Port is < 0 or > ushort.MaxValue)
+        {
+            return "The order has an invalid port";
+        }
+
+        if (texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax)
+        {
+            return $"The order has more than {LengthMax} characters";
+        }
+
+        return null;
     }
 }
 

@@ -25,16 +25,35 @@ public sealed partial record AuditFilter
     public IReadOnlyList<string>? Stages { get; init; }
 
     /// <summary>Why the filter cannot be used; null if it can.</summary>
-    public string? Fault() =>
-        Type is not ("" or "HTTPEvent" or "RPCEvent") ? "type must be \"HTTPEvent\" or \"RPCEvent\""
-        : Stages?.Any(stage => stage is not ("*" or "OperationStart" or "OperationComplete")) == true
-            ? "stages must be \"OperationStart\" or \"OperationComplete\""
-        : Endpoints?.Any(endpoint => endpoint.SkipLast(1).Contains('*')) == true
-            ? "endpoints may have a * only at their end"
-        : Operations?.All(IsOperation) == false ? "operations must be HTTP methods in upper case, \"read\" or \"write\""
-        : this is { Type: "", Endpoints: null, Operations: null, Stages: null }
-            ? "an empty filter would exclude every event"
-        : null;
+    public string? Fault()
+    {
+        if (Type is not ("" or "HTTPEvent" or "RPCEvent"))
+        {
+            return "type must be \"HTTPEvent\" or \"RPCEvent\"";
+        }
+
+        if (Stages?.Any(stage => stage is not ("*" or "OperationStart" or "OperationComplete")) == true)
+        {
+            return "stages must be \"OperationStart\" or \"OperationComplete\"";
+        }
+
+        if (Endpoints?.Any(endpoint => endpoint.SkipLast(1).Contains('*')) == true)
+        {
+            return "endpoints may have a * only at their end";
+        }
+
+        if (Operations?.All(IsOperation) == false)
+        {
+            return "operations must be HTTP methods in upper case, \"read\" or \"write\"";
+        }
+
+        if (this is { Type: "", Endpoints: null, Operations: null, Stages: null })
+        {
+            return "an empty filter would exclude every event";
+        }
+
+        return null;
+    }
 
     private static bool IsOperation(string name) =>
         name is "*" or "GET" or "HEAD" or "PUT" or "POST" or "PATCH" or "DELETE" or "OPTIONS" or "read" or "write";

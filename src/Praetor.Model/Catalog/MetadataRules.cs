@@ -56,14 +56,33 @@ public static class MetadataRules
         return null;
     }
 
-    private static string? FaultOfPair(string key, string value, bool allowsReserved) =>
-        key.Length == 0 ? "Key cannot be blank"
-        : key.AsSpan().ContainsAnyExcept(KeyCharacters) ? "Key contains invalid characters"
-        : key.Length > SizeLimits.Catalog.MetaKeyBytes
-            ? SizeLimits.Reject($"Key is too long (limit: {SizeLimits.Catalog.MetaKeyBytes} characters)")
-        : !allowsReserved && key.StartsWith("consul-", StringComparison.Ordinal)
-            ? "Key prefix 'consul-' is reserved for internal use"
-        : Encoding.UTF8.GetByteCount(value) > SizeLimits.Catalog.MetaValueBytes
-            ? SizeLimits.Reject($"Value is too long (limit: {SizeLimits.Catalog.MetaValueBytes} characters)")
-        : null;
+    private static string? FaultOfPair(string key, string value, bool allowsReserved)
+    {
+        if (key.Length == 0)
+        {
+            return "Key cannot be blank";
+        }
+
+        if (key.AsSpan().ContainsAnyExcept(KeyCharacters))
+        {
+            return "Key contains invalid characters";
+        }
+
+        if (key.Length > SizeLimits.Catalog.MetaKeyBytes)
+        {
+            return SizeLimits.Reject($"Key is too long (limit: {SizeLimits.Catalog.MetaKeyBytes} characters)");
+        }
+
+        if (!allowsReserved && key.StartsWith("consul-", StringComparison.Ordinal))
+        {
+            return "Key prefix 'consul-' is reserved for internal use";
+        }
+
+        if (Encoding.UTF8.GetByteCount(value) > SizeLimits.Catalog.MetaValueBytes)
+        {
+            return SizeLimits.Reject($"Value is too long (limit: {SizeLimits.Catalog.MetaValueBytes} characters)");
+        }
+
+        return null;
+    }
 }

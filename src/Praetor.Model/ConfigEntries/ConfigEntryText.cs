@@ -50,17 +50,28 @@ public static class ConfigEntryText
             return false;
         }
 
-        fault =
-            errors.WrongValuesText is { Length: > 0 } wrong ? wrong
-            : errors.UnknownKeys is { Count: > 0 } unknown
-                ? MultiError.Format(MultiError.First(unknown.Select(InvalidKeyText)))
-            : null;
+        fault = FaultOf(errors);
         if (fault is not null)
         {
             entry = null;
         }
 
         return entry is not null;
+    }
+
+    private static string? FaultOf(DecodeErrors errors)
+    {
+        if (errors.WrongValuesText is { Length: > 0 } wrong)
+        {
+            return wrong;
+        }
+
+        if (errors.UnknownKeys is { Count: > 0 } unknown)
+        {
+            return MultiError.Format(MultiError.First(unknown.Select(InvalidKeyText)));
+        }
+
+        return null;
     }
 
     /// <summary>

@@ -145,10 +145,23 @@ public sealed partial record ServiceConsumer
     [JsonField(OmitEmpty = true)]
     public string SamenessGroup { get; init; } = "";
 
-    internal string? Fault() =>
-        Partition is not ("" or ExportedServices.Default) ? "partitions are an enterprise-only feature"
-        : new[] { Partition, Peer, SamenessGroup }.Count(static it => it.Length > 0) > 1
-            ? "must define at most one of Peer, Partition, or SamenessGroup"
-        : Peer == "*" ? "exporting to all peers (wildcard) is not supported"
-        : null;
+    internal string? Fault()
+    {
+        if (Partition is not ("" or ExportedServices.Default))
+        {
+            return "partitions are an enterprise-only feature";
+        }
+
+        if (new[] { Partition, Peer, SamenessGroup }.Count(static it => it.Length > 0) > 1)
+        {
+            return "must define at most one of Peer, Partition, or SamenessGroup";
+        }
+
+        if (Peer == "*")
+        {
+            return "exporting to all peers (wildcard) is not supported";
+        }
+
+        return null;
+    }
 }

@@ -82,9 +82,23 @@ public sealed partial record SamenessGroupMember
     [JsonField(OmitEmpty = true)]
     public string Peer { get; init; } = "";
 
-    internal string? Fault() =>
-        EntryRules.CountSet(Partition, Peer) != 1 ? "must have exactly one of Partition and Peer"
-        : Partition is not ("" or "default") ? "the only Partition is \"default\", this cluster"
-        : Peer.Contains('*', StringComparison.Ordinal) ? "cannot use wildcard '*' in peer"
-        : null;
+    internal string? Fault()
+    {
+        if (EntryRules.CountSet(Partition, Peer) != 1)
+        {
+            return "must have exactly one of Partition and Peer";
+        }
+
+        if (Partition is not ("" or "default"))
+        {
+            return "the only Partition is \"default\", this cluster";
+        }
+
+        if (Peer.Contains('*', StringComparison.Ordinal))
+        {
+            return "cannot use wildcard '*' in peer";
+        }
+
+        return null;
+    }
 }

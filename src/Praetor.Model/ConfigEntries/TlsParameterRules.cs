@@ -35,10 +35,18 @@ internal static class TlsParameterRules
             ? $"configuring max version {versions.Max} less than the configured min version {versions.Min} is invalid"
             : null;
 
-    private static string? FaultOfSuites(IReadOnlyList<string> suites, string versionMin) =>
-        suites.Count > 0 && versionMin == Newest
-            ? $"configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier, TLSMinVersion is set to {Newest}"
-        : suites.Where(static suite => !Suites.Contains(suite)).ToList() is { Count: > 0 } unknown
-            ? $"no matching Envoy TLS cipher suite found for {string.Join(',', unknown)}"
-        : null;
+    private static string? FaultOfSuites(IReadOnlyList<string> suites, string versionMin)
+    {
+        if (suites.Count > 0 && versionMin == Newest)
+        {
+            return $"configuring CipherSuites is only applicable to connections negotiated with TLS 1.2 or earlier, TLSMinVersion is set to {Newest}";
+        }
+
+        if (suites.Where(static suite => !Suites.Contains(suite)).ToList() is { Count: > 0 } unknown)
+        {
+            return $"no matching Envoy TLS cipher suite found for {string.Join(',', unknown)}";
+        }
+
+        return null;
+    }
 }

@@ -205,11 +205,25 @@ public sealed partial record UpstreamLimits
     [JsonField(OmitEmpty = true)]
     public int? MaxConcurrentRequests { get; init; }
 
-    internal string? Fault() =>
-        MaxConnections < 0 ? "max connections cannot be negative"
-        : MaxPendingRequests < 0 ? "max pending requests cannot be negative"
-        : MaxConcurrentRequests < 0 ? "max concurrent requests cannot be negative"
-        : null;
+    internal string? Fault()
+    {
+        if (MaxConnections < 0)
+        {
+            return "max connections cannot be negative";
+        }
+
+        if (MaxPendingRequests < 0)
+        {
+            return "max pending requests cannot be negative";
+        }
+
+        if (MaxConcurrentRequests < 0)
+        {
+            return "max concurrent requests cannot be negative";
+        }
+
+        return null;
+    }
 }
 
 /// <summary>When a proxy stops sending to an instance that fails.</summary>
@@ -246,10 +260,28 @@ public sealed partial record PassiveHealthCheck
     [JsonField(OmitEmpty = true)]
     public GoDuration? BaseEjectionTime { get; init; }
 
-    internal string? Fault() =>
-        Interval < GoDuration.Zero ? "interval cannot be negative"
-        : EnforcingConsecutive5xx > 100 ? "enforcing_consecutive_5xx must be a percentage between 0 and 100"
-        : MaxEjectionPercent > 100 ? "max_ejection_percent must be a percentage between 0 and 100"
-        : BaseEjectionTime?.Nanoseconds < 0 ? "base_ejection_time cannot be negative"
-        : null;
+    internal string? Fault()
+    {
+        if (Interval < GoDuration.Zero)
+        {
+            return "interval cannot be negative";
+        }
+
+        if (EnforcingConsecutive5xx > 100)
+        {
+            return "enforcing_consecutive_5xx must be a percentage between 0 and 100";
+        }
+
+        if (MaxEjectionPercent > 100)
+        {
+            return "max_ejection_percent must be a percentage between 0 and 100";
+        }
+
+        if (BaseEjectionTime?.Nanoseconds < 0)
+        {
+            return "base_ejection_time cannot be negative";
+        }
+
+        return null;
+    }
 }

@@ -23,13 +23,23 @@ public sealed partial record JournalPrefixes
     /// </summary>
     public IReadOnlyList<string>? Except { get; init; }
 
-    public string? Fault() =>
-        (Keep?.Count ?? 0) + (Except?.Count ?? 0) > CountMax
-        || (Keep ?? []).Concat(Except ?? []).Any(static it => Encoding.UTF8.GetByteCount(it) > BytesMax)
-            ? $"at most {CountMax} prefixes of {BytesMax} bytes each can be named"
-        : (Keep ?? []).Concat(Except ?? []).Any(static it => it.StartsWith('/'))
-            ? "a KV prefix must not begin with a slash"
-        : null;
+    public string? Fault()
+    {
+        if (
+            (Keep?.Count ?? 0) + (Except?.Count ?? 0) > CountMax
+            || (Keep ?? []).Concat(Except ?? []).Any(static it => Encoding.UTF8.GetByteCount(it) > BytesMax)
+        )
+        {
+            return $"at most {CountMax} prefixes of {BytesMax} bytes each can be named";
+        }
+
+        if ((Keep ?? []).Concat(Except ?? []).Any(static it => it.StartsWith('/')))
+        {
+            return "a KV prefix must not begin with a slash";
+        }
+
+        return null;
+    }
 }
 
 [WireRecord]

@@ -40,23 +40,50 @@ public sealed partial record JournalRequest : QueryOptions, IServerRequest
 
     public int Limit { get; init; }
 
-    public string? Fault() =>
-        Kinds is { } kinds && (kinds.Count > JournalKinds.All.Count || !kinds.All(JournalKinds.All.Contains))
-            ? $"kind must be one of {string.Join(", ", JournalKinds.All)}"
-        : Math.Max(Node.Length, Service.Length) > NameLengthMax
-            ? $"node and service must have at most {NameLengthMax} characters"
-        : Since < GoDuration.Zero ? "since cannot be negative"
-        : Position() is null ? "before must be an index, or the Next value of an earlier response"
-        : null;
+    public string? Fault()
+    {
+        if (Kinds is { } kinds && (kinds.Count > JournalKinds.All.Count || !kinds.All(JournalKinds.All.Contains)))
+        {
+            return $"kind must be one of {string.Join(", ", JournalKinds.All)}";
+        }
+
+        if (Math.Max(Node.Length, Service.Length) > NameLengthMax)
+        {
+            return $"node and service must have at most {NameLengthMax} characters";
+        }
+
+        if (Since < GoDuration.Zero)
+        {
+            return "since cannot be negative";
+        }
+
+        if (Position() is null)
+        {
+            return "before must be an index, or the Next value of an earlier response";
+        }
+
+        return null;
+    }
 
     /// <summary>What <see cref="Before"/> says; null if it is malformed.</summary>
-    public (ulong Index, int Part)? Position() =>
-        Before.Length == 0 ? (ulong.MaxValue, 0)
-        : Before.Split('.', 2) is var numbers
-        && ulong.TryParse(numbers[0], CultureInfo.InvariantCulture, out var index)
-        && int.TryParse(numbers.ElementAtOrDefault(1) ?? "0", CultureInfo.InvariantCulture, out var part)
-            ? (index, part)
-        : null;
+    public (ulong Index, int Part)? Position()
+    {
+        if (Before.Length == 0)
+        {
+            return (ulong.MaxValue, 0);
+        }
+
+        if (
+            Before.Split('.', 2) is var numbers
+            && ulong.TryParse(numbers[0], CultureInfo.InvariantCulture, out var index)
+            && int.TryParse(numbers.ElementAtOrDefault(1) ?? "0", CultureInfo.InvariantCulture, out var part)
+        )
+        {
+            return (index, part);
+        }
+
+        return null;
+    }
 }
 
 [WireRecord]

@@ -103,11 +103,20 @@ public static class JsonRead
         : throw NumberMismatch(ref reader, goType);
 
     /// <summary>A floating point number.</summary>
-    public static double Real(ref Utf8JsonReader reader, string goType) =>
-        reader.TokenType == JsonTokenType.Null ? 0
-        : reader.TokenType == JsonTokenType.Number && reader.TryGetDouble(out var value) && double.IsFinite(value)
-            ? value
-        : throw NumberMismatch(ref reader, goType);
+    public static double Real(ref Utf8JsonReader reader, string goType)
+    {
+        if (reader.TokenType == JsonTokenType.Null)
+        {
+            return 0;
+        }
+
+        if (reader.TokenType == JsonTokenType.Number && reader.TryGetDouble(out var value) && double.IsFinite(value))
+        {
+            return value;
+        }
+
+        throw NumberMismatch(ref reader, goType);
+    }
 
     /// <summary>
     /// A duration where Consul accepts a text or a number. Null keeps the default. So does a value of any other type,

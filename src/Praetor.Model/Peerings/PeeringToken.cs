@@ -62,11 +62,27 @@ public sealed partial record PeeringToken
     public string? Fault()
     {
         string[] addresses = [.. ServerAddresses ?? [], .. ManualServerAddresses ?? []];
-        return addresses.Length == 0 ? "peering token server addresses value is empty"
-            : FaultOf(addresses) is { } wrong ? wrong
-            : CA is { Count: > 0 } && ServerName.Length == 0 ? "peering token server name value is empty"
-            : PeerID.Length == 0 ? "peering token peer ID value is empty"
-            : null;
+        if (addresses.Length == 0)
+        {
+            return "peering token server addresses value is empty";
+        }
+
+        if (FaultOf(addresses) is { } wrong)
+        {
+            return wrong;
+        }
+
+        if (CA is { Count: > 0 } && ServerName.Length == 0)
+        {
+            return "peering token server name value is empty";
+        }
+
+        if (PeerID.Length == 0)
+        {
+            return "peering token peer ID value is empty";
+        }
+
+        return null;
     }
 
     /// <summary>Consul's error text for the first address that is not a host and a port; null if all are.</summary>

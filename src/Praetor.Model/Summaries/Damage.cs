@@ -26,11 +26,25 @@ internal static class Damage
             .Where(static check => check.Status != HealthStatus.Passing)
             .MinBy(static check => (Of(check) != Severity.Maintenance, Of(check), check.CheckID != SerfHealth));
 
-    public static Severity Of(HealthCheck? cause) =>
-        cause is null ? Severity.Passing
-        : cause.Status == HealthStatus.Warning ? Severity.Warning
-        : HealthStatus.IsMaintenanceCheck(cause.CheckID) ? Severity.Maintenance
-        : Severity.Critical;
+    public static Severity Of(HealthCheck? cause)
+    {
+        if (cause is null)
+        {
+            return Severity.Passing;
+        }
+
+        if (cause.Status == HealthStatus.Warning)
+        {
+            return Severity.Warning;
+        }
+
+        if (HealthStatus.IsMaintenanceCheck(cause.CheckID))
+        {
+            return Severity.Maintenance;
+        }
+
+        return Severity.Critical;
+    }
 
     /// <summary>
     /// A service is critical only if it is down: an instance has failed, and DNS has none left to answer with.

@@ -38,17 +38,40 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
         return new ServiceCheck(check, result);
     }
 
-    private static JsonObject? KindOf(PortSettings settings, Container container, int exposed, Endpoint target) =>
-        Http("http", settings, target)
-        ?? Http("https", settings, target)
-        ?? (
-            settings["check_cmd"] is { } command ? Command("check-cmd", container.ShortId, TextOf(exposed), command)
-            : settings["check_script"] is { } script ? Command("/bin/sh", "-c", Expand(script, target))
-            : settings["check_ttl"] is { } ttl ? new JsonObject { ["TTL"] = ttl }
-            : settings["check_tcp"] is not null ? new JsonObject { ["TCP"] = target.ToString() }
-            : settings["check_grpc"] is not null ? Grpc(settings, target)
-            : null
-        );
+    private static JsonObject? KindOf(PortSettings settings, Container container, int exposed, Endpoint target)
+    {
+        if ((Http("http", settings, target) ?? Http("https", settings, target)) is { } http)
+        {
+            return http;
+        }
+
+        if (settings["check_cmd"] is { } command)
+        {
+            return Command("check-cmd", container.ShortId, TextOf(exposed), command);
+        }
+
+        if (settings["check_script"] is { } script)
+        {
+            return Command("/bin/sh", "-c", Expand(script, target));
+        }
+
+        if (settings["check_ttl"] is { } ttl)
+        {
+            return new JsonObject { ["TTL"] = ttl };
+        }
+
+        if (settings["check_tcp"] is not null)
+        {
+            return new JsonObject { ["TCP"] = target.ToString() };
+        }
+
+        if (settings["check_grpc"] is not null)
+        {
+            return Grpc(settings, target);
+        }
+
+        return null;
+    }
 
     private static JsonObject? Http(string scheme, PortSettings settings, Endpoint target)
     {

@@ -123,13 +123,37 @@ internal sealed class WantedServices
             return lender is null ? null : OwnAddressOf(lender, settings);
         }
 
-        return container.Labels.GetValueOrDefault(_options.AddressLabel) is { Length: > 0 } label ? label.Split('/')[0]
-            : _options.IsInternal ? OwnAddressOf(container, settings)
-            : port.IsDirect && OwnAddressOf(container, settings) is null ? null
-            : _options.Address.Length > 0 ? _options.Address
-            : port.IsDirect ? OwnAddressOf(container, settings)
-            : port.HostAddress.Length > 0 ? port.HostAddress
-            : _hostAddress;
+        if (container.Labels.GetValueOrDefault(_options.AddressLabel) is { Length: > 0 } label)
+        {
+            return label.Split('/')[0];
+        }
+
+        if (_options.IsInternal)
+        {
+            return OwnAddressOf(container, settings);
+        }
+
+        if (port.IsDirect && OwnAddressOf(container, settings) is null)
+        {
+            return null;
+        }
+
+        if (_options.Address.Length > 0)
+        {
+            return _options.Address;
+        }
+
+        if (port.IsDirect)
+        {
+            return OwnAddressOf(container, settings);
+        }
+
+        if (port.HostAddress.Length > 0)
+        {
+            return port.HostAddress;
+        }
+
+        return _hostAddress;
     }
 
     private string? OwnAddressOf(Container container, PortSettings settings) =>

@@ -48,10 +48,22 @@ internal sealed class CommandStarter(IReadOnlyDictionary<string, string> exporte
         try
         {
             using var process = Start(command);
-            return command.Timeout == TimeSpan.Zero ? null
-                : !await EndsInTimeAsync(process, command.Timeout, CancellationToken.None) ? OverdueText(command)
-                : process.ExitCode == 0 ? null
-                : $"command exited with a non-zero exit status ({process.ExitCode})";
+            if (command.Timeout == TimeSpan.Zero)
+            {
+                return null;
+            }
+
+            if (!await EndsInTimeAsync(process, command.Timeout, CancellationToken.None))
+            {
+                return OverdueText(command);
+            }
+
+            if (process.ExitCode == 0)
+            {
+                return null;
+            }
+
+            return $"command exited with a non-zero exit status ({process.ExitCode})";
         }
         catch (RendererException failure)
         {

@@ -139,11 +139,27 @@ internal sealed class RenderLoop
         }
 
         LogWaits();
-        return _setup.Flags.IsParseOnly ? 0
-            : !_setup.Flags.IsOnce || !_passes.IsFinished ? null
-            : !_schedule.IsAllRendered ? (int)ExitCode.Failed
-            : _child is null ? 0
-            : null;
+        if (_setup.Flags.IsParseOnly)
+        {
+            return 0;
+        }
+
+        if (!_setup.Flags.IsOnce || !_passes.IsFinished)
+        {
+            return null;
+        }
+
+        if (!_schedule.IsAllRendered)
+        {
+            return (int)ExitCode.Failed;
+        }
+
+        if (_child is null)
+        {
+            return 0;
+        }
+
+        return null;
     }
 
     private void Take(RenderEvent next)

@@ -83,12 +83,15 @@ internal sealed record Setting(string Key, SettingKind Kind, string Default, str
         };
 
     /// <exception cref="FormatException">The text is no duration of Go.</exception>
-    public static TimeSpan DurationOf(string text) =>
-        GoDuration.TryParse(text, out var duration, out var error)
-            ? duration < GoDuration.Zero
-                ? TimeSpan.Zero
-                : duration.ToTimeout()
-            : throw new FormatException(error);
+    public static TimeSpan DurationOf(string text)
+    {
+        if (!GoDuration.TryParse(text, out var duration, out var error))
+        {
+            throw new FormatException(error);
+        }
+
+        return duration < GoDuration.Zero ? TimeSpan.Zero : duration.ToTimeout();
+    }
 
     /// <exception cref="FormatException">The text is no octal number.</exception>
     public static UnixFileMode ModeOf(string text) =>

@@ -41,11 +41,20 @@ internal static class SignalNames
 
     /// <summary>The number of a name in any case; 0 for an empty one.</summary>
     /// <exception cref="FormatException">There is no such signal.</exception>
-    public static int NumberOf(string name) =>
-        name.Length == 0 ? 0
-        : Array.Find(All, it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { Name: not null } found
-            ? (OperatingSystem.IsMacOS() ? found.Bsd : found.Linux)
-        : throw new FormatException(
+    public static int NumberOf(string name)
+    {
+        if (name.Length == 0)
+        {
+            return 0;
+        }
+
+        if (Array.Find(All, it => it.Name.Equals(name, StringComparison.OrdinalIgnoreCase)) is { Name: not null } found)
+        {
+            return (OperatingSystem.IsMacOS() ? found.Bsd : found.Linux);
+        }
+
+        throw new FormatException(
             $"invalid signal {GoQuote.Quote(name)} - valid signals are [{string.Join(' ', All.Select(static it => it.Name))}]"
         );
+    }
 }

@@ -47,15 +47,25 @@ internal sealed record LeaseTimes(TimeSpan DefaultLease, double Threshold)
                 return Bounded(SecondsOf(fields.At("ttl")) + PauseMin);
             }
 
-            lease =
-                !fields.At("certificate").IsAbsent() && SecondsOf(fields.At("expiration")) is { Ticks: > 0 } end
-                    ? end - (now - DateTimeOffset.UnixEpoch)
-                : !fields.At("secret_id").IsAbsent() && SecondsOf(fields.At("secret_id_ttl")) is { Ticks: > 0 } life
-                    ? life
-                : lease;
+            lease = LifetimeOf(fields, now) ?? lease;
         }
 
         return UntilReading(lease == TimeSpan.Zero ? DefaultLease : lease, chance);
+    }
+
+    private static TimeSpan? LifetimeOf(JsonElement fields, DateTimeOffset now)
+    {
+        if (!fields.At("certificate").IsAbsent() && SecondsOf(fields.At("expiration")) is { Ticks: > 0 } end)
+        {
+            return end - (now - DateTimeOffset.UnixEpoch);
+        }
+
+        if (!fields.At("secret_id").IsAbsent() && SecondsOf(fields.At("secret_id_ttl")) is { Ticks: > 0 } life)
+        {
+            return life;
+        }
+
+        return null;
     }
 
     /// <summary>

@@ -121,16 +121,27 @@ internal sealed class VaultAccess(SettingValues values, TimeProvider time, Vault
 
     private string GivenToken()
     {
-        var home = Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".vault-token");
-        var text =
-            values.Text("vault.vault_agent_token_file") is { Length: > 0 } file ? TextOf(file)
-            : values.Text("vault.token") is { Length: > 0 } token ? token
-            : File.Exists(home) ? TextOf(home)
-            : "";
+        var text = TokenText();
         // Vault's agent writes a wrapped token as JSON.
         return text.StartsWith('{')
             ? JsonRecords.Parse(Encoding.UTF8.GetBytes(text), static json => json.At("token").Text())
             : text;
+    }
+
+    private string TokenText()
+    {
+        if (values.Text("vault.vault_agent_token_file") is { Length: > 0 } file)
+        {
+            return TextOf(file);
+        }
+
+        if (values.Text("vault.token") is { Length: > 0 } token)
+        {
+            return token;
+        }
+
+        var home = Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".vault-token");
+        return File.Exists(home) ? TextOf(home) : "";
     }
 
     private async Task<string> UsableTokenAsync(string given)

@@ -21,11 +21,20 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
     /// <summary>
     /// Reads <c>unix://PATH</c>, <c>tcp://HOST:PORT</c> or <c>http://HOST:PORT</c>; null if it is none of these.
     /// </summary>
-    public static DockerHost? Parse(string host) =>
-        host.StartsWith(Unix, StringComparison.Ordinal) ? new DockerHost(host[Unix.Length..], new Uri("http://docker"))
-        : Uri.TryCreate(host, UriKind.Absolute, out var url) && url.Scheme is "tcp" or "http"
-            ? new DockerHost(null, new Uri($"http://{url.Authority}"))
-        : null;
+    public static DockerHost? Parse(string host)
+    {
+        if (host.StartsWith(Unix, StringComparison.Ordinal))
+        {
+            return new DockerHost(host[Unix.Length..], new Uri("http://docker"));
+        }
+
+        if (Uri.TryCreate(host, UriKind.Absolute, out var url) && url.Scheme is "tcp" or "http")
+        {
+            return new DockerHost(null, new Uri($"http://{url.Authority}"));
+        }
+
+        return null;
+    }
 
     /// <summary>Connects requests to the engine, never through a proxy. The caller bounds the answers.</summary>
     /// <param name="tls">The files for a <see cref="Url"/> with <c>https</c>; null for none.</param>

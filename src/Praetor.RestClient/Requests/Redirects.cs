@@ -28,20 +28,41 @@ internal static class Redirects
             return null;
         }
 
-        var fault =
-            !Uri.TryCreate(from, location, out var to) || to.Scheme is not ("http" or "https")
-                ? "the target is not an HTTP or HTTPS URL"
-            : from.Scheme == "https" && to.Scheme == "http" ? "redirects from HTTPS to HTTP are not followed"
-            : followed >= (followsStandby ? 1 : FollowedMax) ? "too many redirects"
-            : followsStandby ? null
-            // A server redirects "a/../b" to "b", where the write would change another key.
-            : method != HttpMethod.Get ? "redirects of writes are not followed, and nothing was changed"
-            : !IsSameServer(from, to)
-                ? "redirects to another server are not followed, because that server would receive the token"
-            : null;
-        return fault is null
-            ? to
-            : throw ApiException.Unexpected(response.StatusCode, $"redirected to {location.OriginalString}; {fault}");
+        if (!Uri.TryCreate(from, location, out var to) || to.Scheme is not ("http" or "https"))
+        {
+            throw Rejected("the target is not an HTTP or HTTPS URL");
+        }
+
+        if (from.Scheme == "https" && to.Scheme == "http")
+        {
+            throw Rejected("redirects from HTTPS to HTTP are not followed");
+        }
+
+        if (followed >= (followsStandby ? 1 : FollowedMax))
+        {
+            throw Rejected("too many redirects");
+        }
+
+        if (followsStandby)
+        {
+            return to;
+        }
+
+        // A server redirects "a/../b" to "b", where the write would change another key.
+        if (method != HttpMethod.Get)
+        {
+            throw Rejected("redirects of writes are not followed, and nothing was changed");
+        }
+
+        if (!IsSameServer(from, to))
+        {
+            throw Rejected("redirects to another server are not followed, because that server would receive the token");
+        }
+
+        return to;
+
+        ApiException Rejected(string reason) =>
+            ApiException.Unexpected(response.StatusCode, $"redirected to {location.OriginalString}; {reason}");
     }
 
     // A proxy before the agent may redirect from http to https, which has another port.

@@ -58,9 +58,9 @@ internal sealed class AgentCommandHandlers(
         {
             ID = ids.NewUuid(),
         };
-        if ((FaultOf(command) ?? DenialOf(command, caller.Permissions) ?? FaultOfMember(command)) is { } refusal)
+        if (FaultOfSubmission(command, caller.Permissions) is { } error)
         {
-            return refusal;
+            return error;
         }
 
         if (command.Action == AgentCommandActions.ForceLeave)
@@ -90,8 +90,8 @@ internal sealed class AgentCommandHandlers(
                 await journal.OrderedAsync(command);
             }
 
-            var error = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
-            return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
+            var agentError = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
+            return agentError.Length > 0 ? RpcError.Invalid(agentError) : EmptyReply.Empty;
         }
         finally
         {
@@ -99,27 +99,56 @@ internal sealed class AgentCommandHandlers(
         }
     }
 
-    private static RpcError? FaultOf(AgentCommand command) =>
-        command.Fault() is { } fault ? RpcError.Invalid(fault) : null;
+    private RpcError? FaultOfSubmission(AgentCommand command, Authorizer permissions)
+    {
+        if (command.Fault() is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        if (DenialOf(command, permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        return FaultOfMember(command);
+    }
 
     /// <summary>
     /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to
     /// read it. A new instance stays on the node's disk and has the agent open connections, which needs the right to
     /// write the node.
     /// </summary>
-    private RpcError? DenialOf(AgentCommand command, Authorizer permissions) =>
-        command switch
+    private RpcError? DenialOf(AgentCommand command, Authorizer permissions)
+    {
+        if (command.Action == AgentCommandActions.ForceLeave)
         {
-            { Action: AgentCommandActions.ForceLeave } => permissions.Require(AclResource.Operator, AclAccess.Write),
-            { Action: AgentCommandActions.Register } => permissions.RequireNodeWrite(command.Node)
-                ?? new CatalogWritePermissions(permissions, store.View()).WriteService(
-                    command.Node,
-                    new NodeService { ID = command.ServiceID, Service = command.ServiceName }
-                ),
-            { ServiceID: "" } => permissions.RequireNodeWrite(command.Node),
-            _ => permissions.RequireServiceWrite(command.ServiceName)
-                ?? permissions.Require(AclResource.Node, AclAccess.Read, command.Node),
-        };
+            return permissions.Require(AclResource.Operator, AclAccess.Write);
+        }
+
+        if (command.Action == AgentCommandActions.Register)
+        {
+            if (permissions.RequireNodeWrite(command.Node) is { } nodeDenial)
+            {
+                return nodeDenial;
+            }
+
+            var instance = new NodeService { ID = command.ServiceID, Service = command.ServiceName };
+            return new CatalogWritePermissions(permissions, store.View()).WriteService(command.Node, instance);
+        }
+
+        if (command.ServiceID.Length == 0)
+        {
+            return permissions.RequireNodeWrite(command.Node);
+        }
+
+        if (permissions.RequireServiceWrite(command.ServiceName) is { } serviceDenial)
+        {
+            return serviceDenial;
+        }
+
+        return permissions.Require(AclResource.Node, AclAccess.Read, command.Node);
+    }
 
     private RpcError? FaultOfMember(AgentCommand command)
     {
@@ -129,11 +158,18 @@ internal sealed class AgentCommandHandlers(
             return isLeave ? null : RpcError.Invalid("No agent is running on the node");
         }
 
-        // The console recognizes the second text, and then shows the command to run on the node.
-        return isLeave
-                ? RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first")
-            : MemberVersion.IsPraetor(member.Tags) ? null
-            : RpcError.Invalid("An agent of Consul takes no orders");
+        if (isLeave)
+        {
+            return RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first");
+        }
+
+        if (MemberVersion.IsPraetor(member.Tags))
+        {
+            return null;
+        }
+
+        // The web UI recognizes this text, and then shows the command to run on the node.
+        return RpcError.Invalid("An agent of Consul takes no orders");
     }
 
     /// <summary>

@@ -80,11 +80,7 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
     {
         subject.Watch?.Dispose();
         var watch = subject.Watch = new WatchSet();
-        PeerResource? resource =
-            subject == _list ? Replan(view, watch)
-            : subject == _roots ? RootsOf(view, watch)
-            : subject == _addresses ? AddressesOf(view, watch)
-            : InstancesOf(subject, view, watch);
+        var resource = ResourceOf(subject, view, watch);
         watch.Changed.GetAwaiter().OnCompleted(() => post(() => MakeDue(subject.Watch == watch ? subject : null)));
         if (resource is null || AreSame(subject.Sent, resource))
         {
@@ -98,6 +94,26 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
             Id = subject.Id,
             Resource = resource,
         };
+    }
+
+    private PeerResource? ResourceOf(Subject subject, StateView view, WatchSet watch)
+    {
+        if (subject == _list)
+        {
+            return Replan(view, watch);
+        }
+
+        if (subject == _roots)
+        {
+            return RootsOf(view, watch);
+        }
+
+        if (subject == _addresses)
+        {
+            return AddressesOf(view, watch);
+        }
+
+        return InstancesOf(subject, view, watch);
     }
 
     private NamesResource Replan(StateView view, WatchSet watch)

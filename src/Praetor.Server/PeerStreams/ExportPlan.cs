@@ -74,10 +74,20 @@ internal sealed class ExportPlan
     public bool HoldsIn(StateView view) => EntriesVersionOf(view) == _entriesVersion;
 
     /// <summary>The content of a resource; null if it is not exported.</summary>
-    public IReadOnlyList<CheckServiceNode>? InstancesOf(string id, StateView view, WatchSet? watch) =>
-        _proxies.TryGetValue(id, out var proxy) ? ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways)
-        : Listed.Contains(id) ? ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value)
-        : null;
+    public IReadOnlyList<CheckServiceNode>? InstancesOf(string id, StateView view, WatchSet? watch)
+    {
+        if (_proxies.TryGetValue(id, out var proxy))
+        {
+            return ExportedInstances.ProxiesOf(proxy.Service, proxy.Identity, _gateways);
+        }
+
+        if (Listed.Contains(id))
+        {
+            return ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value);
+        }
+
+        return null;
+    }
 
     private static (long, ulong) EntriesVersionOf(StateView view) => (view.Version.Epoch, view.EntrySet(null).Index);
 }

@@ -105,11 +105,25 @@ internal static class ExportedInstances
                 : null,
         };
 
-    private static string StatusOf(IReadOnlyList<HealthCheck> checks) =>
-        checks.Any(IsMaintenance) ? HealthStatus.Maintenance
-        : checks.Any(static it => it.Status == HealthStatus.Critical) ? HealthStatus.Critical
-        : checks.Any(static it => it.Status != HealthStatus.Passing) ? HealthStatus.Warning
-        : HealthStatus.Passing;
+    private static string StatusOf(IReadOnlyList<HealthCheck> checks)
+    {
+        if (checks.Any(IsMaintenance))
+        {
+            return HealthStatus.Maintenance;
+        }
+
+        if (checks.Any(static it => it.Status == HealthStatus.Critical))
+        {
+            return HealthStatus.Critical;
+        }
+
+        if (checks.Any(static it => it.Status != HealthStatus.Passing))
+        {
+            return HealthStatus.Warning;
+        }
+
+        return HealthStatus.Passing;
+    }
 
     private static bool IsMaintenance(HealthCheck check) =>
         check.Status == HealthStatus.Maintenance || HealthStatus.IsMaintenanceCheck(check.CheckID);

@@ -89,18 +89,38 @@ internal static class ImportRules
     /// <summary>
     /// Why a bundle is refused, apart from the content of its certificates; null if it may be stored.
     /// </summary>
-    public static string? FaultOf(PeeringTrustBundle bundle, StateView view) =>
-        !IsHost(bundle.TrustDomain) ? "the trust domain is not a valid host name"
+    public static string? FaultOf(PeeringTrustBundle bundle, StateView view)
+    {
+        if (!IsHost(bundle.TrustDomain))
+        {
+            return "the trust domain is not a valid host name";
+        }
+
         // In the patterns of intentions a dot matches any character, so with another number of dots a domain could pass
         // for another.
-        : bundle.TrustDomain.AsSpan().Count('.') != 1 ? "the trust domain does not have exactly one dot"
-        : bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition) ? "the partition name is invalid"
+        if (bundle.TrustDomain.AsSpan().Count('.') != 1)
+        {
+            return "the trust domain does not have exactly one dot";
+        }
+
+        if (bundle.ExportedPartition.Length > 0 && !IsHost(bundle.ExportedPartition))
+        {
+            return "the partition name is invalid";
+        }
+
         // Without roots a dialer would use no TLS.
-        : bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots
-            ? $"a trust bundle needs 1 to {SizeLimits.Peers.Roots} root certificates"
-        : RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim()))
-            ? "the trust domain belongs to this cluster or to another peer, but the root certificates differ"
-        : null;
+        if (bundle.RootPems.Count is 0 or > SizeLimits.Peers.Roots)
+        {
+            return $"a trust bundle needs 1 to {SizeLimits.Peers.Roots} root certificates";
+        }
+
+        if (RootsOfOwner(bundle, view) is { } owned && bundle.RootPems.Any(root => !owned.Contains(root.Trim())))
+        {
+            return "the trust domain belongs to this cluster or to another peer, but the root certificates differ";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Why the list of exported names is refused. Each read of the peering repeats it in JSON, where an escaped
@@ -135,14 +155,31 @@ internal static class ImportRules
             _ => "an instance is neither a typical instance nor a proxy of the exported service",
         };
 
-    private static string? FaultOfCheck(HealthCheck check, NodeService service) =>
-        check.CheckID.Length == 0 ? "a check has no ID"
-        : !NameCase.Same(check.ServiceID, service.ID) ? "a check does not belong to its instance"
+    private static string? FaultOfCheck(HealthCheck check, NodeService service)
+    {
+        if (check.CheckID.Length == 0)
+        {
+            return "a check has no ID";
+        }
+
+        if (!NameCase.Same(check.ServiceID, service.ID))
+        {
+            return "a check does not belong to its instance";
+        }
+
         // It would reserve the node's name, so that the state refuses some entries of an import and applies the others.
-        : NameCase.Same(check.CheckID, MemberRegistration.SerfHealth)
-            ? "a check uses the ID that is reserved for the gossip health check"
-        : check.CheckID.Length > CheckIdLengthMax ? "the ID of a check is too long"
-        : null;
+        if (NameCase.Same(check.CheckID, MemberRegistration.SerfHealth))
+        {
+            return "a check uses the ID that is reserved for the gossip health check";
+        }
+
+        if (check.CheckID.Length > CheckIdLengthMax)
+        {
+            return "the ID of a check is too long";
+        }
+
+        return null;
+    }
 
     private static NodeService Rewritten(string peer, NodeService service) =>
         ExportedInstances.WithoutVirtualAddress(service) with
@@ -201,10 +238,18 @@ internal static class ImportRules
             .Value.Where(it => NameCase.Same(it.TrustDomain, bundle.TrustDomain))
             .MinBy(static it => it.CreateIndex);
         var stored = view.TrustBundle(null, bundle.PeerName).Value;
-        return owner is null || NameCase.Same(owner.PeerName, bundle.PeerName) ? null
-            // A bundle keeps its first index, so an older peer that changed its domain would become the owner.
-            : stored is not null && !NameCase.Same(stored.TrustDomain, bundle.TrustDomain) ? []
-            : [.. owner.RootPems.Select(static root => root.Trim())];
+        if (owner is null || NameCase.Same(owner.PeerName, bundle.PeerName))
+        {
+            return null;
+        }
+
+        // A bundle keeps its first index, so an older peer that changed its domain would become the owner.
+        if (stored is not null && !NameCase.Same(stored.TrustDomain, bundle.TrustDomain))
+        {
+            return [];
+        }
+
+        return [.. owner.RootPems.Select(static root => root.Trim())];
     }
 
     private static bool IsHost(string text) =>

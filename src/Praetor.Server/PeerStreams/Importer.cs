@@ -159,12 +159,20 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         var stored = view.TrustBundle(null, peering.Name).Value;
         stored?.CreateIndex = 0;
         stored?.ModifyIndex = 0;
-        return Stored() is not { } record ? Inactive
-            : bundle.Equals(stored) && record.PeerCaPems.Equals(bundle.RootPems) ? null
-            : await parts.WriteAsync(
-                MessageType.PeeringTrustBundleWrite,
-                new PeeringTrustBundleWriteRequest { Bundle = bundle }
-            );
+        if (Stored() is not { } record)
+        {
+            return Inactive;
+        }
+
+        if (bundle.Equals(stored) && record.PeerCaPems.Equals(bundle.RootPems))
+        {
+            return null;
+        }
+
+        return await parts.WriteAsync(
+            MessageType.PeeringTrustBundleWrite,
+            new PeeringTrustBundleWriteRequest { Bundle = bundle }
+        );
     }
 
     /// <summary>Envoy refuses a whole listener for one root that it cannot read.</summary>

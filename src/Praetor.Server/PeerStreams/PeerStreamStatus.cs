@@ -42,13 +42,26 @@ internal sealed record PeerStreamStatus
     /// <summary>
     /// The failure that <c>peering read</c> prints: why there is no stream, or else which update was refused.
     /// </summary>
-    public (string Text, DateTimeOffset? Since) Trouble =>
-        !IsConnected ? (Failure, FailingSince)
-        : Refused is [var first, ..] ? (first.Reason, first.Since)
-        : (
-            RefusedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
-            RefusedByPeerSince
-        );
+    public (string Text, DateTimeOffset? Since) Trouble
+    {
+        get
+        {
+            if (!IsConnected)
+            {
+                return (Failure, FailingSince);
+            }
+
+            if (Refused is [var first, ..])
+            {
+                return (first.Reason, first.Since);
+            }
+
+            return (
+                RefusedByPeerSince is null ? "" : "the peer rejected the last update. The leader's log has the reason",
+                RefusedByPeerSince
+            );
+        }
+    }
 
     public IReadOnlyList<string> Imported { get; init; } = [];
 
@@ -87,13 +100,17 @@ internal sealed record PeerStreamStatus
     public PeerStreamStatus RecordResponse(string url, string id, string? reason, DateTimeOffset now)
     {
         var earlier = Refused.FirstOrDefault(it => it.Url == url && NameCase.Same(it.Id, id));
-        return reason is null ? this with { Refused = [.. Refused.Where(it => it != earlier)] }
-            : earlier is null && Refused.Count < RefusedMax
-                ? this with
-                {
-                    Refused = [.. Refused, new(url, id, reason, now)],
-                }
-            : this;
+        if (reason is null)
+        {
+            return this with { Refused = [.. Refused.Where(it => it != earlier)] };
+        }
+
+        if (earlier is null && Refused.Count < RefusedMax)
+        {
+            return this with { Refused = [.. Refused, new(url, id, reason, now)] };
+        }
+
+        return this;
     }
 
     /// <summary>The peer has sent the list of the services that it exports.</summary>

@@ -144,13 +144,30 @@ internal sealed class StreamAcceptor(StreamParts parts) : IPeerAcceptor
         return outcome.Status;
     }
 
-    private static CallStatus? RefusalOf(Peering peering, StreamSecrets? secrets, PeerOpen open) =>
-        !peering.IsActive ? new(CallCode.Aborted, $"peering is marked as deleted: {peering.Id}")
-        : secrets is null ? new(CallCode.Internal, "unable to authorize connection, peering must be re-established")
-        : !SecretText.Matches(open.Secret, secrets.Active) && !SecretText.Matches(open.Secret, secrets.Pending)
-            ? new(CallCode.PermissionDenied, "invalid peering stream secret")
-        : peering.IsDialer ? Invalid("expected PeerID to be empty; the wrong end of peering is being dialed")
-        : null;
+    private static CallStatus? RefusalOf(Peering peering, StreamSecrets? secrets, PeerOpen open)
+    {
+        if (!peering.IsActive)
+        {
+            return new(CallCode.Aborted, $"peering is marked as deleted: {peering.Id}");
+        }
+
+        if (secrets is null)
+        {
+            return new(CallCode.Internal, "unable to authorize connection, peering must be re-established");
+        }
+
+        if (!SecretText.Matches(open.Secret, secrets.Active) && !SecretText.Matches(open.Secret, secrets.Pending))
+        {
+            return new(CallCode.PermissionDenied, "invalid peering stream secret");
+        }
+
+        if (peering.IsDialer)
+        {
+            return Invalid("expected PeerID to be empty; the wrong end of peering is being dialed");
+        }
+
+        return null;
+    }
 
     /// <summary>Anyone who knows the ID can cause a refusal, so it does not change the state that is shown.</summary>
     private void NoteRefusal(Peering peering, CallStatus refusal, CancellationToken term)

@@ -79,16 +79,7 @@ internal sealed partial class StreamSession
 
     private StreamOutcome? Subscribe(PeerRequest request)
     {
-        const string Initial = "initial subscription requests for a resource type must";
-        var fault =
-            !ResourceUrls.IsKnown(request.Url)
-                ? $"subscription request to unknown resource URL: {StreamOutcome.Printable(request.Url)}"
-            : _peering.IsDialer && request.PeerId.Length > 0 && request.PeerId != _peering.PeerId
-                ? $"{Initial} have consistent PeerID values: got={Quoted(request.PeerId)} expected={Quoted(_peering.PeerId)}"
-            : request.Nonce.Length > 0 ? $"{Initial} not contain a nonce"
-            : request.Error is not null ? "initial subscription request for a resource type must not contain an error"
-            : null;
-        if (fault is not null)
+        if (FaultOfSubscription(request) is { } fault)
         {
             return StreamOutcome.Of(CallCode.InvalidArgument, fault);
         }
@@ -98,6 +89,32 @@ internal sealed partial class StreamSession
         if (!_peering.IsDialer || request.Url != ResourceUrls.Addresses)
         {
             Post(new(null, feed => feed.Subscribe(request.Url)));
+        }
+
+        return null;
+    }
+
+    private string? FaultOfSubscription(PeerRequest request)
+    {
+        const string Initial = "initial subscription requests for a resource type must";
+        if (!ResourceUrls.IsKnown(request.Url))
+        {
+            return $"subscription request to unknown resource URL: {StreamOutcome.Printable(request.Url)}";
+        }
+
+        if (_peering.IsDialer && request.PeerId.Length > 0 && request.PeerId != _peering.PeerId)
+        {
+            return $"{Initial} have consistent PeerID values: got={Quoted(request.PeerId)} expected={Quoted(_peering.PeerId)}";
+        }
+
+        if (request.Nonce.Length > 0)
+        {
+            return $"{Initial} not contain a nonce";
+        }
+
+        if (request.Error is not null)
+        {
+            return "initial subscription request for a resource type must not contain an error";
         }
 
         return null;
@@ -154,15 +171,35 @@ internal sealed partial class StreamSession
         }
     }
 
-    private static string? FaultOf(PeerResponse response) =>
-        !ResourceUrls.IsKnown(response.Url) ? $"received response for unknown resource type {Quoted(response.Url)}"
-        : response.Nonce.Length == 0
-            ? StreamOutcome.Printable($"received response without a nonce for: {response.Url}:{response.Id}")
-        : response.Operation == 0 ? "unsupported operation: \"OPERATION_UNSPECIFIED\""
-        : response.Operation != PeerResponse.Upsert
-            ? string.Create(CultureInfo.InvariantCulture, $"unsupported operation: {response.Operation}")
-        : response.Resource is null ? "received upsert response with no content"
-        : null;
+    private static string? FaultOf(PeerResponse response)
+    {
+        if (!ResourceUrls.IsKnown(response.Url))
+        {
+            return $"received response for unknown resource type {Quoted(response.Url)}";
+        }
+
+        if (response.Nonce.Length == 0)
+        {
+            return StreamOutcome.Printable($"received response without a nonce for: {response.Url}:{response.Id}");
+        }
+
+        if (response.Operation == 0)
+        {
+            return "unsupported operation: \"OPERATION_UNSPECIFIED\"";
+        }
+
+        if (response.Operation != PeerResponse.Upsert)
+        {
+            return string.Create(CultureInfo.InvariantCulture, $"unsupported operation: {response.Operation}");
+        }
+
+        if (response.Resource is null)
+        {
+            return "received upsert response with no content";
+        }
+
+        return null;
+    }
 
     private void NoteReceived(PeerResponse response, CallStatus? refusal)
     {

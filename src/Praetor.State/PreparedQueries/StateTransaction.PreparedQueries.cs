@@ -67,11 +67,17 @@ public sealed partial class StateTransaction
                 : null;
         }
 
-        return IsOther(Schema.PreparedQueriesByName.Find(_store, Keys.Of(query.Name)))
-                ? $"name '{query.Name}' aliases an existing query name"
-            : Schema.PreparedQueries.Find(_store, Keys.Of(query.Name)) is not null
-                ? $"name '{query.Name}' aliases an existing query ID"
-            : null;
+        if (IsOther(Schema.PreparedQueriesByName.Find(_store, Keys.Of(query.Name))))
+        {
+            return $"name '{query.Name}' aliases an existing query name";
+        }
+
+        if (Schema.PreparedQueries.Find(_store, Keys.Of(query.Name)) is not null)
+        {
+            return $"name '{query.Name}' aliases an existing query ID";
+        }
+
+        return null;
 
         bool IsOther(PreparedQuery? found) => found is not null && !NameCase.Same(found.ID, query.ID);
     }

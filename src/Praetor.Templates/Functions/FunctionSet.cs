@@ -74,25 +74,79 @@ public sealed class FunctionSet
         );
     }
 
-    private static GoType GoTypeOf(Type type) =>
-        type == typeof(string) || type == typeof(string[]) ? GoType.String
-        : type == typeof(object) || type == typeof(object[]) ? GoType.Any
-        : type == typeof(bool) ? GoType.Bool
-        : type == typeof(nint) ? GoType.Int
-        : type == typeof(long) ? GoType.Int64
-        : type == typeof(double) ? GoType.Float64
-        : type == typeof(IReadOnlyList<string>) ? GoType.StringList
-        : type == typeof(GoList) ? GoType.AnyList
-        : type == typeof(GoMap) || type == typeof(GoMap[]) ? GoType.AnyMap
-        : throw new UnreachableException($"A parameter of the type {type} has no Go type.");
+    private static GoType GoTypeOf(Type type)
+    {
+        if (type == typeof(string) || type == typeof(string[]))
+        {
+            return GoType.String;
+        }
+
+        if (type == typeof(object) || type == typeof(object[]))
+        {
+            return GoType.Any;
+        }
+
+        if (type == typeof(bool))
+        {
+            return GoType.Bool;
+        }
+
+        if (type == typeof(nint))
+        {
+            return GoType.Int;
+        }
+
+        if (type == typeof(long))
+        {
+            return GoType.Int64;
+        }
+
+        if (type == typeof(double))
+        {
+            return GoType.Float64;
+        }
+
+        if (type == typeof(IReadOnlyList<string>))
+        {
+            return GoType.StringList;
+        }
+
+        if (type == typeof(GoList))
+        {
+            return GoType.AnyList;
+        }
+
+        if (type == typeof(GoMap) || type == typeof(GoMap[]))
+        {
+            return GoType.AnyMap;
+        }
+
+        throw new UnreachableException($"A parameter of the type {type} has no Go type.");
+    }
 
     // The execution has checked the types, so only an argument of any type can be null.
-    private static T Read<T>(object?[] arguments, int at) =>
-        (T)(
-            typeof(T) == typeof(object[]) ? arguments[at..]
-            : typeof(T) == typeof(string[]) ? arguments[at..].Cast<string>().ToArray()
-            : typeof(T) == typeof(GoMap[]) ? arguments[at..].Cast<GoMap>().ToArray()
-            : typeof(T) == typeof(IReadOnlyList<string>) ? ((GoList)arguments[at]!).Items.Cast<string>().ToArray()
-            : arguments[at]!
-        );
+    private static T Read<T>(object?[] arguments, int at)
+    {
+        if (typeof(T) == typeof(object[]))
+        {
+            return (T)(object)arguments[at..];
+        }
+
+        if (typeof(T) == typeof(string[]))
+        {
+            return (T)(object)arguments[at..].Cast<string>().ToArray();
+        }
+
+        if (typeof(T) == typeof(GoMap[]))
+        {
+            return (T)(object)arguments[at..].Cast<GoMap>().ToArray();
+        }
+
+        if (typeof(T) == typeof(IReadOnlyList<string>))
+        {
+            return (T)(object)((GoList)arguments[at]!).Items.Cast<string>().ToArray();
+        }
+
+        return (T)arguments[at]!;
+    }
 }

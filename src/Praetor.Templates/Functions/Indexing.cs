@@ -32,12 +32,22 @@ internal static class Indexing
     public static object Slice(object? value, object?[] indexes)
     {
         var scalar = GoValues.ScalarOf(value ?? throw new TemplateException("slice of untyped nil"));
-        var cause =
-            indexes.Length > 3 ? $"too many slice indexes: {indexes.Length}"
-            : scalar is not (string or GoList) ? $"can't slice item of type {GoValues.TypeOf(value)}"
-            : scalar is string && indexes.Length == 3 ? "cannot 3-index slice a string"
-            : null;
-        var length = cause is null ? Length(value) : throw new TemplateException(cause);
+        if (indexes.Length > 3)
+        {
+            throw new TemplateException($"too many slice indexes: {indexes.Length}");
+        }
+
+        if (scalar is not (string or GoList))
+        {
+            throw new TemplateException($"can't slice item of type {GoValues.TypeOf(value)}");
+        }
+
+        if (scalar is string && indexes.Length == 3)
+        {
+            throw new TemplateException("cannot 3-index slice a string");
+        }
+
+        var length = Length(value);
         int[] bounds = [0, length, length];
         indexes.Select(index => PositionOf(index, length)).ToArray().CopyTo(bounds, 0);
         foreach (var (low, high) in bounds.Zip(bounds.Skip(1)).Where(static pair => pair.First > pair.Second))
@@ -67,12 +77,25 @@ internal static class Indexing
             _ => throw new TemplateException($"can't index item of type {GoValues.TypeOf(value!)}"), // Null was handled above.
         };
 
-    private static object? KeyOf(object? index, GoType key) =>
-        index is null ? (key.CanBeNil ? null : throw new TemplateException($"value is nil; should be of type {key}"))
-        : key.Accepts(GoValues.TypeOf(index)) ? index
-        : key.Kind is GoKind.Signed or GoKind.Unsigned && GoValues.IntegerOf(index) is { } number
-            ? key.FromInteger(number)
-        : throw new TemplateException($"value has type {GoValues.TypeOf(index)}; should be {key}");
+    private static object? KeyOf(object? index, GoType key)
+    {
+        if (index is null)
+        {
+            return (key.CanBeNil ? null : throw new TemplateException($"value is nil; should be of type {key}"));
+        }
+
+        if (key.Accepts(GoValues.TypeOf(index)))
+        {
+            return index;
+        }
+
+        if (key.Kind is GoKind.Signed or GoKind.Unsigned && GoValues.IntegerOf(index) is { } number)
+        {
+            return key.FromInteger(number);
+        }
+
+        throw new TemplateException($"value has type {GoValues.TypeOf(index)}; should be {key}");
+    }
 
     /// <summary>Go has another text for the index just behind the last item.</summary>
     private static int ItemPositionOf(object? index, int length, string kind) =>

@@ -92,11 +92,17 @@ public static class JsonValues
                 return new GoList(GoType.AnyList, items);
             case JsonTokenType.Number:
                 var digits = Encoding.ASCII.GetString(reader.ValueSpan);
-                return keepsNumbers ? new GoNamed(NumberType, digits)
-                    : GoNumber.ParseFloat(digits, out var number) == GoNumberFault.None ? number
-                    : throw new TemplateException(
-                        $"json: cannot unmarshal number {digits} into Go value of type float64"
-                    );
+                if (keepsNumbers)
+                {
+                    return new GoNamed(NumberType, digits);
+                }
+
+                if (GoNumber.ParseFloat(digits, out var number) == GoNumberFault.None)
+                {
+                    return number;
+                }
+
+                throw new TemplateException($"json: cannot unmarshal number {digits} into Go value of type float64");
             case JsonTokenType.String:
                 return JsonText.Read(ref reader);
             default:

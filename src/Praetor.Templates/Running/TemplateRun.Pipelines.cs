@@ -67,10 +67,17 @@ public sealed partial class TemplateRun
             var name = selection.Names[at];
             if (value is null)
             {
-                return isOfAnyType ? throw new TemplateException($"nil pointer evaluating {GoType.Any}.{name}")
-                    : _template.Options.MissingKey == MissingKey.Error
-                        ? throw new TemplateException($"nil data; no entry for key {GoQuote.Quote(name)}")
-                    : null;
+                if (isOfAnyType)
+                {
+                    throw new TemplateException($"nil pointer evaluating {GoType.Any}.{name}");
+                }
+
+                if (_template.Options.MissingKey == MissingKey.Error)
+                {
+                    throw new TemplateException($"nil data; no entry for key {GoQuote.Quote(name)}");
+                }
+
+                return null;
             }
 
             var given = (at == selection.Names.Length - 1 ? arguments : Arguments.None(default)) with

@@ -62,12 +62,27 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
         }
 
         // Apart from the two quotes, the escapes are those of strings.
-        return text is @"'\""'" ? null
-            : GoLiteral.ReadBytes($"\"{text[1..^1]}\"") is not { } bytes ? null
-            : bytes is [var only] ? Of(only)
-            : Rune.DecodeFromUtf8(bytes, out var rune, out var length) == default && length == bytes.Length
-                ? Of(rune.Value)
-            : null;
+        if (text is @"'\""'")
+        {
+            return null;
+        }
+
+        if (GoLiteral.ReadBytes($"\"{text[1..^1]}\"") is not { } bytes)
+        {
+            return null;
+        }
+
+        if (bytes is [var only])
+        {
+            return Of(only);
+        }
+
+        if (Rune.DecodeFromUtf8(bytes, out var rune, out var length) == default && length == bytes.Length)
+        {
+            return Of(rune.Value);
+        }
+
+        return null;
     }
 
     private static NumberLiteral Of(Int128 whole) => new(whole, (double)whole, IsWrittenAsFloat: false);

@@ -75,13 +75,35 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
         return [.. body];
     }
 
-    private Node ReadAction(Token opening) =>
-        TryTake("if") ? ReadChoice("if")
-        : TryTake("with") ? ReadChoice("with")
-        : TryTake("range") ? ReadRange()
-        : Next.Is("template") || Next.Is("block") ? ReadInvocation(Take().Text, opening)
-        : Next.Is("break") || Next.Is("continue") ? ReadJump(Take().Text)
-        : new Node.Action(ReadPipeline("command", TokenKind.RightDelimiter));
+    private Node ReadAction(Token opening)
+    {
+        if (TryTake("if"))
+        {
+            return ReadChoice("if");
+        }
+
+        if (TryTake("with"))
+        {
+            return ReadChoice("with");
+        }
+
+        if (TryTake("range"))
+        {
+            return ReadRange();
+        }
+
+        if (Next.Is("template") || Next.Is("block"))
+        {
+            return ReadInvocation(Take().Text, opening);
+        }
+
+        if (Next.Is("break") || Next.Is("continue"))
+        {
+            return ReadJump(Take().Text);
+        }
+
+        return new Node.Action(ReadPipeline("command", TokenKind.RightDelimiter));
+    }
 
     private Node.Choice ReadChoice(string keyword)
     {

@@ -43,9 +43,23 @@ internal readonly record struct Token(TokenKind Kind, string Text, int Start, bo
     public bool Is(string text) => Kind is TokenKind.Keyword or TokenKind.Symbol && Text == text;
 
     /// <summary>The token as Go's errors show it.</summary>
-    public override string ToString() =>
-        Kind == TokenKind.End ? "EOF"
-        : Kind is TokenKind.Keyword or TokenKind.Dot ? $"<{Text}>"
-        : Text.Length > ShownLengthMax ? GoQuote.Quote(Text[..ShownLengthMax]) + "..."
-        : GoQuote.Quote(Text);
+    public override string ToString()
+    {
+        if (Kind == TokenKind.End)
+        {
+            return "EOF";
+        }
+
+        if (Kind is TokenKind.Keyword or TokenKind.Dot)
+        {
+            return $"<{Text}>";
+        }
+
+        if (Text.Length > ShownLengthMax)
+        {
+            return GoQuote.Quote(Text[..ShownLengthMax]) + "...";
+        }
+
+        return GoQuote.Quote(Text);
+    }
 }

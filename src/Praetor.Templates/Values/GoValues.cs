@@ -76,13 +76,23 @@ public static class GoValues
         }
     }
 
-    private static int CompareKeys(object left, object right) =>
-        left is string first && right is string second ? GoString.Compare(first, second)
-        : string.CompareOrdinal(TypeOf(left).Name, TypeOf(right).Name) is not 0 and var byType ? byType
-        : (ScalarOf(left), ScalarOf(right)) switch
+    private static int CompareKeys(object left, object right)
+    {
+        if (left is string first && right is string second)
+        {
+            return GoString.Compare(first, second);
+        }
+
+        if (string.CompareOrdinal(TypeOf(left).Name, TypeOf(right).Name) is not 0 and var byType)
+        {
+            return byType;
+        }
+
+        return (ScalarOf(left), ScalarOf(right)) switch
         {
             (string one, string other) => GoString.Compare(one, other),
             (IComparable one, var other) => one.CompareTo(other),
             _ => throw new TemplateException($"hash of unhashable type {TypeOf(left)}"),
         };
+    }
 }

@@ -107,11 +107,13 @@ internal sealed record KeySample(string Path, string Type, string Note)
         {
             var name = Path["checks[].".Length..];
             document["checks"] = JsonNode.Parse(
-                name is "alias_node" or "alias_service" ? """[{"name": "c"}]"""
-                : name == "docker_container_id" ? """[{"name": "c", "args": ["x"], "interval": "9s"}]"""
-                : name == "interval" ? """[{"name": "c", "tcp": "x:1"}]"""
-                : IsProbe(name) ? """[{"name": "c", "interval": "9s"}]"""
-                : document["checks"]!.ToJsonString()
+                name switch
+                {
+                    "alias_node" or "alias_service" => """[{"name": "c"}]""",
+                    "docker_container_id" => """[{"name": "c", "args": ["x"], "interval": "9s"}]""",
+                    "interval" => """[{"name": "c", "tcp": "x:1"}]""",
+                    _ => IsProbe(name) ? """[{"name": "c", "interval": "9s"}]""" : document["checks"]!.ToJsonString(),
+                }
             );
         }
 

@@ -88,12 +88,25 @@ public sealed class GatewayFlags(GoFlagSet flags)
         return id;
     }
 
-    private string? FaultOf(ProxyChoice choice) =>
-        _registers.Value && choice.GatewayKind.Length == 0 ? "Auto-Registration can only be used for gateways"
-        : _registers.Value && choice.Node.Length > 0 ? "-register cannot be used with -node-name"
-        : _exposesServers.Value && !(_registers.Value && choice.GatewayKind == ServiceKinds.MeshGateway)
-            ? "-expose-servers requires -gateway=mesh and -register"
-        : null;
+    private string? FaultOf(ProxyChoice choice)
+    {
+        if (_registers.Value && choice.GatewayKind.Length == 0)
+        {
+            return "Auto-Registration can only be used for gateways";
+        }
+
+        if (_registers.Value && choice.Node.Length > 0)
+        {
+            return "-register cannot be used with -node-name";
+        }
+
+        if (_exposesServers.Value && !(_registers.Value && choice.GatewayKind == ServiceKinds.MeshGateway))
+        {
+            return "-expose-servers requires -gateway=mesh and -register";
+        }
+
+        return null;
+    }
 
     private JsonObject DefinitionOf(CommandContext context, string kind)
     {

@@ -70,18 +70,32 @@ public sealed class UnregisteredProxy(GoFlagSet flags)
             };
     }
 
-    private string? FaultOf(string service, bool registers) =>
-        service.Length == 0
-            ? _upstreams.Value.Count + _listen.Value.Length + _application.Value.Length + _suffix.Value.Length > 0
+    private string? FaultOf(string service, bool registers)
+    {
+        if (service.Length == 0)
+        {
+            return _upstreams.Value.Count + _listen.Value.Length + _application.Value.Length + _suffix.Value.Length > 0
                 ? "-upstream, -listen, -service-addr and -register-id need -service, and cannot be used with -sidecar-for, -proxy-id or -gateway"
-                : null
-            : _listen.Value.Length > 0 != _application.Value.Length > 0
-                ? "-listen and -service-addr must be given together"
-                : registers && _listen.Value.Length == 0
-                    ? "-register needs -listen and -service-addr"
-                    : _listen.Value.Length + _upstreams.Value.Count == 0
-                        ? "-service needs -upstream or -listen"
-                        : null;
+                : null;
+        }
+
+        if (_listen.Value.Length > 0 != _application.Value.Length > 0)
+        {
+            return "-listen and -service-addr must be given together";
+        }
+
+        if (registers && _listen.Value.Length == 0)
+        {
+            return "-register needs -listen and -service-addr";
+        }
+
+        if (_listen.Value.Length + _upstreams.Value.Count == 0)
+        {
+            return "-service needs -upstream or -listen";
+        }
+
+        return null;
+    }
 
     private static HostAndPort AddressOf(string text, string flag) =>
         text.Contains(':', StringComparison.Ordinal)

@@ -65,26 +65,42 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
     /// <exception cref="CommandException">A flag is missing or has a wrong value.</exception>
     public RedirectionPlan PlanOf(bool hasProxy)
     {
-        var fault =
-            _user.Value.Length == 0 ? "-proxy-uid is required"
-            : !hasProxy && _inbound.Value == 0 ? "either -proxy-id or -proxy-inbound-port are required"
-            : hasProxy && (_inbound.Value != 0 || _outbound.Value != DefaultOutboundPort)
-                ? "-proxy-inbound-port or -proxy-outbound-port cannot be provided together with -proxy-id"
-            : null;
-        return fault is not null
-            ? throw new CommandException(fault)
-            : new RedirectionPlan
-            {
-                InboundPort = PortOf(_inbound),
-                OutboundPort = PortOf(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
-                ExcludedUsers = [Checked(_user, _user.Value, User()), .. Checked(_users, User())],
-                ExcludedInboundPorts = Checked(_inboundPorts, Ports()),
-                ExcludedOutboundPorts = Checked(_outboundPorts, Ports()),
-                ExcludedNetworks = Checked(_networks, Network()),
-                AgentDnsAddress =
-                    _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
-                AgentDnsPort = PortOf(_dnsPort),
-            };
+        if (FaultOf(hasProxy) is { } fault)
+        {
+            throw new CommandException(fault);
+        }
+
+        return new RedirectionPlan
+        {
+            InboundPort = PortOf(_inbound),
+            OutboundPort = PortOf(_outbound) is > 0 and var port ? port : DefaultOutboundPort,
+            ExcludedUsers = [Checked(_user, _user.Value, User()), .. Checked(_users, User())],
+            ExcludedInboundPorts = Checked(_inboundPorts, Ports()),
+            ExcludedOutboundPorts = Checked(_outboundPorts, Ports()),
+            ExcludedNetworks = Checked(_networks, Network()),
+            AgentDnsAddress = _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
+            AgentDnsPort = PortOf(_dnsPort),
+        };
+    }
+
+    private string? FaultOf(bool hasProxy)
+    {
+        if (_user.Value.Length == 0)
+        {
+            return "-proxy-uid is required";
+        }
+
+        if (!hasProxy && _inbound.Value == 0)
+        {
+            return "either -proxy-id or -proxy-inbound-port are required";
+        }
+
+        if (hasProxy && (_inbound.Value != 0 || _outbound.Value != DefaultOutboundPort))
+        {
+            return "-proxy-inbound-port or -proxy-outbound-port cannot be provided together with -proxy-id";
+        }
+
+        return null;
     }
 
     private static int PortOf(GoFlag<long> flag) =>

@@ -49,22 +49,23 @@ internal sealed record RedirectionPlan
             new() { LocalPort = OutboundPort },
         ];
 
-    private NatRule[] Dns()
-    {
-        var address = AgentDnsAddress ?? Loopback;
+    private NatRule[] Dns() => DnsRule() is { } rule ? [rule with { Protocol = "udp" }, rule] : [];
 
-        // With a port, other name servers stay reachable: the agent may be the one that asks them.
-        var rule =
-            AgentDnsPort > 0
-                ? new NatRule
-                {
-                    Network = address,
-                    Port = DnsPort,
-                    Target = $"{address}:{AgentDnsPort}",
-                }
-            : AgentDnsAddress is not null ? new NatRule { Port = DnsPort, Target = address }
-            : null;
-        return rule is null ? [] : [rule with { Protocol = "udp" }, rule];
+    private NatRule? DnsRule()
+    {
+        // With a port, other name servers stay reachable: the agent may be the one that queries them.
+        if (AgentDnsPort > 0)
+        {
+            var address = AgentDnsAddress ?? Loopback;
+            return new NatRule
+            {
+                Network = address,
+                Port = DnsPort,
+                Target = $"{address}:{AgentDnsPort}",
+            };
+        }
+
+        return AgentDnsAddress is null ? null : new NatRule { Port = DnsPort, Target = AgentDnsAddress };
     }
 }
 

@@ -13,19 +13,27 @@ internal static class ApiGatewayRules
         var byPort = new Dictionary<int, ApiGatewayListener>();
         return FaultOfMeta(gateway.Meta)
             ?? (gateway.Listeners is null or [] ? "api gateway must have at least one listener" : null)
-            ?? FaultOfFirst(
-                gateway.Listeners,
-                (it, _) =>
-                    !it.Name.Split('.').All(IsLabel)
-                        ? $"listener name {GoQuote.Quote(it.Name)} is invalid, must be at least 1 character and contain only letters, numbers, or dashes"
-                    : !names.Add(it.Name) ? $"found multiple listeners with the name {GoQuote.Quote(it.Name)}"
-                    : null
-            )
+            ?? FaultOfFirst(gateway.Listeners, (it, _) => FaultOfListenerName(it.Name, names))
             ?? FaultOfFirst(
                 gateway.Listeners,
                 (it, _) => byPort.TryAdd(it.Port, it) ? null : FaultOfSharedPort((byPort[it.Port], it))
             )
             ?? FaultOfFirst(gateway.Listeners, static (it, _) => FaultOf(it));
+    }
+
+    private static string? FaultOfListenerName(string name, HashSet<string> seen)
+    {
+        if (!name.Split('.').All(IsLabel))
+        {
+            return $"listener name {GoQuote.Quote(name)} is invalid, must be at least 1 character and contain only letters, numbers, or dashes";
+        }
+
+        if (!seen.Add(name))
+        {
+            return $"found multiple listeners with the name {GoQuote.Quote(name)}";
+        }
+
+        return null;
     }
 
     private static bool IsLabel(string label) =>

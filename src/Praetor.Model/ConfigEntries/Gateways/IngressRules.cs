@@ -75,39 +75,94 @@ internal static class IngressRules
         );
     }
 
-    private static string? FaultOfTcpService(IngressService service, IngressListener listener) =>
-        service.RequestHeaders?.ChangesAny() == true
-            ? At(listener, service, "request headers only valid for http, http2 and grpc protocols")
-        : service.ResponseHeaders?.ChangesAny() == true
-            ? At(listener, service, "response headers only valid for http, http2 and grpc protocols")
-        : service.Name == "*" ? At(listener, "Wildcard service name is only valid for protocol = 'http'")
-        : service.Hosts?.Count > 0
-            ? At(listener, "Associating hosts to a service is not supported for the tcp protocol")
-        : null;
+    private static string? FaultOfTcpService(IngressService service, IngressListener listener)
+    {
+        if (service.RequestHeaders?.ChangesAny() == true)
+        {
+            return At(listener, service, "request headers only valid for http, http2 and grpc protocols");
+        }
 
-    private static string? FaultOfListing(IngressService service, bool isRepeated) =>
-        service.Name.Length == 0 ? "Service name cannot be blank"
-        : service is { Name: "*", Hosts.Count: > 0 } ? "Associating hosts to a wildcard service is not supported"
-        : isRepeated ? $"Service {service.Name} cannot be added multiple times"
-        : null;
+        if (service.ResponseHeaders?.ChangesAny() == true)
+        {
+            return At(listener, service, "response headers only valid for http, http2 and grpc protocols");
+        }
 
-    private static string? FaultOfSds(IngressService service, bool inheritsCluster) =>
-        service.Tls?.Sds is not { CertResource: not "" } sds ? null
-        : service.Hosts is null or [] ? "A service specifying TLS.SDS.CertResource must have at least one item in Hosts"
-        : sds.ClusterName.Length == 0 && !inheritsCluster ? ClusterRequired
-        : null;
+        if (service.Name == "*")
+        {
+            return At(listener, "Wildcard service name is only valid for protocol = 'http'");
+        }
 
-    private static string? FaultOfHost(string host, bool hasTls) =>
-        host == "*"
-            ? (
+        if (service.Hosts?.Count > 0)
+        {
+            return At(listener, "Associating hosts to a service is not supported for the tcp protocol");
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfListing(IngressService service, bool isRepeated)
+    {
+        if (service.Name.Length == 0)
+        {
+            return "Service name cannot be blank";
+        }
+
+        if (service is { Name: "*", Hosts.Count: > 0 })
+        {
+            return "Associating hosts to a wildcard service is not supported";
+        }
+
+        if (isRepeated)
+        {
+            return $"Service {service.Name} cannot be added multiple times";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfSds(IngressService service, bool inheritsCluster)
+    {
+        if (service.Tls?.Sds is not { CertResource: not "" } sds)
+        {
+            return null;
+        }
+
+        if (service.Hosts is null or [])
+        {
+            return "A service specifying TLS.SDS.CertResource must have at least one item in Hosts";
+        }
+
+        if (sds.ClusterName.Length == 0 && !inheritsCluster)
+        {
+            return ClusterRequired;
+        }
+
+        return null;
+    }
+
+    private static string? FaultOfHost(string host, bool hasTls)
+    {
+        if (host == "*")
+        {
+            return (
                 hasTls
                     ? "Host '*' is not allowed when TLS is enabled, all hosts must be valid DNS records to add as a DNSSAN"
                     : null
-            )
-        : !IsHostName(host) ? $"Host {GoQuote.Quote(host)} must be a valid DNS hostname"
-        : HasInnerWildcard(host)
-            ? $"Host {GoQuote.Quote(host)} is not valid, a wildcard specifier is only allowed as the leftmost label"
-        : null;
+            );
+        }
+
+        if (!IsHostName(host))
+        {
+            return $"Host {GoQuote.Quote(host)} must be a valid DNS hostname";
+        }
+
+        if (HasInnerWildcard(host))
+        {
+            return $"Host {GoQuote.Quote(host)} is not valid, a wildcard specifier is only allowed as the leftmost label";
+        }
+
+        return null;
+    }
 
     private static string? At(IngressListener listener, string? fault) =>
         fault is null ? null : $"{fault} (listener on port {listener.Port})";

@@ -36,14 +36,20 @@ internal static class RouteRules
     private static string? FaultOfParents(IGatewayRoute route)
     {
         var seen = new HashSet<(string Name, string Section)>();
-        return FaultOfFirst(
-            route.Parents,
-            (parent, _) =>
-                parent.Kind != ConfigEntryKinds.ApiGateway
-                    ? $"unsupported parent kind: {GoQuote.Quote(parent.Kind)}, must be 'api-gateway'"
-                : !seen.Add((parent.Name, parent.SectionName)) ? "route parents must be unique"
-                : null
-        );
+        foreach (var parent in route.Parents ?? [])
+        {
+            if (parent.Kind != ConfigEntryKinds.ApiGateway)
+            {
+                return $"unsupported parent kind: {GoQuote.Quote(parent.Kind)}, must be 'api-gateway'";
+            }
+
+            if (!seen.Add((parent.Name, parent.SectionName)))
+            {
+                return "route parents must be unique";
+            }
+        }
+
+        return null;
     }
 
     private static string? FaultOf(HttpRouteRule rule) =>

@@ -105,12 +105,25 @@ public static class IntentionRules
         ?? (source.Type == IntentionSource.ConsulType ? null : "Type must be set to 'consul'");
 
     /// <summary>A source has either an action or permissions.</summary>
-    private static string? FaultOfDecision(IntentionSource source, string destination) =>
-        source.Permissions is not { Count: > 0 } ? FaultOfAction(source.Action)
-        : source.Action.Length > 0 ? "Action must be omitted if Permissions are specified"
-        : destination == ServiceIntentions.Wildcard
-            ? "Permissions cannot be specified on intentions with wildcarded destinations"
-        : null;
+    private static string? FaultOfDecision(IntentionSource source, string destination)
+    {
+        if (source.Permissions is not { Count: > 0 })
+        {
+            return FaultOfAction(source.Action);
+        }
+
+        if (source.Action.Length > 0)
+        {
+            return "Action must be omitted if Permissions are specified";
+        }
+
+        if (destination == ServiceIntentions.Wildcard)
+        {
+            return "Permissions cannot be specified on intentions with wildcarded destinations";
+        }
+
+        return null;
+    }
 
     private static string? FaultOfHttp(HttpPermissionMatch? http)
     {
@@ -132,15 +145,29 @@ public static class IntentionRules
     private static string? FaultOfPath(string field, string path) =>
         path is "" or ['/', ..] ? null : $"HTTP.{field} doesn't start with '/': {GoQuote.Quote(path)}";
 
-    private static string? FaultOfHeader(HeaderMatch header, int at) =>
-        header.Name.Length == 0 ? $"HTTP.Header[{at}] missing required Name field"
-        : (header.Present ? 1 : 0)
-            + EntryRules.CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex, header.Contains)
-        != 1
-            ? $"HTTP.Header[{at}] should only contain one of Present, Exact, Prefix, Suffix, or Regex"
-        : header is { IgnoreCase: true } and ({ Present: true } or { Regex: not "" })
-            ? $"HTTP.Header[{at}] can have IgnoreCase only with Exact, Prefix, Suffix, or Contains"
-        : null;
+    private static string? FaultOfHeader(HeaderMatch header, int at)
+    {
+        if (header.Name.Length == 0)
+        {
+            return $"HTTP.Header[{at}] missing required Name field";
+        }
+
+        if (
+            (header.Present ? 1 : 0)
+                + EntryRules.CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex, header.Contains)
+            != 1
+        )
+        {
+            return $"HTTP.Header[{at}] should only contain one of Present, Exact, Prefix, Suffix, or Regex";
+        }
+
+        if (header is { IgnoreCase: true } and ({ Present: true } or { Regex: not "" }))
+        {
+            return $"HTTP.Header[{at}] can have IgnoreCase only with Exact, Prefix, Suffix, or Contains";
+        }
+
+        return null;
+    }
 
     private static string? FaultOfMethods(IReadOnlyList<string> methods)
     {

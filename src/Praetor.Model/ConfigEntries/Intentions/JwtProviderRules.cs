@@ -23,22 +23,45 @@ internal static class JwtProviderRules
         ?? FaultOfAll((provider.Locations ?? []).Select(FaultOfLocation).OfType<string>())
         ?? (provider.Forwarding is { HeaderName: "" } ? "Header name required for forwarding config" : null);
 
-    private static string? FaultOf(LocalKeySet keys) =>
-        CountSet(keys.Jwks, keys.Filename) != 1 ? "must specify exactly one of String or filename for local keyset"
-        // Go skips line ends only, where .NET skips blanks and tabs too.
-        : keys.Jwks.AsSpan().ContainsAny(' ', '\t') || !Base64.IsValid(keys.Jwks)
-            ? "JWKS must be valid base64 encoded string"
-        : null;
+    private static string? FaultOf(LocalKeySet keys)
+    {
+        if (CountSet(keys.Jwks, keys.Filename) != 1)
+        {
+            return "must specify exactly one of String or filename for local keyset";
+        }
 
-    private static string? FaultOf(RemoteKeySet keys) =>
-        keys.Uri.Length == 0 ? "Remote JWKS URI is required"
-        : !keys.Uri.StartsWith('/') && !Uri.TryCreate(keys.Uri, UriKind.Absolute, out _)
-            ? $"Remote JWKS URI is invalid: parse {GoQuote.Quote(keys.Uri)}: invalid URI for request, uri: {keys.Uri}"
-        : keys.RetryPolicy?.RetryPolicyBackOff is { } backoff
-        && backoff.MaxInterval != GoDuration.Zero
-        && backoff.MaxInterval < backoff.BaseInterval
-            ? "retry policy backoff's MaxInterval should be greater or equal to BaseInterval"
-        : FaultOf(keys.JwksCluster ?? KeySetCluster.Empty);
+        // Go skips line ends only, where .NET skips blanks and tabs too.
+        if (keys.Jwks.AsSpan().ContainsAny(' ', '\t') || !Base64.IsValid(keys.Jwks))
+        {
+            return "JWKS must be valid base64 encoded string";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOf(RemoteKeySet keys)
+    {
+        if (keys.Uri.Length == 0)
+        {
+            return "Remote JWKS URI is required";
+        }
+
+        if (!keys.Uri.StartsWith('/') && !Uri.TryCreate(keys.Uri, UriKind.Absolute, out _))
+        {
+            return $"Remote JWKS URI is invalid: parse {GoQuote.Quote(keys.Uri)}: invalid URI for request, uri: {keys.Uri}";
+        }
+
+        if (
+            keys.RetryPolicy?.RetryPolicyBackOff is { } backoff
+            && backoff.MaxInterval != GoDuration.Zero
+            && backoff.MaxInterval < backoff.BaseInterval
+        )
+        {
+            return "retry policy backoff's MaxInterval should be greater or equal to BaseInterval";
+        }
+
+        return FaultOf(keys.JwksCluster ?? KeySetCluster.Empty);
+    }
 
     private static string? FaultOf(KeySetCluster cluster) =>
         cluster.DiscoveryType is not ("" or "STATIC" or "STRICT_DNS" or "LOGICAL_DNS" or "EDS" or "ORIGINAL_DST")

@@ -32,18 +32,32 @@ internal static class ResolverRules
         ?? FaultOfTimeout("RequestTimeout", resolver.RequestTimeout)
         ?? (resolver.LoadBalancer is { } balancer ? LoadBalancerRules.FaultOf(balancer) : null);
 
-    private static string? FaultOfSubset(string name, ServiceSubset subset) =>
-        name.Length == 0 ? "Subset defined with empty name"
-        : name.Length > SubsetLengthMax
-            ? $"Subset {GoQuote.Quote(name)} is invalid: must be non-empty and 63 characters or fewer"
-        : name is ['-', ..] or [.., '-']
-        || !name.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-')
-            ? $"Subset {GoQuote.Quote(name)} is invalid: must be 63 characters or fewer, begin or end with lower case alphanumeric characters, "
-                + "and contain lower case alphanumeric characters or '-' in between"
-        : After(
+    private static string? FaultOfSubset(string name, ServiceSubset subset)
+    {
+        if (name.Length == 0)
+        {
+            return "Subset defined with empty name";
+        }
+
+        if (name.Length > SubsetLengthMax)
+        {
+            return $"Subset {GoQuote.Quote(name)} is invalid: must be non-empty and 63 characters or fewer";
+        }
+
+        if (
+            name is ['-', ..] or [.., '-']
+            || !name.All(static it => it is (>= 'a' and <= 'z') or (>= '0' and <= '9') or '-')
+        )
+        {
+            return $"Subset {GoQuote.Quote(name)} is invalid: must be 63 characters or fewer, begin or end with lower case alphanumeric characters, "
+                + "and contain lower case alphanumeric characters or '-' in between";
+        }
+
+        return After(
             $"Filter for subset {GoQuote.Quote(name)} is not a valid expression: ",
             RecordFilter.FaultOfSyntax(subset.Filter)
         );
+    }
 
     private static string? FaultOf(ResolverRedirect redirect, ServiceResolver resolver) =>
         After("Redirect: ", FaultOfEnterprise(("Partition", redirect.Partition), ("Namespace", redirect.Namespace)))

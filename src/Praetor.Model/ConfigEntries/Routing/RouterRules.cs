@@ -51,26 +51,60 @@ internal static class RouterRules
             ?? FaultOf(route.Destination ?? ServiceRouteDestination.Empty, match);
     }
 
-    private static string? FaultOfPaths(HttpRequestMatch match) =>
-        match.PathExact is [not '/', ..] ? $"PathExact doesn't start with '/': {GoQuote.Quote(match.PathExact)}"
-        : match.PathPrefix is [not '/', ..] ? $"PathPrefix doesn't start with '/': {GoQuote.Quote(match.PathPrefix)}"
-        : CountSet(match.PathExact, match.PathPrefix, match.PathRegex) > 1
-            ? "should only contain at most one of PathExact, PathPrefix, or PathRegex"
-        : null;
+    private static string? FaultOfPaths(HttpRequestMatch match)
+    {
+        if (match.PathExact is [not '/', ..])
+        {
+            return $"PathExact doesn't start with '/': {GoQuote.Quote(match.PathExact)}";
+        }
 
-    private static string? FaultOf(HeaderMatch header) =>
-        header.Name.Length == 0 ? "missing required Name field"
-        : header.Contains.Length > 0 || header.IgnoreCase
-            ? "cannot have Contains or IgnoreCase, which are for intentions"
-        : CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != (header.Present ? 0 : 1)
-            ? "should only contain one of Present, Exact, Prefix, Suffix, or Regex"
-        : null;
+        if (match.PathPrefix is [not '/', ..])
+        {
+            return $"PathPrefix doesn't start with '/': {GoQuote.Quote(match.PathPrefix)}";
+        }
 
-    private static string? FaultOf(QueryParameterMatch query) =>
-        query.Name.Length == 0 ? "missing required Name field"
-        : CountSet(query.Exact, query.Regex) != (query.Present ? 0 : 1)
-            ? "should only contain one of Present, Exact, or Regex"
-        : null;
+        if (CountSet(match.PathExact, match.PathPrefix, match.PathRegex) > 1)
+        {
+            return "should only contain at most one of PathExact, PathPrefix, or PathRegex";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOf(HeaderMatch header)
+    {
+        if (header.Name.Length == 0)
+        {
+            return "missing required Name field";
+        }
+
+        if (header.Contains.Length > 0 || header.IgnoreCase)
+        {
+            return "cannot have Contains or IgnoreCase, which are for intentions";
+        }
+
+        if (CountSet(header.Exact, header.Prefix, header.Suffix, header.Regex) != (header.Present ? 0 : 1))
+        {
+            return "should only contain one of Present, Exact, Prefix, Suffix, or Regex";
+        }
+
+        return null;
+    }
+
+    private static string? FaultOf(QueryParameterMatch query)
+    {
+        if (query.Name.Length == 0)
+        {
+            return "missing required Name field";
+        }
+
+        if (CountSet(query.Exact, query.Regex) != (query.Present ? 0 : 1))
+        {
+            return "should only contain one of Present, Exact, or Regex";
+        }
+
+        return null;
+    }
 
     private static string? FaultOfMethods(IReadOnlyList<string>? methods)
     {

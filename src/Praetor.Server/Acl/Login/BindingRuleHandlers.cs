@@ -75,12 +75,12 @@ internal sealed class BindingRuleHandlers(
         CancellationToken cancellationToken
     )
     {
-        if (
-            !(caller.DenialOfAclWrite() ?? Decide(request.BindingRule, store.View())).TryGet(
-                out var rule,
-                out var refusal
-            )
-        )
+        if (caller.DenialOfAclWrite() is { } denial)
+        {
+            return denial;
+        }
+
+        if (!Decide(request.BindingRule, store.View()).TryGet(out var rule, out var refusal))
         {
             return refusal;
         }
@@ -95,21 +95,41 @@ internal sealed class BindingRuleHandlers(
     {
         var present = view.AclBindingRule(rule.ID);
         var name = present?.AuthMethod ?? rule.AuthMethod;
-        var fault =
-            rule.ID.Length > 0 && !UuidText.IsValid(rule.ID) ? "Binding Rule ID invalid UUID"
-            : rule.ID.Length > 0 && present is null ? $"cannot find binding rule {rule.ID}"
-            : rule.AuthMethod.Length > 0 && rule.AuthMethod != name
-                ? "the AuthMethod field of an Binding Rule is immutable"
-            : name.Length == 0 ? "Invalid Binding Rule: no AuthMethod is set"
-            : view.AclAuthMethod(name) is not { } method ? $"cannot find auth method with name {GoQuote.Quote(name)}"
-            : Bindings.FaultOf(rule, validators.Of(method).EmptyIdentity);
-        return fault is null
-            ? rule with
-            {
-                ID = present?.ID ?? ids.NewUuid(),
-                AuthMethod = name,
-            }
-            : RpcError.Invalid(fault);
+        if (rule.ID.Length > 0 && !UuidText.IsValid(rule.ID))
+        {
+            return RpcError.Invalid("Binding Rule ID invalid UUID");
+        }
+
+        if (rule.ID.Length > 0 && present is null)
+        {
+            return RpcError.Invalid($"cannot find binding rule {rule.ID}");
+        }
+
+        if (rule.AuthMethod.Length > 0 && rule.AuthMethod != name)
+        {
+            return RpcError.Invalid("the AuthMethod field of an Binding Rule is immutable");
+        }
+
+        if (name.Length == 0)
+        {
+            return RpcError.Invalid("Invalid Binding Rule: no AuthMethod is set");
+        }
+
+        if (view.AclAuthMethod(name) is not { } method)
+        {
+            return RpcError.Invalid($"cannot find auth method with name {GoQuote.Quote(name)}");
+        }
+
+        if (Bindings.FaultOf(rule, validators.Of(method).EmptyIdentity) is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        return rule with
+        {
+            ID = present?.ID ?? ids.NewUuid(),
+            AuthMethod = name,
+        };
     }
 
     private async ValueTask<RpcResult<bool>> DeleteAsync(

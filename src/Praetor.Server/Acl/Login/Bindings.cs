@@ -65,10 +65,17 @@ internal static class Bindings
     private static string? FaultOfName(AclBindingRule rule, InterpolationScope scope)
     {
         var fault = $"{Invalid}: invalid BindName{(rule.BindType == Template ? " or BindVars" : "")}";
-        return !InterpolatedText.TryRender(PatternOf(rule), scope, out var name, out var error)
-                ? $"{fault}: {error.Text}"
-            : IsValid(rule, name) ? null
-            : fault;
+        if (!InterpolatedText.TryRender(PatternOf(rule), scope, out var name, out var error))
+        {
+            return $"{fault}: {error.Text}";
+        }
+
+        if (IsValid(rule, name))
+        {
+            return null;
+        }
+
+        return fault;
     }
 
     private static InterpolationScope ScopeOf(LoginIdentity identity, Func<string, string> convert) =>

@@ -57,13 +57,18 @@ internal sealed partial class LoginHandlers(
             return RpcError.Invalid("Invalid Login request: Missing auth parameters");
         }
 
-        var found =
-            request.Token.Length > 0 ? RpcError.Invalid("do not provide a token when logging in")
-            : login.BearerToken.Length + (login.Meta?.Sum(static pair => pair.Key.Length + pair.Value.Length) ?? 0)
-            > InputLengthMax
-                ? TooLong
-            : Find(login.AuthMethod);
-        if (!found.TryGet(out var method, out var error))
+        if (request.Token.Length > 0)
+        {
+            return RpcError.Invalid("do not provide a token when logging in");
+        }
+
+        var metaLength = login.Meta?.Sum(static pair => pair.Key.Length + pair.Value.Length) ?? 0;
+        if (login.BearerToken.Length + metaLength > InputLengthMax)
+        {
+            return TooLong;
+        }
+
+        if (!Find(login.AuthMethod).TryGet(out var method, out var error))
         {
             return error;
         }

@@ -47,11 +47,31 @@ internal static class Base32
     private static int? FaultOf(string digits, int end)
     {
         var (given, padding) = (end % 8, digits[end..]);
-        return padding.Length == 0 ? (given == 0 ? null : end - given)
-            : padding[0] != '=' || given < 2 || padding.Length > 8 ? end
-            : padding.Length < 8 - given ? digits.Length
-            : padding.AsSpan(0, 8 - given).IndexOfAnyExcept('=') is >= 0 and var wrong ? end + wrong - 1
-            : given is 3 or 6 ? end
-            : null;
+        if (padding.Length == 0)
+        {
+            return (given == 0 ? null : end - given);
+        }
+
+        if (padding[0] != '=' || given < 2 || padding.Length > 8)
+        {
+            return end;
+        }
+
+        if (padding.Length < 8 - given)
+        {
+            return digits.Length;
+        }
+
+        if (padding.AsSpan(0, 8 - given).IndexOfAnyExcept('=') is >= 0 and var wrong)
+        {
+            return end + wrong - 1;
+        }
+
+        if (given is 3 or 6)
+        {
+            return end;
+        }
+
+        return null;
     }
 }

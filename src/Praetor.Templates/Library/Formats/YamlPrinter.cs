@@ -61,12 +61,28 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
             );
         }
 
-        var style =
-            text.Contains('\n') ? ScalarStyle.Literal
-            : YamlScalars.NeedsQuotes(text) ? ScalarStyle.DoubleQuoted
-            : HasIndicator(text) ? ScalarStyle.SingleQuoted
-            : ScalarStyle.Plain;
+        var style = StyleOf(text);
         return new Scalar(default, default, text, NeedsEscapes(text) ? ScalarStyle.DoubleQuoted : style, true, true);
+    }
+
+    private static ScalarStyle StyleOf(string text)
+    {
+        if (text.Contains('\n'))
+        {
+            return ScalarStyle.Literal;
+        }
+
+        if (YamlScalars.NeedsQuotes(text))
+        {
+            return ScalarStyle.DoubleQuoted;
+        }
+
+        if (HasIndicator(text))
+        {
+            return ScalarStyle.SingleQuoted;
+        }
+
+        return ScalarStyle.Plain;
     }
 
     // The emitter would write these in a literal block too, where Go does not. Its block for a single line feed is an

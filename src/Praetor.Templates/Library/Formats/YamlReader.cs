@@ -97,11 +97,17 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
         using var level = _walk.Enter();
         if (parser.TryConsume<AnchorAlias>(out var alias))
         {
-            return !_anchors.TryGetValue(alias.Value, out var known)
-                    ? throw new TemplateException($"yaml: unknown anchor '{alias.Value}' referenced")
-                : known == Unfinished
-                    ? throw new TemplateException($"yaml: anchor '{alias.Value}' value contains itself")
-                : DeepValues.Copy(known, _walk);
+            if (!_anchors.TryGetValue(alias.Value, out var known))
+            {
+                throw new TemplateException($"yaml: unknown anchor '{alias.Value}' referenced");
+            }
+
+            if (known == Unfinished)
+            {
+                throw new TemplateException($"yaml: anchor '{alias.Value}' value contains itself");
+            }
+
+            return DeepValues.Copy(known, _walk);
         }
 
         var node = parser.Consume<NodeEvent>();

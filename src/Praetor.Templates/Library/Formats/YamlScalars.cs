@@ -41,11 +41,25 @@ internal static partial class YamlScalars
         text is [>= '0' and <= '9', _, _, _, '-', ..]
         && TimeLayouts.Any(layout => TimeReader.Read(layout, text, TimeZoneInfo.Utc, out _) is not null);
 
-    private static object? NumberOf(string text) =>
-        GoNumber.ParseInteger(text, out var whole) == GoNumberFault.None ? (object)(nint)whole
-        : GoNumber.ParseUnsigned(text, out var large) == GoNumberFault.None ? (object)large
-        : GoNumber.ParseFloat(text, out var real) == GoNumberFault.None && double.IsFinite(real) ? (object)real
-        : null;
+    private static object? NumberOf(string text)
+    {
+        if (GoNumber.ParseInteger(text, out var whole) == GoNumberFault.None)
+        {
+            return (object)(nint)whole;
+        }
+
+        if (GoNumber.ParseUnsigned(text, out var large) == GoNumberFault.None)
+        {
+            return (object)large;
+        }
+
+        if (GoNumber.ParseFloat(text, out var real) == GoNumberFault.None && double.IsFinite(real))
+        {
+            return (object)real;
+        }
+
+        return null;
+    }
 
     [GeneratedRegex(@"^[-+]?[0-9][0-9_]*(:[0-5]?[0-9])+(\.[0-9_]*)?\z", RegexOptions.ExplicitCapture)]
     private static partial Regex Base60();

@@ -54,11 +54,22 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
         }
 
         var (block, bytes) = (text[fields.Location], Convert.FromBase64String(text[fields.Base64Data]));
-        return bytes.Length == Ed25519Prefix.Length + Ed25519.SecretKeySize && bytes.AsSpan().StartsWith(Ed25519Prefix)
-                ? OfEd25519(bytes[Ed25519Prefix.Length..])
-            : Imported(RSA.Create(), block) is { } rsa ? Of(rsa)
-            : Imported(ECDsa.Create(), block) is { } curve ? Of(curve)
-            : throw new TemplateException("parsing private key: it is no RSA, ECDSA or Ed25519 key");
+        if (bytes.Length == Ed25519Prefix.Length + Ed25519.SecretKeySize && bytes.AsSpan().StartsWith(Ed25519Prefix))
+        {
+            return OfEd25519(bytes[Ed25519Prefix.Length..]);
+        }
+
+        if (Imported(RSA.Create(), block) is { } rsa)
+        {
+            return Of(rsa);
+        }
+
+        if (Imported(ECDsa.Create(), block) is { } curve)
+        {
+            return Of(curve);
+        }
+
+        throw new TemplateException("parsing private key: it is no RSA, ECDSA or Ed25519 key");
     }
 
     public void Dispose() => owned?.Dispose();

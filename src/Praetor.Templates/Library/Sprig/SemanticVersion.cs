@@ -42,16 +42,25 @@ internal sealed partial record SemanticVersion(
     }
 
     /// <summary>-1, 0 or 1 by precedence, in which the metadata have no part.</summary>
-    public int Compare(SemanticVersion other) =>
-        CompareNumbers(other, 3) is not 0 and var order ? order
-        : Prerelease.Length == 0 || other.Prerelease.Length == 0
-            ? Math.Sign(other.Prerelease.Length - Prerelease.Length)
-        : Math.Sign(
+    public int Compare(SemanticVersion other)
+    {
+        if (CompareNumbers(other, 3) is not 0 and var order)
+        {
+            return order;
+        }
+
+        if (Prerelease.Length == 0 || other.Prerelease.Length == 0)
+        {
+            return Math.Sign(other.Prerelease.Length - Prerelease.Length);
+        }
+
+        return Math.Sign(
             Prerelease
                 .Split('.')
                 .AsSpan()
                 .SequenceCompareTo(other.Prerelease.Split('.'), Comparer<string>.Create(CompareIdentifiers))
         );
+    }
 
     /// <summary>-1, 0 or 1 by the first one, two or three numbers.</summary>
     public int CompareNumbers(SemanticVersion other, int count) =>

@@ -92,10 +92,17 @@ internal static class SprigLists
             ?? throw new TemplateException($"list should be type of slice or array but {Casts.KindOf(value)}");
         var begin = Casts.Integer(bounds.FirstOrDefault());
         var end = bounds.Length > 1 ? Casts.Integer(bounds[1]) : list.Items.Count;
-        return list.Items.Count == 0 ? null
-            : begin < 0 || end < begin || end > list.Items.Count
-                ? throw new TemplateException("reflect.Value.Slice: slice index out of bounds")
-            : new GoList(list.Type, [.. list.Items.Take((int)begin..(int)end)]);
+        if (list.Items.Count == 0)
+        {
+            return null;
+        }
+
+        if (begin < 0 || end < begin || end > list.Items.Count)
+        {
+            throw new TemplateException("reflect.Value.Slice: slice index out of bounds");
+        }
+
+        return new GoList(list.Type, [.. list.Items.Take((int)begin..(int)end)]);
     }
 
     private static GoList Chunk(nint size, object? list) =>

@@ -44,31 +44,47 @@ internal static partial class SprigUrls
         }
 
         var isOpaque = scheme.Length > 0 && !path.StartsWith('/');
-        var fault =
-            url.Split('#')[0].Any(static it => it is < ' ' or '\x7f') ? "net/url: invalid control character in URL"
-            : url.StartsWith(':') ? "missing protocol scheme"
-            : !isOpaque && path.Split('/')[0].Contains(':') ? "first path segment in URL cannot contain colon"
-            : FaultOfHost(host);
-        return fault is not null
-            ? throw new TemplateException(fault)
-            :
-            [
-                ("scheme", NameCase.Lower(scheme)),
-                ("host", Unescape(host)),
-                (
-                    "hostname",
-                    Unescape(
-                        host[..^PortOf(host).Length] is ['[', .. var address, ']']
-                            ? address
-                            : host[..^PortOf(host).Length]
-                    )
-                ),
-                ("userinfo", UserOf(parts["user"].Value)),
-                ("opaque", isOpaque ? path : ""),
-                ("path", isOpaque ? "" : Unescape(path)),
-                ("query", parts["query"].Value),
-                ("fragment", Unescape(parts["fragment"].Value)),
-            ];
+        if ((FaultOf(url, isOpaque ? "" : path) ?? FaultOfHost(host)) is { } fault)
+        {
+            throw new TemplateException(fault);
+        }
+
+        return
+        [
+            ("scheme", NameCase.Lower(scheme)),
+            ("host", Unescape(host)),
+            (
+                "hostname",
+                Unescape(
+                    host[..^PortOf(host).Length] is ['[', .. var address, ']'] ? address : host[..^PortOf(host).Length]
+                )
+            ),
+            ("userinfo", UserOf(parts["user"].Value)),
+            ("opaque", isOpaque ? path : ""),
+            ("path", isOpaque ? "" : Unescape(path)),
+            ("query", parts["query"].Value),
+            ("fragment", Unescape(parts["fragment"].Value)),
+        ];
+    }
+
+    private static string? FaultOf(string url, string path)
+    {
+        if (url.Split('#')[0].Any(static it => it is < ' ' or '\x7f'))
+        {
+            return "net/url: invalid control character in URL";
+        }
+
+        if (url.StartsWith(':'))
+        {
+            return "missing protocol scheme";
+        }
+
+        if (path.Split('/')[0].Contains(':'))
+        {
+            return "first path segment in URL cannot contain colon";
+        }
+
+        return null;
     }
 
     /// <summary>With its colon; empty if there is none.</summary>
@@ -77,14 +93,30 @@ internal static partial class SprigUrls
         : host.Contains(':') ? host[host.LastIndexOf(':')..]
         : "";
 
-    private static string? FaultOfHost(string host) =>
-        host.StartsWith('[') && !host.Contains(']') ? "missing ']' in host"
-        : PortOf(host) is [var colon, .. var digits] port && (colon != ':' || !digits.All(char.IsAsciiDigit))
-            ? $"invalid port {GoQuote.Quote(port)} after host"
-        : EscapedAscii().Match(host) is { Success: true } escape ? $"invalid URL escape {GoQuote.Quote(escape.Value)}"
-        : host.AsSpan().IndexOfAny(NeverInHost) is >= 0 and var at
-            ? $"invalid character {GoQuote.Quote(host[at..(at + 1)])} in host name"
-        : null;
+    private static string? FaultOfHost(string host)
+    {
+        if (host.StartsWith('[') && !host.Contains(']'))
+        {
+            return "missing ']' in host";
+        }
+
+        if (PortOf(host) is [var colon, .. var digits] port && (colon != ':' || !digits.All(char.IsAsciiDigit)))
+        {
+            return $"invalid port {GoQuote.Quote(port)} after host";
+        }
+
+        if (EscapedAscii().Match(host) is { Success: true } escape)
+        {
+            return $"invalid URL escape {GoQuote.Quote(escape.Value)}";
+        }
+
+        if (host.AsSpan().IndexOfAny(NeverInHost) is >= 0 and var at)
+        {
+            return $"invalid character {GoQuote.Quote(host[at..(at + 1)])} in host name";
+        }
+
+        return null;
+    }
 
     private static string UserOf(string user) =>
         user.All(static it => char.IsAsciiLetterOrDigit(it) || "-._:~!$&'()*+,;=%@".Contains(it))

@@ -92,10 +92,24 @@ internal static partial class VersionRange
         /// How many numbers must stay as they are: with a caret up to the first that is not zero, otherwise up to the
         /// minor one.
         /// </summary>
-        private int FixedNumbers() =>
-            Sign != "^" ? (Given == 3 && Limit is { Major: 0, Minor: 0, Patch: 0 } ? 0 : Math.Min(Given, 2))
-            : Limit.Major > 0 || Given == 1 ? 1
-            : Limit.Minor > 0 || Given == 2 ? 2
-            : 3;
+        private int FixedNumbers()
+        {
+            if (Sign != "^")
+            {
+                return (Given == 3 && Limit is { Major: 0, Minor: 0, Patch: 0 } ? 0 : Math.Min(Given, 2));
+            }
+
+            if (Limit.Major > 0 || Given == 1)
+            {
+                return 1;
+            }
+
+            if (Limit.Minor > 0 || Given == 2)
+            {
+                return 2;
+            }
+
+            return 3;
+        }
     }
 }

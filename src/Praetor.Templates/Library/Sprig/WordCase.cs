@@ -118,13 +118,35 @@ internal static class WordCase
             var (before, here) => before != here,
         };
 
-    private static Kind KindOf(Rune rune) =>
-        rune.Value is '-' or '_' || Rune.IsWhiteSpace(rune) ? Kind.Connector
-        : Rune.IsPunctuation(rune) ? Kind.Punctuation
-        : Rune.IsUpper(rune) ? Kind.Upper
-        : Rune.IsNumber(rune) ? Kind.Number
-        : Rune.IsLetter(rune) && rune.Value is not ((>= 0x3400 and <= 0x9fff) or >= 0x20000) ? Kind.Lower
-        : Kind.Other;
+    private static Kind KindOf(Rune rune)
+    {
+        if (rune.Value is '-' or '_' || Rune.IsWhiteSpace(rune))
+        {
+            return Kind.Connector;
+        }
+
+        if (Rune.IsPunctuation(rune))
+        {
+            return Kind.Punctuation;
+        }
+
+        if (Rune.IsUpper(rune))
+        {
+            return Kind.Upper;
+        }
+
+        if (Rune.IsNumber(rune))
+        {
+            return Kind.Number;
+        }
+
+        if (Rune.IsLetter(rune) && rune.Value is not ((>= 0x3400 and <= 0x9fff) or >= 0x20000))
+        {
+            return Kind.Lower;
+        }
+
+        return Kind.Other;
+    }
 
     /// <summary>Converts each code point with regard to the one before it, which is a space at the beginning.</summary>
     private static string MapAfter(string text, Func<Rune, Rune, Rune> convert)

@@ -219,10 +219,22 @@ internal sealed class TimeReader(string text)
         if (_dayOfYear is { } count)
         {
             var (year, date) = Moment.Zero.On(_year, 1, count, 0).Civil;
-            return year != _year ? ": day-of-year out of range"
-                : (_month ??= date.Month) != date.Month ? ": day-of-year does not match month"
-                : (_day ??= date.Day) != date.Day ? ": day-of-year does not match day"
-                : null;
+            if (year != _year)
+            {
+                return ": day-of-year out of range";
+            }
+
+            if ((_month ??= date.Month) != date.Month)
+            {
+                return ": day-of-year does not match month";
+            }
+
+            if ((_day ??= date.Day) != date.Day)
+            {
+                return ": day-of-year does not match day";
+            }
+
+            return null;
         }
 
         return Moment.Zero.On(_year, _month ?? 1, _day ?? 1, 0).Civil.Clock.Day == (_day ?? 1)

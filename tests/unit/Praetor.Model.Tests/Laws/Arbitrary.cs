@@ -68,23 +68,79 @@ internal static class Arbitrary
             return Activator.CreateInstance(type, Record(type.GetGenericArguments()[0], random, depth + 1));
         }
 
-        return type == typeof(string) ? Texts[random.Next(Texts.Length)]
-            : type == typeof(bool) ? random.Next(2) == 0
-            : type == typeof(int) ? random.Next(int.MinValue, int.MaxValue) >> random.Next(32)
-            : type == typeof(uint) ? (uint)random.Next() >> random.Next(31)
-            : type == typeof(long) ? random.NextInt64(long.MinValue, long.MaxValue) >> random.Next(64)
-            : type == typeof(ulong) ? (ulong)random.NextInt64() >> random.Next(63)
-            : type == typeof(float) ? random.NextSingle() * 100
-            : type == typeof(double) ? (random.NextDouble() - 0.5) * Math.Pow(10, random.Next(-30, 30))
-            // Below 1,000 a number is seconds to a session's lock delay, and Go reads these as floating point numbers.
-            : type == typeof(GoDuration) ? new GoDuration(random.NextInt64(1_000, 1L << 53))
-            : type == typeof(GoTime) ? new GoTime(random.NextInt64(1L << 37), random.Next(1_000_000_000), GoTime.Utc)
-            : type == typeof(ByteString) ? ByteString.From(Texts[random.Next(Texts.Length)])
-            : type == typeof(byte[]) ? Bytes(random)
-            : type == typeof(object) ? Tree(random, depth)
-            // Records may hold themselves; where they do, the property may be null.
-            : depth >= DepthMax && isNullable ? null
-            : Record(type, random, depth + 1);
+        if (type == typeof(string))
+        {
+            return Texts[random.Next(Texts.Length)];
+        }
+
+        if (type == typeof(bool))
+        {
+            return random.Next(2) == 0;
+        }
+
+        if (type == typeof(int))
+        {
+            return random.Next(int.MinValue, int.MaxValue) >> random.Next(32);
+        }
+
+        if (type == typeof(uint))
+        {
+            return (uint)random.Next() >> random.Next(31);
+        }
+
+        if (type == typeof(long))
+        {
+            return random.NextInt64(long.MinValue, long.MaxValue) >> random.Next(64);
+        }
+
+        if (type == typeof(ulong))
+        {
+            return (ulong)random.NextInt64() >> random.Next(63);
+        }
+
+        if (type == typeof(float))
+        {
+            return random.NextSingle() * 100;
+        }
+
+        if (type == typeof(double))
+        {
+            return (random.NextDouble() - 0.5) * Math.Pow(10, random.Next(-30, 30));
+        }
+
+        // Below 1,000 a number is seconds to a session's lock delay, and Go reads these as floating point numbers.
+        if (type == typeof(GoDuration))
+        {
+            return new GoDuration(random.NextInt64(1_000, 1L << 53));
+        }
+
+        if (type == typeof(GoTime))
+        {
+            return new GoTime(random.NextInt64(1L << 37), random.Next(1_000_000_000), GoTime.Utc);
+        }
+
+        if (type == typeof(ByteString))
+        {
+            return ByteString.From(Texts[random.Next(Texts.Length)]);
+        }
+
+        if (type == typeof(byte[]))
+        {
+            return Bytes(random);
+        }
+
+        if (type == typeof(object))
+        {
+            return Tree(random, depth);
+        }
+
+        // Records may hold themselves; where they do, the property may be null.
+        if (depth >= DepthMax && isNullable)
+        {
+            return null;
+        }
+
+        return Record(type, random, depth + 1);
     }
 
     private static Array List(Type element, Random random, int depth)

@@ -129,20 +129,50 @@ public sealed class JsonFieldLawTests
             return isNullable ? Outcome.Null : Outcome.Keeps;
         }
 
-        var wanted =
-            // The empty text is no time.
-            type == typeof(GoTime)
-            || type == typeof(GoTime?)
-                ? ""
-            : type == typeof(string) || type == typeof(ByteString) || type == typeof(byte[]) ? "\"\""
-            : type == typeof(bool) || type == typeof(bool?) ? "false"
-            : type.IsValueType ? "0"
-            : type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>) ? "[]"
-            : "{}";
-        return form != wanted ? Outcome.Refused
-            // An object is read into the record or map that is there.
-            : wanted == "{}" ? Outcome.Keeps
-            : Outcome.Empty;
+        var wanted = EmptyFormOf(type);
+        if (form != wanted)
+        {
+            return Outcome.Refused;
+        }
+
+        // An object is read into the record or map that is there.
+        if (wanted == "{}")
+        {
+            return Outcome.Keeps;
+        }
+
+        return Outcome.Empty;
+    }
+
+    private static string EmptyFormOf(Type type)
+    {
+        // The empty text is no time.
+        if (type == typeof(GoTime) || type == typeof(GoTime?))
+        {
+            return "";
+        }
+
+        if (type == typeof(string) || type == typeof(ByteString) || type == typeof(byte[]))
+        {
+            return "\"\"";
+        }
+
+        if (type == typeof(bool) || type == typeof(bool?))
+        {
+            return "false";
+        }
+
+        if (type.IsValueType)
+        {
+            return "0";
+        }
+
+        if (type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IReadOnlyList<>))
+        {
+            return "[]";
+        }
+
+        return "{}";
     }
 
     private static bool IsEmpty(object? value) =>
