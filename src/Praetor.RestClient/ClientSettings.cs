@@ -79,7 +79,7 @@ public sealed record ClientTlsSettings
     public string CADirectory { get; init; } = "";
 
     /// <summary>Authorities as PEM text, which are trusted instead of those in files.</summary>
-    public string AuthorityText { get; init; } = "";
+    public string CAText { get; init; } = "";
 
     /// <summary>The PEM file of our certificate.</summary>
     public string CertificateFile { get; init; } = "";

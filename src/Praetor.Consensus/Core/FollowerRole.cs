@@ -89,7 +89,7 @@ internal sealed class FollowerRole : RoleState
     /// <summary>There is no leader, and all know it at about the same time.</summary>
     public void CampaignSoon() => _campaignAt = _core.IsOnlyVoter ? _core.Now : _core.Now + _core.RandomSpread();
 
-    public void SearchResponded(RaftMessage.VoteReply reply)
+    public void ReceiveSearchReply(RaftMessage.VoteReply reply)
     {
         if (_search?.IsCompletedBy(reply) == true)
         {
@@ -129,7 +129,7 @@ internal sealed class FollowerRole : RoleState
         {
             case RaftMessage.Heartbeat heartbeat:
                 Heard(heartbeat.From);
-                _core.Send(Respond(_core, heartbeat, isSuccess: true));
+                _core.Send(ReplyTo(_core, heartbeat, isSuccess: true));
                 break;
             case RaftMessage.AppendEntries append:
                 Heard(append.From);
@@ -153,7 +153,7 @@ internal sealed class FollowerRole : RoleState
     }
 
     /// <summary>The answer to the heartbeat of this server's leader, or of an old one.</summary>
-    public static RaftMessage.HeartbeatReply Respond(RaftCore core, RaftMessage.Heartbeat heartbeat, bool isSuccess) =>
+    public static RaftMessage.HeartbeatReply ReplyTo(RaftCore core, RaftMessage.Heartbeat heartbeat, bool isSuccess) =>
         new(core.Self, heartbeat.From, core.Term)
         {
             IsSuccess = isSuccess,

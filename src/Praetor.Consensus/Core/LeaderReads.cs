@@ -7,7 +7,7 @@ internal sealed class LeaderReads(RaftCore core)
 {
     private readonly List<(ReadRequest Request, LogIndex Index, ulong Round)> _waiting = [];
 
-    private bool _isRequested;
+    private bool _isRoundRequested;
 
     /// <summary>The round that heartbeats carry.</summary>
     public ulong CurrentRound { get; private set; }
@@ -16,7 +16,7 @@ internal sealed class LeaderReads(RaftCore core)
     public LogIndex NewestIndex { get; private set; }
 
     /// <param name="index">What a state must have applied to answer the read.</param>
-    public void Request(ReadRequest request, LogIndex index)
+    public void Add(ReadRequest request, LogIndex index)
     {
         NewestIndex = index;
         if (core.IsOnlyVoter)
@@ -33,7 +33,7 @@ internal sealed class LeaderReads(RaftCore core)
     /// </summary>
     public ulong RequestRound()
     {
-        _isRequested = true;
+        _isRoundRequested = true;
         return CurrentRound + 1;
     }
 
@@ -44,18 +44,18 @@ internal sealed class LeaderReads(RaftCore core)
     /// <summary>Begins a round if a read waits for one; then every follower must be sent a heartbeat.</summary>
     public bool BeginRound()
     {
-        if (!_isRequested)
+        if (!_isRoundRequested)
         {
             return false;
         }
 
-        _isRequested = false;
+        _isRoundRequested = false;
         CurrentRound++;
         return true;
     }
 
     /// <summary>A follower has answered.</summary>
-    public void RecordResponse(IReadOnlyDictionary<ServerId, Progress> followers)
+    public void ConfirmWaiting(IReadOnlyDictionary<ServerId, Progress> followers)
     {
         if (_waiting.Count == 0)
         {

@@ -117,7 +117,7 @@ internal sealed class LeaderRole : RoleState
             case RaftMessage.HeartbeatReply { IsSuccess: true } reply:
                 follower.RecordResponse(_core.Now);
                 follower.Confirmed(reply.Round);
-                _reads.RecordResponse(_followers);
+                _reads.ConfirmWaiting(_followers);
                 _lease.RecordResponse();
                 break;
             case RaftMessage.AppendReply { IsSuccess: true } reply when reply.Index > _core.Log.Last:
@@ -153,7 +153,7 @@ internal sealed class LeaderRole : RoleState
         switch (request)
         {
             case ReadRequest read:
-                _reads.Request(read, LogIndex.Max(_core.Commit, _firstReadable));
+                _reads.Add(read, LogIndex.Max(_core.Commit, _firstReadable));
                 break;
             case TransferRequest transfer:
                 _transfer.Begin(transfer, _followers);

@@ -54,7 +54,7 @@ internal static class MessageCheck
                 core.Send(FollowerRole.Refusal(core, append));
                 break;
             case RaftMessage.Heartbeat heartbeat:
-                core.Send(FollowerRole.Respond(core, heartbeat, isSuccess: false));
+                core.Send(FollowerRole.ReplyTo(core, heartbeat, isSuccess: false));
                 break;
             case RaftMessage.RequestVote request:
                 core.Send(Voting.Reply(core, request, isGranted: false));

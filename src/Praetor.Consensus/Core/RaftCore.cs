@@ -345,7 +345,7 @@ internal sealed class RaftCore
             case RaftMessage.VoteReply { IsPreVote: true } reply
                 when Role is FollowerRole { HasSearched: true } follower:
                 // Its term is not taken over: in a new term this server would vote at once.
-                follower.SearchResponded(reply);
+                follower.ReceiveSearchReply(reply);
                 return;
             case RaftMessage.VoteReply { IsPreVote: true, IsGranted: true } granted:
                 Role.Receive(granted);
@@ -355,7 +355,7 @@ internal sealed class RaftCore
                 Send(FollowerRole.Refusal(this, append));
                 return;
             case RaftMessage.Heartbeat heartbeat when heartbeat.Term < Term:
-                Send(FollowerRole.Respond(this, heartbeat, isSuccess: false));
+                Send(FollowerRole.ReplyTo(this, heartbeat, isSuccess: false));
                 return;
         }
 

@@ -31,11 +31,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                 var empty = new AppendEntriesRequest { Term = heartbeat.Term.Value, Leader = _address };
                 Write(RaftRpc.AppendEntries, Signed(empty), output);
                 break;
-            case RaftMessage.RequestVote { IsPreVote: true } send:
-                Write(RaftRpc.RequestPreVote, ToPreVote(send), output);
+            case RaftMessage.RequestVote { IsPreVote: true } voteRequest:
+                Write(RaftRpc.RequestPreVote, ToPreVote(voteRequest), output);
                 break;
-            case RaftMessage.RequestVote send:
-                Write(RaftRpc.RequestVote, ToWire(send), output);
+            case RaftMessage.RequestVote voteRequest:
+                Write(RaftRpc.RequestVote, ToWire(voteRequest), output);
                 break;
             case RaftMessage.TimeoutNow:
                 Write(RaftRpc.TimeoutNow, Signed(new TimeoutNowRequest()), output);
@@ -93,11 +93,11 @@ internal sealed class MessageCodec(ServerId self, string address)
                     IsTransfer = vote.LeadershipTransfer,
                 };
             case RaftRpc.RequestPreVote:
-                var send = WireRecords.Decode<RequestPreVoteRequest>(frame);
-                return new RaftMessage.RequestVote(Sender(send, null, group), self, new Term(send.Term))
+                var voteRequest = WireRecords.Decode<RequestPreVoteRequest>(frame);
+                return new RaftMessage.RequestVote(Sender(voteRequest, null, group), self, new Term(voteRequest.Term))
                 {
-                    LastLog = new LogIndex(send.LastLogIndex),
-                    LastLogTerm = new Term(send.LastLogTerm),
+                    LastLog = new LogIndex(voteRequest.LastLogIndex),
+                    LastLogTerm = new Term(voteRequest.LastLogTerm),
                     IsPreVote = true,
                     IsTransfer = false,
                 };
@@ -288,25 +288,25 @@ internal sealed class MessageCodec(ServerId self, string address)
             }
         );
 
-    private RequestVoteRequest ToWire(RaftMessage.RequestVote send) =>
+    private RequestVoteRequest ToWire(RaftMessage.RequestVote voteRequest) =>
         Signed(
             new RequestVoteRequest
             {
-                Term = send.Term.Value,
+                Term = voteRequest.Term.Value,
                 Candidate = _address,
-                LastLogIndex = send.LastLog.Value,
-                LastLogTerm = send.LastLogTerm.Value,
-                LeadershipTransfer = send.IsTransfer,
+                LastLogIndex = voteRequest.LastLog.Value,
+                LastLogTerm = voteRequest.LastLogTerm.Value,
+                LeadershipTransfer = voteRequest.IsTransfer,
             }
         );
 
-    private RequestPreVoteRequest ToPreVote(RaftMessage.RequestVote send) =>
+    private RequestPreVoteRequest ToPreVote(RaftMessage.RequestVote voteRequest) =>
         Signed(
             new RequestPreVoteRequest
             {
-                Term = send.Term.Value,
-                LastLogIndex = send.LastLog.Value,
-                LastLogTerm = send.LastLogTerm.Value,
+                Term = voteRequest.Term.Value,
+                LastLogIndex = voteRequest.LastLog.Value,
+                LastLogTerm = voteRequest.LastLogTerm.Value,
             }
         );
 

@@ -34,12 +34,12 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     // Whether the log has said since the last reply that another server answers at the address.
     private bool _hasWarned;
 
-    private ulong _respondedTerm;
+    private ulong _lastResponseTerm;
 
     /// <summary>
     /// The term of the last request that the other server has answered on the open connection; zero if there is none.
     /// </summary>
-    public Term RespondedTerm => new(Volatile.Read(ref _respondedTerm));
+    public Term LastResponseTerm => new(Volatile.Read(ref _lastResponseTerm));
 
     /// <summary>Sends a request, unless too many wait already. Called by the core's loop.</summary>
     public void Send(RaftMessage request) => _waiting.Writer.TryWrite(request);
@@ -59,7 +59,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
                 await DropWaitingAsync(stopping);
             }
 
-            Volatile.Write(ref _respondedTerm, 0);
+            Volatile.Write(ref _lastResponseTerm, 0);
             await Task.Delay(Reconnects.After(++_failures), options.Time, stopping);
         }
     }
@@ -194,7 +194,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
             (_failures, _hasWarned) = (0, false);
             if (reply is not null)
             {
-                Volatile.Write(ref _respondedTerm, request.Term.Value);
+                Volatile.Write(ref _lastResponseTerm, request.Term.Value);
                 await options.ReceiveAsync(reply, ending);
             }
             else if (error.Length > 0)

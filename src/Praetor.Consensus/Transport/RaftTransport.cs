@@ -31,7 +31,7 @@ internal sealed class RaftTransport(TransportOptions options)
     public void Send(RaftMessage request, ServerConfiguration group)
     {
         _group = group;
-        if (request is RaftMessage.RequestVote { IsPreVote: true } fetch && !IsPreVoteReply(fetch, group))
+        if (request is RaftMessage.RequestVote { IsPreVote: true } preVote && !CanRequestPreVote(preVote, group))
         {
             return;
         }
@@ -133,9 +133,9 @@ internal sealed class RaftTransport(TransportOptions options)
     /// is alive:
     /// the election itself asks it.
     /// </summary>
-    private bool IsPreVoteReply(RaftMessage.RequestVote fetch, ServerConfiguration group)
+    private bool CanRequestPreVote(RaftMessage.RequestVote preVote, ServerConfiguration group)
     {
-        if (options.Peers?.Find(fetch.To, group.Find(fetch.To)?.Address) is not { SupportsPreVote: false } peer)
+        if (options.Peers?.Find(preVote.To, group.Find(preVote.To)?.Address) is not { SupportsPreVote: false } peer)
         {
             return true;
         }
@@ -143,7 +143,7 @@ internal sealed class RaftTransport(TransportOptions options)
         if (peer.IsAlive)
         {
             options.Granted(
-                new RaftMessage.VoteReply(fetch.To, fetch.From, fetch.Term) { IsGranted = true, IsPreVote = true }
+                new RaftMessage.VoteReply(preVote.To, preVote.From, preVote.Term) { IsGranted = true, IsPreVote = true }
             );
         }
 
@@ -195,7 +195,7 @@ internal sealed class RaftTransport(TransportOptions options)
         public void Send(RaftMessage request)
         {
             (request is RaftMessage.AppendEntries ? _entries : _urgent).Send(request);
-            if (request is RaftMessage.Heartbeat && _idle.RespondedTerm != request.Term)
+            if (request is RaftMessage.Heartbeat && _idle.LastResponseTerm != request.Term)
             {
                 _idle.Send(request);
             }

@@ -141,9 +141,9 @@ internal sealed partial class PoolLoop
                     incoming
                 );
                 break;
-            case PoolInput.StreamFinished responded:
-                await StepAsync(new SerfInput.Swim(responded.Outcome), stopping);
-                responded.Taken.TrySetResult(true);
+            case PoolInput.StreamFinished finished:
+                await StepAsync(new SerfInput.Swim(finished.Outcome), stopping);
+                finished.Taken.TrySetResult(true);
                 break;
             case PoolInput.Request request:
                 request.Done.TrySetResult(await StepAsync(request.Input, stopping));
@@ -159,18 +159,18 @@ internal sealed partial class PoolLoop
                 _waiting.Add(leave.Done);
                 await StepAsync(new SerfInput.Leave(), stopping);
                 break;
-            case PoolInput.StartQuery send:
-                await RequestAsync(send, stopping);
+            case PoolInput.StartQuery start:
+                await StartQueryAsync(start, stopping);
                 break;
         }
     }
 
-    private async ValueTask RequestAsync(PoolInput.StartQuery send, CancellationToken stopping)
+    private async ValueTask StartQueryAsync(PoolInput.StartQuery start, CancellationToken stopping)
     {
         var number = ++_lastNumber;
         var members = CountPresent();
-        _waiting.Add(number, new PendingQuery(members, send.EndsWithLastResponse, send.Done));
-        var query = send.Query;
+        _waiting.Add(number, new PendingQuery(members, start.EndsWithLastResponse, start.Done));
+        var query = start.Query;
         var request = new SerfInput.StartQuery(number, query.Name, query.Payload)
         {
             Filters = QueryFilter.Encode(query.Nodes, query.Tags),

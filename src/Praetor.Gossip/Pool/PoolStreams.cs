@@ -307,7 +307,7 @@ internal sealed partial class PoolStreams(
             await message.ReadAsync(
                 stream,
                 isResponse: true,
-                response => HandAsync(new SwimInput.StreamResponded(request.Stream, response), stopping),
+                response => HandAsync(new SwimInput.StreamResponseReceived(request.Stream, response), stopping),
                 ended.Token
             );
             if (IsState(request.Message))

@@ -219,8 +219,8 @@ internal sealed class SerfCore
                 return null;
             case SerfInput.FireEvent fire:
                 return Events.Fire(fire);
-            case SerfInput.StartQuery send:
-                return Queries.StartQuery(send);
+            case SerfInput.StartQuery start:
+                return Queries.StartQuery(start);
             case SerfInput.KeysKept kept:
                 Internal.RespondToKeyChange(kept.Ticket, kept.Error);
                 return null;
@@ -256,8 +256,8 @@ internal sealed class SerfCore
 
         if (_delegate.TakeConflict() && Options.ResolvesNameConflicts)
         {
-            var send = new SerfInput.StartQuery(0, InternalQueries.Conflict, Encoding.UTF8.GetBytes(Options.Name));
-            Queries.StartQuery(send, new NameVote());
+            var start = new SerfInput.StartQuery(0, InternalQueries.Conflict, Encoding.UTF8.GetBytes(Options.Name));
+            Queries.StartQuery(start, new NameVote());
         }
     }
 

@@ -89,7 +89,7 @@ internal sealed class StateExchange
         }
     }
 
-    public void Receive(SwimInput.StreamResponded response)
+    public void Receive(SwimInput.StreamResponseReceived response)
     {
         if (!_exchanges.Remove(response.Stream, out var exchange))
         {

@@ -129,7 +129,7 @@ internal sealed class SwimCore
             case SwimInput.StreamRequested request:
                 _exchange.Receive(request);
                 break;
-            case SwimInput.StreamResponded response:
+            case SwimInput.StreamResponseReceived response:
                 _exchange.Receive(response);
                 break;
             case SwimInput.StreamFailed failure:

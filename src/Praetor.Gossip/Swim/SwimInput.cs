@@ -20,7 +20,7 @@ internal abstract record SwimInput
     internal sealed record StreamRequested(long Ticket, SwimMessage Message) : SwimInput;
 
     /// <summary>The answer on a stream of <see cref="SwimEffects.Streams"/>.</summary>
-    internal sealed record StreamResponded(long Stream, SwimMessage Message) : SwimInput;
+    internal sealed record StreamResponseReceived(long Stream, SwimMessage Message) : SwimInput;
 
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
     internal sealed record StreamFailed(long Stream, string Reason) : SwimInput

@@ -26,7 +26,7 @@ internal sealed class QueryTable
     public int Count => _byName.Count;
 
     /// <summary>Whether every query has had an answer.</summary>
-    public bool IsCompleted => _byName.Values.All(static it => it.HasResponse);
+    public bool HasAllResponses => _byName.Values.All(static it => it.HasResponse);
 
     public bool Has(string name) => _byName.ContainsKey(name);
 

@@ -62,9 +62,9 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         {
             try
             {
-                var responded = await ReadAsync(query, index, progress, cancellationToken);
+                var nextIndex = await ReadAsync(query, index, progress, cancellationToken);
                 failures = 0;
-                return responded;
+                return nextIndex;
             }
             catch (ApiException failure) when (failures < retriesMax)
             {
@@ -111,7 +111,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
             progress.Digest = digest;
             if (value is not null || !query.NeedsValue)
             {
-                progress.HasResponded = true;
+                progress.HasResponse = true;
                 await inbox.WriteAsync(
                     new RenderEvent.Fetched(query, value, KeepsBodies && query.IsShared ? body : null),
                     cancellationToken
@@ -120,7 +120,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         }
 
         progress.Pause = reading.Pause;
-        return query.NeedsValue && !progress.HasResponded && index > 0 && servers.Settings.Truth("err_on_failed_lookup")
+        return query.NeedsValue && !progress.HasResponse && index > 0 && servers.Settings.Truth("err_on_failed_lookup")
             ? throw new RendererException("lookup error")
             : reading.Index;
     }
@@ -132,7 +132,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         CancellationToken cancellationToken
     )
     {
-        if (progress.HasResponded)
+        if (progress.HasResponse)
         {
             await progress.Resumed.Task.WaitAsync(cancellationToken);
         }
@@ -177,7 +177,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
 
         public TimeSpan Pause { get; set; }
 
-        public bool HasResponded { get; set; }
+        public bool HasResponse { get; set; }
 
         /// <summary>The only member that the render loop uses.</summary>
         public TaskCompletionSource Resumed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

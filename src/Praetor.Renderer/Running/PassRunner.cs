@@ -29,7 +29,7 @@ internal sealed class PassRunner(RenderSetup setup, WriteSchedule schedule, Quer
     /// <summary>When the next pass is due; null if nothing has changed since the last.</summary>
     public TimeSpan? NextDue =>
         !_hasNews ? null
-        : setup.Queries.IsCompleted ? TimeSpan.Zero
+        : setup.Queries.HasAllResponses ? TimeSpan.Zero
         : _gatheredAt;
 
     /// <summary>

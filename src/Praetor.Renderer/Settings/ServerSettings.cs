@@ -71,7 +71,7 @@ internal static class ServerSettings
         {
             CAFile = values.Get($"{block}.ca_cert", inherited.CAFile),
             CADirectory = values.Get($"{block}.ca_path", inherited.CADirectory),
-            AuthorityText = values.Text($"{block}.ca_cert_bytes"),
+            CAText = values.Text($"{block}.ca_cert_bytes"),
             CertificateFile = values.Get($"{block}.cert", inherited.CertificateFile),
             KeyFile = values.Get($"{block}.key", values.Get($"{block}.cert", inherited.KeyFile)),
             ServerName = values.Get($"{block}.server_name", inherited.ServerName),

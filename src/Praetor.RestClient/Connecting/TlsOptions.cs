@@ -39,20 +39,20 @@ public static class TlsOptions
     private static CertificateTrust TrustOf(ClientTlsSettings settings)
     {
         var (file, folder) = (settings.CAFile, settings.CADirectory);
-        if (file.Length + folder.Length + settings.AuthorityText.Length == 0)
+        if (file.Length + folder.Length + settings.CAText.Length == 0)
         {
             return CertificateTrust.Machine;
         }
 
         var doing =
-            settings.AuthorityText.Length > 0 ? "Error loading CA"
+            settings.CAText.Length > 0 ? "Error loading CA"
             : file.Length > 0 ? "Error loading CA File"
             : "Error loading CA Path";
         try
         {
-            if (settings.AuthorityText.Length > 0)
+            if (settings.CAText.Length > 0)
             {
-                return CAFiles.TrustOf(["the text"], _ => settings.AuthorityText, skipped: null);
+                return CAFiles.TrustOf(["the text"], _ => settings.CAText, skipped: null);
             }
 
             var paths = file.Length > 0 ? [file] : Reading(doing, folder, CAFiles.Under);

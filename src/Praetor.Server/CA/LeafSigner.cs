@@ -8,7 +8,7 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>A request for a leaf whose form is checked. The right to its identity is not.</summary>
-internal sealed record LeafRequest(string Pem, SigningRequest RecordQuery, SpiffeId Id);
+internal sealed record LeafRequest(string Pem, SigningRequest Content, SpiffeId Id);
 
 /// <summary>
 /// Signs leaves on the leader, for callers whose right to the identity is established. From any thread.
@@ -88,10 +88,10 @@ internal sealed class LeafSigner(
     private async ValueTask<IssuedCert> SignAsync(ReadyCA ca, LeafRequest request, CancellationToken cancellationToken)
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
-        var names = ValueOf(rules.NamesOf(request.Id, request.RecordQuery.Names));
+        var names = ValueOf(rules.NamesOf(request.Id, request.Content.Names));
         var leaf = await _limits.RunAsync(
             ca.Settings,
-            () => ca.Provider.SignLeafAsync(new(request.Pem, request.RecordQuery.Key, names), cancellationToken),
+            () => ca.Provider.SignLeafAsync(new(request.Pem, request.Content.Key, names), cancellationToken),
             cancellationToken
         );
         if (

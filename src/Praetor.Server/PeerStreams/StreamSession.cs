@@ -22,7 +22,7 @@ internal sealed partial class StreamSession
     private const int UnsentMax = 4 * SizeLimits.Peers.Names;
 
     // So many answers are sent between two resources.
-    private const int RespondsAtOnce = 256;
+    private const int ResponsesAtOnce = 256;
 
     // Consul's times.
     private static readonly TimeSpan HeartbeatInterval = TimeSpan.FromSeconds(15);
@@ -195,7 +195,7 @@ internal sealed partial class StreamSession
 
     private async ValueTask SendPostedAsync(ExportFeed feed, CancellationToken cancellationToken)
     {
-        for (var count = 0; count < RespondsAtOnce && !IsOver && _outbox.Reader.TryRead(out var work); count++)
+        for (var count = 0; count < ResponsesAtOnce && !IsOver && _outbox.Reader.TryRead(out var work); count++)
         {
             work.Change?.Invoke(feed);
             if (work.Message is { } message)

@@ -26,16 +26,16 @@ internal abstract record RpcHeader
     /// announces an address that the group has for the old server alone. So no process counts twice.
     /// </summary>
     /// <exception cref="WrongServerException">It comes from another server.</exception>
-    public void CheckSender(ServerId requested, ServerConfiguration group)
+    public void CheckSender(ServerId expected, ServerConfiguration group)
     {
-        if (Id is not { Length: > 0 } || TextPool.Get(Id) is var sender && sender == requested.Value)
+        if (Id is not { Length: > 0 } || TextPool.Get(Id) is var sender && sender == expected.Value)
         {
             return;
         }
 
         var address = TextPool.Get(Address);
         var there = group.Servers.Where(server => server.Address == address).Select(static server => server.Id);
-        if (group.Find(new ServerId(sender)) is not null || !there.SequenceEqual([requested]))
+        if (group.Find(new ServerId(sender)) is not null || !there.SequenceEqual([expected]))
         {
             throw new WrongServerException(sender);
         }

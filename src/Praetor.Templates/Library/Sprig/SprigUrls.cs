@@ -150,12 +150,12 @@ internal static partial class SprigUrls
             );
 
         var scheme = Around("", Part("scheme"), ":");
-        var ca = Around("", UserOf(Part("userinfo")), "@") + Escapes.Percent(Part("host"), InHost);
+        var authority = Around("", UserOf(Part("userinfo")), "@") + Escapes.Percent(Part("host"), InHost);
         var path = Part("path") == "*" ? "*" : Escapes.Percent(Part("path"), InPath);
         var middle =
             Part("opaque").Length > 0 ? Part("opaque")
-            : scheme.Length + ca.Length == 0 ? (path.Split('/')[0].Contains(':') ? "./" : "") + path
-            : Around("//", ca + (Part("host").Length > 0 && path is [not '/', ..] ? "/" : "") + path, "");
+            : scheme.Length + authority.Length == 0 ? (path.Split('/')[0].Contains(':') ? "./" : "") + path
+            : Around("//", authority + (Part("host").Length > 0 && path is [not '/', ..] ? "/" : "") + path, "");
         return scheme
             + middle
             + Around("?", Part("query"), "")

@@ -130,7 +130,9 @@ internal sealed class GossipFuzz
         if (isResponse)
         {
             // Some of these numbers are streams that the core has under way.
-            _member.Step(new SwimInput.StreamResponded(_random.NextInt64(1, _network.Streams.Sent + 2), message));
+            _member.Step(
+                new SwimInput.StreamResponseReceived(_random.NextInt64(1, _network.Streams.Sent + 2), message)
+            );
         }
         else
         {

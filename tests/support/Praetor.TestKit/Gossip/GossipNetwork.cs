@@ -189,7 +189,7 @@ internal sealed class GossipNetwork
                 stream.To,
                 request,
                 stream.Timeout,
-                response => exchange.End(new SwimInput.StreamResponded(exchange.Stream, OpenResponse(response)))
+                response => exchange.End(new SwimInput.StreamResponseReceived(exchange.Stream, OpenResponse(response)))
             );
         }
     }
@@ -229,7 +229,7 @@ internal sealed class GossipNetwork
 
         if (!exchange.IsOver)
         {
-            exchange.End(new SwimInput.StreamResponded(exchange.Stream, OpenResponse(response)));
+            exchange.End(new SwimInput.StreamResponseReceived(exchange.Stream, OpenResponse(response)));
         }
     }
 

@@ -98,9 +98,11 @@ internal sealed class GossipPartition
             // An answer says, as the request did, whether it is of a join: members join here only to reconnect.
             SerfInput.Swim { Input: SwimInput.StreamRequested { Message: SwimMessage.PushPull { IsJoin: true } } } =>
                 Way.Reconnect,
-            SerfInput.Swim { Input: SwimInput.StreamResponded { Message: SwimMessage.PushPull { IsJoin: true } } } =>
-                Way.Reconnect,
-            SerfInput.Swim { Input: SwimInput.StreamRequested or SwimInput.StreamResponded } => Way.PushPull,
+            SerfInput.Swim
+            {
+                Input: SwimInput.StreamResponseReceived { Message: SwimMessage.PushPull { IsJoin: true } }
+            } => Way.Reconnect,
+            SerfInput.Swim { Input: SwimInput.StreamRequested or SwimInput.StreamResponseReceived } => Way.PushPull,
             _ => Way.Gossip,
         };
 

@@ -104,7 +104,7 @@ public sealed class ProberTests
         var (silent, sequence) = NextProbe(bench);
         bench.Pass(TimeSpan.FromMilliseconds(600));
         var stream = Assert.Single(bench.Streams);
-        bench.Step(new SwimInput.StreamResponded(stream.Stream, new SwimMessage.Ack(sequence, null)));
+        bench.Step(new SwimInput.StreamResponseReceived(stream.Stream, new SwimMessage.Ack(sequence, null)));
         bench.Pass(TimeSpan.FromMilliseconds(400));
 
         Assert.Equal(NodeState.Alive, bench.StateOf(silent));

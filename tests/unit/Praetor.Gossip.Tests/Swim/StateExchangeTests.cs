@@ -15,7 +15,7 @@ public sealed class StateExchangeTests
         bench.Step(new SwimInput.Join(11, At(2)));
         var stream = Assert.Single(bench.Streams);
         var ours = Assert.IsType<SwimMessage.PushPull>(SwimMessageCodec.DecodeFromStream(stream.Message));
-        bench.Step(new SwimInput.StreamResponded(stream.Stream, State(Node(2), Node(3))));
+        bench.Step(new SwimInput.StreamResponseReceived(stream.Stream, State(Node(2), Node(3))));
 
         Assert.True(ours.IsJoin);
         Assert.Equal("n1", Assert.Single(ours.Nodes).Name);
@@ -71,7 +71,7 @@ public sealed class StateExchangeTests
     {
         var bench = new SwimBench { MergeRefusal = "another datacenter" };
         bench.Step(new SwimInput.Join(1, At(2)));
-        bench.Step(new SwimInput.StreamResponded(bench.Streams[0].Stream, State(Node(2))));
+        bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[0].Stream, State(Node(2))));
 
         Assert.Equal([new JoinEnd(1, "another datacenter")], bench.Joins);
         Assert.Null(bench.StateOf(2));
@@ -83,7 +83,7 @@ public sealed class StateExchangeTests
         var bench = new SwimBench();
         bench.Step(new SwimInput.Join(1, At(2)));
         var old = Node(2) with { Versions = ProtocolVersions.Serf with { Max = 1, Current = 1 } };
-        bench.Step(new SwimInput.StreamResponded(bench.Streams[0].Stream, State(old)));
+        bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[0].Stream, State(old)));
 
         Assert.Equal("Node 'n1' protocol version (2) is incompatible: [1, 1]", Assert.Single(bench.Joins).Error);
     }
@@ -96,8 +96,8 @@ public sealed class StateExchangeTests
         bench.Step(new SwimInput.Join(1, At(2)));
         bench.Step(new SwimInput.StreamFailed(bench.Streams[0].Stream, reason));
         bench.Step(new SwimInput.Join(2, At(2)));
-        bench.Step(new SwimInput.StreamResponded(bench.Streams[1].Stream, new SwimMessage.Error("no")));
-        bench.Step(new SwimInput.StreamResponded(bench.Streams[1].Stream, State(Node(2))));
+        bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[1].Stream, new SwimMessage.Error("no")));
+        bench.Step(new SwimInput.StreamResponseReceived(bench.Streams[1].Stream, State(Node(2))));
 
         Assert.Equal([new JoinEnd(1, "refused"), new JoinEnd(2, "remote error: no")], bench.Joins);
         Assert.Null(bench.StateOf(2));
