@@ -130,8 +130,8 @@ internal sealed class TagTemplate
     }
 
     /// <summary>
-    /// Functions cannot wait. So httpGet ends the execution with a missing URL, and the template is executed again with
-    /// its answer.
+    /// Holds the responses for <c>httpGet</c>. A template function cannot wait, so <c>httpGet</c> aborts the execution
+    /// if its URL has no response yet. The template is executed again after the URL has been fetched.
     /// </summary>
     private sealed class WebResponses
     {

@@ -20,8 +20,8 @@ using Praetor.RestClient.Status;
 namespace Praetor.RestClient;
 
 /// <summary>
-/// Asks one agent by HTTP. For the command line and for tests; any number of calls may be on their way at once. Every
-/// call throws <see cref="ApiException"/> when the agent cannot be asked or refuses.
+/// A client for the HTTP API of one agent, which the commands and the tests use. Calls may run concurrently. Every call
+/// throws <see cref="ApiException"/> if the agent is unreachable or returns an error.
 /// </summary>
 public sealed class ApiClient : IDisposable
 {

@@ -4,8 +4,8 @@ using System.Net;
 namespace Praetor.RestClient;
 
 /// <summary>
-/// A request to the agent failed, or was answered with an error. The message is that of Consul's own client, since
-/// scripts match on it.
+/// A request to the agent has failed, or the agent has returned an error. The message is the same as in Consul's own
+/// client, because scripts match on it.
 /// </summary>
 public sealed class ApiException : Exception
 {

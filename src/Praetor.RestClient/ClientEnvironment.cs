@@ -2,7 +2,7 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.RestClient;
 
-/// <summary>The environment variables that say where the agent is.</summary>
+/// <summary>Reads the client's settings, such as the agent's address, from environment variables.</summary>
 public static class ClientEnvironment
 {
     /// <summary>The settings that the environment asks for.</summary>

@@ -50,7 +50,7 @@ public sealed record ClientSettings
     public ConnectionSettings Connections { get; init; } = new();
 }
 
-/// <summary>How connections to the agent are opened and kept. The defaults are those of .NET.</summary>
+/// <summary>Controls how connections to the agent are opened and kept. The defaults are those of .NET.</summary>
 public sealed record ConnectionSettings
 {
     /// <summary>For connecting and the handshake of TLS together. A request that exceeds it is cancelled.</summary>
@@ -66,10 +66,13 @@ public sealed record ConnectionSettings
     public int CountMax { get; init; } = int.MaxValue;
 }
 
-/// <summary>A user and a password.</summary>
+/// <summary>The user name and password for HTTP basic authentication.</summary>
 public sealed record BasicCredentials(string User, string Password);
 
-/// <summary>How the agent's certificate is checked and which one it is shown. Empty texts stand for none.</summary>
+/// <summary>
+/// Controls how the client verifies the agent's certificate, and which client certificate it presents. An empty string
+/// means that a setting is absent.
+/// </summary>
 public sealed record ClientTlsSettings
 {
     /// <summary>A PEM file of authorities to trust instead of the system's.</summary>

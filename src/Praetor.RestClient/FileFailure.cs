@@ -1,7 +1,8 @@
 namespace Praetor.RestClient;
 
 /// <summary>
-/// Why a file could not be read, as Go says it: scripts and people see the same words as from Consul.
+/// Describes why a file could not be read. It uses Go's error texts, so that scripts and people see the same messages
+/// as from Consul.
 /// </summary>
 public static class FileFailure
 {

@@ -1,7 +1,8 @@
 namespace Praetor.RestClient;
 
 /// <summary>
-/// Finds a program as a shell does. .NET would look in the working directory first, where others may write.
+/// Finds a program as a shell does. .NET would first search the working directory, to which other users may be able to
+/// write.
 /// </summary>
 public static class ProgramPath
 {

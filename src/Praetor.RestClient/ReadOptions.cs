@@ -3,7 +3,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient;
 
-/// <summary>How something is to be read. Empty texts and zeros stand for what the agent does by itself.</summary>
+/// <summary>The options of a read request. An empty string or a zero selects the agent's default.</summary>
 public sealed record ReadOptions
 {
     /// <summary>The datacenter to read from.</summary>
@@ -51,7 +51,7 @@ public sealed record ReadOptions
     }
 }
 
-/// <summary>What was read, and when it last changed.</summary>
+/// <summary>The value that a read returned, with the index of its last change.</summary>
 /// <param name="Value">What was read.</param>
 /// <param name="Index">
 /// The Raft index of the last change: waiting for more goes from here. 0 where the agent gives none.

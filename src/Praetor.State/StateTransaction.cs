@@ -6,12 +6,13 @@ using Praetor.State.Store;
 namespace Praetor.State;
 
 /// <summary>
-/// What one entry of the log does to the state. Its methods see each other's writes; readers see them
-/// all at once, or never. Used by the loop that applies the log.
+/// Applies one entry of the Raft log to the state. Its methods see each other's writes. Readers see either all of the
+/// writes or none. The loop that applies the log uses this class.
 /// </summary>
 /// <remarks>
-/// Everything random or timed was decided before the entry was proposed and stands in it. A method that refuses may
-/// have written a part: the caller then disposes the transaction without committing.
+/// All random values and timestamps were chosen before the entry was proposed, and are part of the entry. A method that
+/// returns an error may already have made some writes. The caller must then dispose the transaction without committing
+/// it.
 /// </remarks>
 public sealed partial class StateTransaction : IDisposable
 {
@@ -31,36 +32,36 @@ public sealed partial class StateTransaction : IDisposable
         Index = index;
     }
 
-    /// <summary>The index of the entry.</summary>
+    /// <summary>The Raft index of the entry that is being applied.</summary>
     public ulong Index { get; }
 
     /// <summary>
-    /// The keys whose sessions ended in this transaction, and how long they must not be locked: the leader keeps the
-    /// time, the state does not know it.
+    /// The keys whose sessions ended in this transaction, each with its lock delay. The state has no clock, so the
+    /// leader enforces the delays.
     /// </summary>
     public IReadOnlyList<LockDelay> LockDelays => _lockDelays;
 
     /// <summary>
-    /// Of a trial: how much it has added to the records of clients. What it has removed is not subtracted, since many
-    /// entries that are proposed together can each remove the same record.
+    /// In a trial run, the number of bytes that the transaction has added to the records of clients. Removed bytes are
+    /// not subtracted, because many entries that are proposed together can each remove the same record.
     /// </summary>
     public long EnlargedBytes => _store.EnlargedBytes;
 
     /// <summary>The keys that sessions acquired in this transaction.</summary>
     public ReadOnlySpan<ByteString> LockedKeys => CollectionsMarshal.AsSpan(_lockedKeys);
 
-    /// <summary>The sessions that this transaction ended because of their checks or nodes.</summary>
+    /// <summary>The sessions that this transaction invalidated because of their checks or nodes.</summary>
     public ReadOnlySpan<Invalidation> Invalidations => CollectionsMarshal.AsSpan(_invalidations);
 
     /// <summary>
-    /// The state with what this transaction wrote so far, except for the nodes and checks of instances. Only to read
-    /// while the transaction is open.
+    /// The state including this transaction's writes so far. The nodes and checks that are joined to service instances
+    /// are not updated yet. Read this view only while the transaction is open.
     /// </summary>
     public StateView View => new(_store, _batch.Watches);
 
     /// <summary>
-    /// Keeps all writes. Later transactions see them at once, and readers at <see cref="StateStore.Publish"/> at the
-    /// latest.
+    /// Keeps all writes. Later transactions see them at once. Readers see them no later than at the next
+    /// <see cref="StateStore.Publish"/>.
     /// </summary>
     public void Stage()
     {
@@ -69,7 +70,7 @@ public sealed partial class StateTransaction : IDisposable
         _batch.KeepEntry(Index);
     }
 
-    /// <summary>Keeps all writes, and publishes them now with those that were staged before.</summary>
+    /// <summary>Keeps all writes, and publishes them now together with the writes that were staged before.</summary>
     public void Commit()
     {
         Stage();
@@ -88,11 +89,11 @@ public sealed partial class StateTransaction : IDisposable
 }
 
 /// <summary>A key that lost its lock because its session ended.</summary>
-/// <param name="Key">The key.</param>
-/// <param name="Delay">How long it cannot be acquired; more than nothing, at most a minute.</param>
+/// <param name="Key">The key of the KV entry.</param>
+/// <param name="Delay">How long the key cannot be acquired. The delay is positive, and at most a minute.</param>
 public readonly record struct LockDelay(ByteString Key, GoDuration Delay);
 
-/// <summary>A session that ended without a request to destroy it.</summary>
-/// <param name="Session">Its ID.</param>
-/// <param name="Reason">For the log; names the check or node.</param>
+/// <summary>A session that was invalidated without a request to destroy it.</summary>
+/// <param name="Session">The ID of the session.</param>
+/// <param name="Reason">The reason for the log, which names the check or the node.</param>
 public readonly record struct Invalidation(string Session, string Reason);

@@ -6,13 +6,13 @@ using Praetor.State.Watches;
 namespace Praetor.State;
 
 /// <summary>
-/// One version of the whole state. Immutable: read it from any thread, for as long as needed, while writes go on. Each
-/// query answers with the index that a blocking query is to wait beyond, 0 if nothing was ever written, and notes in
-/// the watch set, if it is given one, what its answer depends on.
+/// One immutable version of the whole state. Any thread may read it for as long as needed, while writes continue. Each
+/// query returns the index for blocking queries, which is 0 if nothing was ever written. If a query is given a watch
+/// set, it adds the keys on which its result depends.
 /// </summary>
 /// <remarks>
-/// An index may be that of a whole table where Consul's is. A watch then still wakes for what was asked for only: that
-/// the index moved for others is no reason to answer.
+/// A query returns the index of a whole table wherever Consul does. Its watch still fires only for the requested
+/// records, so a change to other records of the table does not end a blocking query.
 /// </remarks>
 public sealed partial class StateView
 {
@@ -24,7 +24,9 @@ public sealed partial class StateView
         Watches = watches;
     }
 
-    /// <summary>The committed version; a view into an open transaction has none, and cannot be watched.</summary>
+    /// <summary>
+    /// The committed version. A view of an open transaction has no such version, and cannot be watched.
+    /// </summary>
     internal StoreRoot Root
     {
         get
@@ -43,8 +45,8 @@ public sealed partial class StateView
         watch?.AddKey(this, Schema.Indexes.Tree, IndexTable.Key(name));
 }
 
-/// <summary>An answer and its index.</summary>
-/// <typeparam name="T">The answer.</typeparam>
-/// <param name="Index">What a blocking query is to wait beyond.</param>
-/// <param name="Value">The answer.</param>
+/// <summary>The result of a query, with its index.</summary>
+/// <typeparam name="T">The type of the result.</typeparam>
+/// <param name="Index">The index that a blocking query passes to wait for the next change.</param>
+/// <param name="Value">The result of the query.</param>
 public readonly record struct Indexed<T>(ulong Index, T Value);

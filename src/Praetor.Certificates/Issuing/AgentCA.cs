@@ -8,8 +8,8 @@ using Praetor.Certificates.Chains;
 namespace Praetor.Certificates.Issuing;
 
 /// <summary>
-/// The certificate authority of a cluster's agents. Its key is in a file, never in the state: with an operator, or
-/// after <c>init</c> on each server.
+/// The certificate authority (CA) that signs the certificates of a cluster's agents. Its private key is never in the
+/// replicated state. The key is in a file that an operator keeps, or that <c>init</c> stores on each server.
 /// </summary>
 /// <param name="certificate">Its certificate with the private key.</param>
 public sealed class AgentCA(X509Certificate2 certificate) : IDisposable

@@ -5,7 +5,7 @@ using Praetor.Certificates.Trust;
 namespace Praetor.Certificates.Pem;
 
 /// <summary>
-/// The files that an operator names as <c>ca_file</c> or <c>ca_path</c>, to an agent or to a command.
+/// Reads the CA certificates that an operator gives to an agent or a command as <c>ca_file</c> or <c>ca_path</c>.
 /// </summary>
 public static class CAFiles
 {

@@ -5,7 +5,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Configuration.Definitions;
 
 /// <summary>
-/// Turns <c>connect.ca_provider</c> and <c>connect.ca_config</c> into the configuration that a first leader stores.
+/// Converts <c>connect.ca_provider</c> and <c>connect.ca_config</c> to the CA configuration that the first leader of a
+/// cluster stores.
 /// </summary>
 internal static class CAConversion
 {

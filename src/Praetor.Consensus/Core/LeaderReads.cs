@@ -1,7 +1,8 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// ReadIndex: a read is confirmed when a majority has answered a message sent after it (thesis, 6.4).
+/// Implements ReadIndex (Raft thesis, section 6.4). A read is confirmed when a majority has responded to a message that
+/// was sent after the read arrived.
 /// </summary>
 internal sealed class LeaderReads(RaftCore core)
 {
@@ -15,7 +16,7 @@ internal sealed class LeaderReads(RaftCore core)
     /// <summary>The highest index that a read was given.</summary>
     public LogIndex NewestIndex { get; private set; }
 
-    /// <param name="index">What a state must have applied to answer the read.</param>
+    /// <param name="index">The index that the state must have applied before it serves the read.</param>
     public void Add(ReadRequest request, LogIndex index)
     {
         NewestIndex = index;
@@ -29,7 +30,8 @@ internal sealed class LeaderReads(RaftCore core)
     }
 
     /// <summary>
-    /// Has the next flush begin a round, and returns it: a message that is already out was sent before the question.
+    /// Makes the next flush begin a round, and returns that round. The current round does not count, because its
+    /// messages were sent before the read arrived.
     /// </summary>
     public ulong RequestRound()
     {
@@ -37,7 +39,7 @@ internal sealed class LeaderReads(RaftCore core)
         return CurrentRound + 1;
     }
 
-    /// <summary>The newest round that a majority has answered.</summary>
+    /// <summary>The newest round to which a majority has responded.</summary>
     public ulong ConfirmedRound(IReadOnlyDictionary<ServerId, Progress> followers) =>
         CommitRule.ReachedByMajority(core.Configuration, id => id == core.Self ? ulong.MaxValue : followers[id].Round);
 
@@ -54,7 +56,9 @@ internal sealed class LeaderReads(RaftCore core)
         return true;
     }
 
-    /// <summary>A follower has answered.</summary>
+    /// <summary>
+    /// Confirms the reads whose round a majority has reached. It is called when a follower has responded.
+    /// </summary>
     public void ConfirmWaiting(IReadOnlyDictionary<ServerId, Progress> followers)
     {
         if (_waiting.Count == 0)

@@ -44,7 +44,8 @@ internal abstract record ApplyJob
     internal sealed record Restore(SnapshotMark Mark, bool IsRemote) : ApplyJob;
 
     /// <summary>
-    /// A read is to be answered when the state is as new as an index, and its last entry is of a term or a later one.
+    /// Completes a read when the state has reached the given index, and the last applied entry has at least the given
+    /// term.
     /// </summary>
     internal sealed record CompleteWhenApplied(LogIndex Index, Term Term, PendingRead Read) : ApplyJob;
 

@@ -129,9 +129,8 @@ internal sealed class RaftTransport(TransportOptions options)
     }
 
     /// <summary>
-    /// Whether a server can be asked for a pre-vote. If it cannot, it counts as granting it while gossip says that it
-    /// is alive:
-    /// the election itself asks it.
+    /// Whether a server supports pre-votes. A server that does not support them counts as granting the pre-vote while
+    /// gossip reports it as alive. The real election then requests its vote.
     /// </summary>
     private bool CanRequestPreVote(RaftMessage.RequestVote preVote, ServerConfiguration group)
     {

@@ -29,7 +29,9 @@ internal abstract record PoolInput
         public override void Cancel() => Response.TrySetCanceled();
     }
 
-    /// <summary>The outcome of a stream that this node opened. Completes when the core has processed it.</summary>
+    /// <summary>
+    /// Carries the outcome of a stream that this node opened. It completes when the core has processed the outcome.
+    /// </summary>
     internal sealed record StreamFinished(SwimInput Outcome, TaskCompletionSource<bool> Taken) : PoolInput
     {
         public override void Cancel() => Taken.TrySetCanceled();
@@ -58,7 +60,9 @@ internal abstract record PoolInput
         public override void Cancel() => Done.TrySetCanceled();
     }
 
-    /// <summary>Sends a query. Completes at its timeout, or when all members have answered.</summary>
+    /// <summary>
+    /// Sends a query. The input completes when the query times out, or when all members have responded.
+    /// </summary>
     internal sealed record StartQuery(
         PoolQuery Query,
         bool EndsWithLastResponse,

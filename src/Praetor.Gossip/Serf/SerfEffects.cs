@@ -36,13 +36,15 @@ public abstract record SerfEvent
     /// <summary>An event arrived; each once, except after a restart.</summary>
     public sealed record User(ulong Time, string Name, byte[]? Payload, bool Coalesces) : SerfEvent;
 
-    /// <summary>A query arrived. It may be answered once with the ticket, until it times out.</summary>
+    /// <summary>
+    /// A query has arrived. This node may respond to it once with the ticket, until the query times out.
+    /// </summary>
     public sealed record QueryReceived(QueryTicket Ticket, byte[]? Payload) : SerfEvent;
 
     /// <summary>A member has acknowledged a query of ours.</summary>
     internal sealed record Acknowledged(long Request, string From) : SerfEvent;
 
-    /// <summary>A member has answered a query of ours.</summary>
+    /// <summary>A member has responded to a query that this node sent.</summary>
     internal sealed record ResponseReceived(long Request, string From, byte[]? Payload) : SerfEvent;
 
     /// <summary>A query of this member has timed out.</summary>

@@ -35,7 +35,9 @@ internal abstract record SerfInput
     /// <summary>Broadcast a user event.</summary>
     internal sealed record FireEvent(string Name, byte[]? Payload, bool Coalesces) : SerfInput;
 
-    /// <summary>Send a query to all or some members. Answers arrive in <see cref="SerfEffects.Events"/>.</summary>
+    /// <summary>
+    /// Sends a query to all or some members. The responses arrive in <see cref="SerfEffects.Events"/>.
+    /// </summary>
     internal sealed record StartQuery(long Request, string Name, byte[]? Payload) : SerfInput
     {
         public IReadOnlyList<byte[]>? Filters { get; init; }
@@ -51,6 +53,6 @@ internal abstract record SerfInput
     /// <summary>Keys that a query changed are on disk, or why they are not.</summary>
     internal sealed record KeysKept(QueryTicket Ticket, string? Error) : SerfInput;
 
-    /// <summary>Answer a query that arrived.</summary>
+    /// <summary>Responds to a query that this node has received.</summary>
     internal sealed record Response(QueryTicket Ticket, byte[]? Payload) : SerfInput;
 }

@@ -1,13 +1,14 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Broadcasts that are sent along with other packets. Each message is sent a number of times that grows with the pool.
-/// First come those sent least often, of these the largest, of these the newest.
+/// Queues the broadcasts that are piggybacked on other packets. Each message is sent a number of times that grows with
+/// the size of the pool. The messages that were sent least often come first. Ties go to the largest message, and then
+/// to the newest.
 /// </summary>
-/// <param name="retransmitLimit">How often a message is sent; called whenever messages are taken.</param>
+/// <param name="retransmitLimit">Returns how often a message is sent. It is called whenever messages are taken.</param>
 /// <param name="depthMax">
-/// How many may wait; called whenever one is added. Above it, those sent most often are dropped, the smallest of them
-/// first.
+/// Returns how many messages may wait. It is called whenever a message is added. Above this limit, the queue drops the
+/// messages that were sent most often, beginning with the smallest.
 /// </param>
 internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthMax)
 {
@@ -18,12 +19,13 @@ internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthM
 
     public int Count => _queue.Count;
 
-    /// <summary>How many were dropped because too many waited.</summary>
+    /// <summary>The number of messages that were dropped because the queue was full.</summary>
     public long Dropped { get; private set; }
 
     /// <summary>Queues a message to be sent with the next packets.</summary>
     /// <param name="name">
-    /// The node that it is about: it replaces an older message about the same node. Null: it replaces none.
+    /// The node that the message is about. The message replaces an older message about the same node. If the name is
+    /// null, the message replaces nothing.
     /// </param>
     /// <param name="message">The encoded message.</param>
     public Broadcast Add(string? name, ReadOnlyMemory<byte> message)
@@ -43,7 +45,7 @@ internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthM
         _queue.Add(broadcast);
         while (_queue.Count > Math.Max(depthMax(), 1))
         {
-            // The one just added is the last only if it is alone or smallest among the unsent.
+            // The new message is itself dropped only if no message has been sent yet and it is the smallest.
             Finish(_queue.Max!);
             Dropped++;
         }
@@ -51,12 +53,12 @@ internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthM
         return broadcast;
     }
 
-    /// <summary>Takes messages that fit, and counts them as sent once more.</summary>
-    /// <param name="bytesEach">What each takes beside its own bytes.</param>
-    /// <param name="bytesMax">What all may take.</param>
-    /// <param name="countMax">How many.</param>
-    /// <param name="into">Where they are added.</param>
-    /// <returns>The bytes they take.</returns>
+    /// <summary>Takes the messages that fit into a packet, and counts one more transmission for each.</summary>
+    /// <param name="bytesEach">The overhead of each message, in bytes.</param>
+    /// <param name="bytesMax">The space for all messages, including their overhead.</param>
+    /// <param name="countMax">The maximum number of messages to take.</param>
+    /// <param name="into">The list to which the messages are added.</param>
+    /// <returns>The number of bytes that the messages use, including their overhead.</returns>
     public int Take(int bytesEach, int bytesMax, int countMax, List<ReadOnlyMemory<byte>> into)
     {
         _taken.Clear();
@@ -74,8 +76,8 @@ internal sealed class BroadcastQueue(Func<int> retransmitLimit, Func<int> depthM
     }
 
     /// <summary>
-    /// The first that fits; null for none. All messages that were sent equally often and are too large are skipped in
-    /// one step, so that filling a packet does not visit each of thousands of waiting messages.
+    /// Returns the first message that fits, or null. One step skips all messages that are too large and were sent
+    /// equally often, so that filling a packet does not visit each of thousands of waiting messages.
     /// </summary>
     private Broadcast? LargestUpTo(int length)
     {
@@ -131,7 +133,7 @@ internal sealed class Broadcast
 
     private Broadcast(int transmits, int length) => (Transmits, Length, _number) = (transmits, length, long.MaxValue);
 
-    /// <summary>The order of sending, which <see cref="BroadcastQueue"/> describes.</summary>
+    /// <summary>The order in which messages are sent, as <see cref="BroadcastQueue"/> describes it.</summary>
     public static IComparer<Broadcast> Order { get; } =
         Comparer<Broadcast>.Create(
             static (a, b) =>
@@ -140,7 +142,7 @@ internal sealed class Broadcast
                 : b._number.CompareTo(a._number)
         );
 
-    /// <summary>A bound for searches: it sorts after every real broadcast.</summary>
+    /// <summary>An upper bound for searches, which sorts after every real broadcast.</summary>
     public static Broadcast Last { get; } = new(int.MaxValue, 0);
 
     public string? Name { get; }
@@ -149,12 +151,18 @@ internal sealed class Broadcast
 
     public int Length { get; }
 
-    /// <summary>How often it was sent. Changes only while it is out of the queue, whose order depends on it.</summary>
+    /// <summary>
+    /// How often the message was sent. The queue is sorted by this value, so change it only while the message is not in
+    /// the queue.
+    /// </summary>
     public int Transmits { get; set; }
 
-    /// <summary>Whether it was sent often enough, or a newer message replaced it.</summary>
+    /// <summary>Whether the message was sent often enough, was dropped, or was replaced by a newer message.</summary>
     public bool IsFinished { get; set; }
 
-    /// <summary>Stands before all that were sent that often and are not longer.</summary>
+    /// <summary>
+    /// Returns a lower bound for searches. It sorts before all messages that have this number of transmissions and at
+    /// most this length.
+    /// </summary>
     public static Broadcast Bound(int transmits, int length) => new(transmits, length);
 }

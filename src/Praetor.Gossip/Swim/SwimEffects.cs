@@ -57,7 +57,7 @@ internal sealed record StreamOpen(long Stream, GossipAddress To, byte[] Message,
     public string Node { get; init; } = "";
 }
 
-/// <summary>The answer on a stream that another node opened.</summary>
+/// <summary>The response to send on a stream that another node opened.</summary>
 internal sealed record StreamResponse(long Ticket, byte[] Message);
 
 /// <summary>How a join ended; no error if it went well.</summary>

@@ -19,7 +19,9 @@ internal abstract record SwimInput
     /// </summary>
     internal sealed record StreamRequested(long Ticket, SwimMessage Message) : SwimInput;
 
-    /// <summary>The answer on a stream of <see cref="SwimEffects.Streams"/>.</summary>
+    /// <summary>
+    /// A response has arrived on a stream that this node opened for <see cref="SwimEffects.Streams"/>.
+    /// </summary>
     internal sealed record StreamResponseReceived(long Stream, SwimMessage Message) : SwimInput;
 
     /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>

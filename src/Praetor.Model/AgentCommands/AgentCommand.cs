@@ -4,18 +4,18 @@ using Praetor.Model.Catalog;
 namespace Praetor.Model.AgentCommands;
 
 /// <summary>
-/// A change of registrations that the leader passes to the agent that owns them. It has no field for the definition of
-/// a check or a proxy, so that no sender can make an agent run a program or send a request.
+/// A command to change registrations, which the leader passes to the agent that owns them. The command has no field for
+/// the definition of a check or a proxy, so that a sender cannot make an agent run a program or send a request.
 /// </summary>
 [WireRecord]
 [JsonRecord]
 public sealed partial record AgentCommand
 {
-    // Of all texts together; far more than a form is filled with.
+    // The limit for all strings together. It is far more than a user enters in the web UI's form.
     private const int LengthMax = 8192;
 
     /// <summary>
-    /// The leader sets this ID and shares it only with the agent that runs the order. Leave this field empty.
+    /// The leader sets this ID and shares it only with the agent that runs the command. Leave this field empty.
     /// </summary>
     public string ID { get; init; } = "";
 
@@ -32,8 +32,8 @@ public sealed partial record AgentCommand
     public string ServiceID { get; init; } = "";
 
     /// <summary>
-    /// The name of the service, for which the ACL permissions are checked. The agent rejects the order if the instance
-    /// belongs to another service.
+    /// The name of the service, for which the ACL permissions are checked. The agent rejects the command if the
+    /// instance belongs to another service.
     /// </summary>
     public string ServiceName { get; init; } = "";
 
@@ -61,7 +61,7 @@ public sealed partial record AgentCommand
     /// </summary>
     public string ServiceToken { get; init; } = "";
 
-    /// <summary>Why no agent could carry it out; null if it is well formed.</summary>
+    /// <summary>Returns why the command is malformed, or null if it is well formed.</summary>
     public string? Fault()
     {
         var isComplete = Action switch

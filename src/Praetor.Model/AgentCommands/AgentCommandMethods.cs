@@ -3,18 +3,21 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.AgentCommands;
 
-/// <summary>The methods by which an <see cref="AgentCommand"/> reaches its agent. All are Praetor's own.</summary>
+/// <summary>
+/// The RPC methods by which an <see cref="AgentCommand"/> reaches its agent. Consul does not have these methods. On the
+/// wire, a command is called an "order", and the names of the methods must keep that word.
+/// </summary>
 public static class AgentCommandMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>Returns when the agent has carried the order out.</summary>
+    /// <summary>Submits a command, and returns when the agent has executed it.</summary>
     public static readonly RpcMethod<AgentCommandRequest, EmptyReply> Submit = Family.Add<
         AgentCommandRequest,
         EmptyReply
     >("Praetor.SubmitOrder");
 
-    /// <summary>Reports the result of an agent's previous order, and takes its next one.</summary>
+    /// <summary>Reports the result of an agent's previous command, and fetches its next command.</summary>
     public static readonly RpcMethod<NextAgentCommandRequest, NextAgentCommandReply> Next = Family.Add<
         NextAgentCommandRequest,
         NextAgentCommandReply
@@ -26,6 +29,7 @@ public sealed partial record AgentCommandRequest : WriteRequest, IServerRequest
 {
     public string Datacenter { get; init; } = "";
 
+    /// <summary>The command to execute. The field keeps its wire name, <c>Order</c>.</summary>
     public AgentCommand Order { get; init; } = AgentCommand.Empty;
 }
 
@@ -36,16 +40,16 @@ public sealed partial record NextAgentCommandRequest : WriteRequest, IServerRequ
 
     public string Node { get; init; } = "";
 
-    /// <summary>The ID of the order that the agent has just finished; empty for none.</summary>
+    /// <summary>The ID of the command that the agent has just finished, or an empty string.</summary>
     public string FinishedID { get; init; } = "";
 
-    /// <summary>Why the agent refused that order; empty if it was carried out.</summary>
+    /// <summary>Why the agent rejected that command. It is empty if the command was executed.</summary>
     public string Error { get; init; } = "";
 }
 
 [WireRecord]
 public sealed partial record NextAgentCommandReply
 {
-    /// <summary>Null if none is waiting.</summary>
+    /// <summary>The next command, or null if none is waiting. The field keeps its wire name, <c>Order</c>.</summary>
     public AgentCommand? Order { get; init; }
 }

@@ -4,22 +4,24 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Model.Encoded;
 
 /// <summary>
-/// A typed record together with the bytes that it came in. Code reads <see cref="Value"/>; the log, snapshots and state
-/// hashes get the bytes, so fields that only a newer Consul knows are kept, and fields that an older one did not write
-/// are not added.
+/// Holds a typed record together with the bytes from which it was decoded. Code reads <see cref="Value"/>, while the
+/// log, snapshots and state hashes use the bytes. This keeps the fields that only a newer Consul knows, and does not
+/// add the fields that an older Consul did not write.
 /// </summary>
-/// <typeparam name="T">The record. It is decoded once, when this object is made.</typeparam>
+/// <typeparam name="T">The type of the record, which the constructor decodes once.</typeparam>
 public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentRecord<StoredRecord<T>>
     where T : class, IWireRecord<T>
 {
     /// <summary>A record without fields.</summary>
     public static readonly StoredRecord<T> Empty = new(EncodedRecord.Empty);
 
-    /// <summary>A record that this server has made, with all of its fields.</summary>
+    /// <summary>Encodes a record that this server has created, with all of its fields.</summary>
     public StoredRecord(T value)
         : this(EncodedRecord.Of(value)) { }
 
-    /// <exception cref="WireFormatException">A field has another type than in the record.</exception>
+    /// <exception cref="WireFormatException">
+    /// An encoded field has a different type than the record declares.
+    /// </exception>
     internal StoredRecord(EncodedRecord content) => (Content, Value) = (content, content.As<T>());
 
     public T Value { get; }
@@ -39,8 +41,8 @@ public sealed class StoredRecord<T> : IWireRecord<StoredRecord<T>>, IContentReco
     public void WriteMsgPack(ref MsgPackWriter writer) => writer.WriteEncoded(Content.Encoded);
 
     /// <summary>
-    /// The record with the fields in which <paramref name="changed"/> differs from <see cref="Value"/>. Such a field is
-    /// replaced as a whole, with any unknown fields within it; all others keep their bytes.
+    /// Returns a copy that has the fields in which <paramref name="changed"/> differs from <see cref="Value"/>. A
+    /// changed field is replaced as a whole, including any unknown fields inside it. All other fields keep their bytes.
     /// </summary>
     public StoredRecord<T> With(T changed) =>
         changed.Equals(Value)

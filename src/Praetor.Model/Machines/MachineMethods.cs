@@ -10,7 +10,7 @@ public static class MachineMethods
 {
     internal static readonly MethodFamily Family = new();
 
-    /// <summary>The authorities of the servers' certificates, which are public.</summary>
+    /// <summary>Returns the CA certificates that sign the servers' certificates. They are public.</summary>
     public static readonly RpcMethod<MachineRequest, MachineCACertificates> CACertificates = Family.Add<
         MachineRequest,
         MachineCACertificates
@@ -42,7 +42,7 @@ public sealed partial record MachineRequest : WriteRequest
     public string Source { get; init; } = "";
 }
 
-/// <summary>Answers <c>Machine.Authorities</c>.</summary>
+/// <summary>The reply of the RPC method <c>Machine.Authorities</c>.</summary>
 [WireRecord]
 public sealed partial record MachineCACertificates
 {
@@ -65,6 +65,9 @@ public sealed partial record Admission
     /// <summary>The secret of a token with only the identity of the node.</summary>
     public string AgentToken { get; init; } = "";
 
-    /// <summary>The private key of the servers' authority, in PEM; empty for a client.</summary>
+    /// <summary>
+    /// The private key of the servers' CA in PEM format, or an empty string for a client. The field keeps its wire
+    /// name, <c>AuthorityKey</c>.
+    /// </summary>
     public string AuthorityKey { get; init; } = "";
 }

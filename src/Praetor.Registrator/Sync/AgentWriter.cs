@@ -8,7 +8,7 @@ using Praetor.RestClient.Agents;
 
 namespace Praetor.Registrator.Sync;
 
-/// <summary>Sends requests to the agent, each within a time limit. Called by the loop only.</summary>
+/// <summary>Sends requests to the agent, each with a timeout. Only one task may call it at a time.</summary>
 internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger logger)
 {
     // An agent without a leader holds a registration for seven seconds.

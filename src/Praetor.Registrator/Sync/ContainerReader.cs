@@ -9,7 +9,8 @@ using Praetor.Templates;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// Asks the engine for what <see cref="KnownContainers"/> and <see cref="Machine"/> need. Called by the loop only.
+/// Reads the data for <see cref="KnownContainers"/> and <see cref="Machine"/> from the container engine. Only
+/// <see cref="RegistratorLoop"/> calls it.
 /// </summary>
 internal sealed class ContainerReader(
     EngineClient engine,

@@ -12,12 +12,13 @@ using Praetor.RestClient.Connecting;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// Reads from a container engine. Paths have no version, so the engine answers in its newest. Every failure is an
-/// <see cref="IOException"/>.
+/// Reads from the API of a container engine. The paths contain no API version, so the engine uses its newest version.
+/// Every failure is an <see cref="IOException"/>.
 /// </summary>
 /// <remarks>
-/// Docker.DotNet, which docker checks use, does not serve here: <c>-tags</c> needs the answer as the engine gave it,
-/// and the library does not say when the engine has accepted a subscription, after which the containers must be listed.
+/// Docker checks use Docker.DotNet, but that library does not fit here. <c>-tags</c> needs the engine's unchanged
+/// response. The library also does not report when the engine has accepted a subscription, which is when the containers
+/// must be listed.
 /// </remarks>
 internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, TimeProvider time) : IDisposable
 {

@@ -4,7 +4,9 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Sync;
 
-/// <summary>Keeps a subscription to the engine's events, and puts what happens into an inbox for one reader.</summary>
+/// <summary>
+/// Stays subscribed to the container engine's events, and puts them into an inbox that has one reader.
+/// </summary>
 internal sealed class EngineEvents(EngineClient engine, TimeProvider time)
 {
     // As many as Docker queues for a subscriber. When both queues are full Docker drops events, which the next list of
@@ -37,6 +39,8 @@ internal sealed class EngineEvents(EngineClient engine, TimeProvider time)
         }
     }
 
-    /// <summary>An event, or why the subscription has failed; neither when a subscription has begun.</summary>
+    /// <summary>
+    /// Holds an event, or the reason why the subscription has failed. If both are null, a new subscription has begun.
+    /// </summary>
     public readonly record struct Input(ContainerEvent? Event, string? Fault);
 }

@@ -10,14 +10,17 @@ using Praetor.RestClient.Agents;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// The driver: keeps the agent's services equal to those of the containers, by level. An event only makes a round begin
-/// early. A round
-/// 1. takes the events, 2. reads the agent's services, 3. lists the containers if that is due, 4. inspects the stale
-///    ones, and 5. sends what differs.
+/// The driver that keeps the agent's services in sync with the containers. Each round compares the whole state, and an
+/// event only starts the next round early. A round has these steps:
+/// 1. Take the events.
+/// 2. Read the agent's services.
+/// 3. List the containers, if that is due.
+/// 4. Inspect the stale containers.
+/// 5. Send the differences to the agent.
 /// </summary>
 /// <remarks>
-/// While the engine is away the last known containers count: they may still run, and their checks show it if they do
-/// not.
+/// While the engine is unreachable, the loop keeps the last known containers. They may still be running, and their
+/// health checks fail if they are not.
 /// </remarks>
 internal sealed class RegistratorLoop(
     RegistratorSettings settings,

@@ -7,8 +7,9 @@ using Praetor.Templates.Values;
 namespace Praetor.Renderer.Sharing;
 
 /// <summary>
-/// The answers that the holder of a template's lock publishes: a mark, and then, deflated, their count and the name and
-/// body of each, with the lengths of .NET's <see cref="BinaryWriter"/>. Only the render loop reads them.
+/// Encodes and decodes the responses that the holder of a template's lock publishes. The format is a marker followed by
+/// deflated data: the number of responses, and then the name and body of each. Lengths are encoded as by .NET's
+/// <see cref="BinaryWriter"/>. Only the render loop reads the responses.
 /// </summary>
 internal sealed class SharedResponses
 {

@@ -7,7 +7,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Acl;
 
-/// <summary>Access control: <c>/v1/acl</c>, and the tokens of the agent.</summary>
+/// <summary>Calls the ACL endpoints under <c>/v1/acl</c>, and sets the agent's own tokens.</summary>
 public sealed class AclApi
 {
     private readonly ApiTransport _transport;

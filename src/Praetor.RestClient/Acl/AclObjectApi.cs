@@ -6,8 +6,8 @@ using Praetor.RestClient.Requests;
 namespace Praetor.RestClient.Acl;
 
 /// <summary>
-/// The requests that all kinds of ACL objects have. The ID of a token is its accessor, and that of an auth method its
-/// name.
+/// Sends the requests that all kinds of ACL objects have in common. A token is identified by its accessor ID, and an
+/// auth method by its name.
 /// </summary>
 public sealed class AclObjectApi<T>
     where T : class, IJsonRecord<T>

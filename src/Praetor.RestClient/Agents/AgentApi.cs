@@ -6,7 +6,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Agents;
 
-/// <summary>The agent itself, its services and its members: <c>/v1/agent</c>.</summary>
+/// <summary>
+/// Calls the endpoints under <c>/v1/agent</c>, for the agent itself, its services and the gossip members.
+/// </summary>
 public sealed class AgentApi
 {
     private readonly ApiTransport _transport;

@@ -2,7 +2,7 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.RestClient.Agents;
 
-/// <summary>What an agent says about itself.</summary>
+/// <summary>The response of <c>/v1/agent/self</c>, in which an agent describes itself.</summary>
 [JsonRecord(GoType = "map[string]map[string]interface {}", IgnoresUnknown = true)]
 public sealed partial record AgentSelf
 {
@@ -20,14 +20,14 @@ public sealed partial record AgentSelf
     public AgentSelfXds? Xds { get; init; }
 }
 
-/// <summary>How an agent serves proxies.</summary>
+/// <summary>Describes the xDS server with which an agent configures proxies.</summary>
 [JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
 public sealed partial record AgentSelfXds
 {
     public AgentSelfXdsPorts? Ports { get; init; }
 }
 
-/// <summary>An agent's gRPC ports; -1 for one that is closed.</summary>
+/// <summary>The gRPC ports of an agent. A disabled port is -1.</summary>
 [JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
 public sealed partial record AgentSelfXdsPorts
 {
@@ -37,7 +37,7 @@ public sealed partial record AgentSelfXdsPorts
     public int Tls { get; init; }
 }
 
-/// <summary>An agent's settings that matter to others.</summary>
+/// <summary>The part of an agent's configuration that API clients use.</summary>
 [JsonRecord(GoType = "map[string]interface {}", IgnoresUnknown = true)]
 public sealed partial record AgentSelfConfig
 {

@@ -2,9 +2,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Agents;
 
-/// <summary>
-/// Copies what an agent says about itself and its process, as it is, for people who look into a problem.
-/// </summary>
+/// <summary>Downloads an agent's diagnostic data without decoding it, for troubleshooting.</summary>
 public sealed class DebugApi
 {
     private readonly ApiTransport _transport;

@@ -6,7 +6,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Catalog;
 
-/// <summary>What the cluster knows of nodes and services: <c>/v1/catalog</c>.</summary>
+/// <summary>Calls the endpoints under <c>/v1/catalog</c>, for the nodes and services of the cluster.</summary>
 public sealed class CatalogApi
 {
     private readonly ApiTransport _transport;

@@ -7,8 +7,8 @@ using Praetor.RestClient.Requests;
 namespace Praetor.RestClient.ConfigEntries;
 
 /// <summary>
-/// Configuration entries: <c>/v1/config</c>. They come and go as JSON: the agent may know kinds and fields that this
-/// client does not.
+/// Calls the endpoints for config entries under <c>/v1/config</c>. The entries are passed as JSON, because the agent
+/// may know kinds and fields that this client does not know.
 /// </summary>
 public sealed class ConfigEntryApi
 {

@@ -4,7 +4,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Connect;
 
-/// <summary>The certificate authority of the mesh: <c>/v1/connect/ca</c>.</summary>
+/// <summary>Calls the endpoints of the mesh's certificate authority under <c>/v1/connect/ca</c>.</summary>
 public sealed class CertificateAuthorityApi
 {
     private const string Configuration = "/v1/connect/ca/configuration";

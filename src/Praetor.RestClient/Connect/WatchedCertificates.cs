@@ -3,7 +3,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.RestClient.Connect;
 
 /// <summary>
-/// The roots of the mesh, with the members that Consul's Go client has. Handlers of watches get them so.
+/// The root certificates of the mesh as watch handlers receive them, with the fields of Consul's Go client.
 /// </summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record WatchedRoots
@@ -15,7 +15,7 @@ public sealed partial record WatchedRoots
     public IReadOnlyList<WatchedRoot>? Roots { get; init; }
 }
 
-/// <summary>One of <see cref="WatchedRoots"/>.</summary>
+/// <summary>One root certificate in <see cref="WatchedRoots"/>.</summary>
 [JsonRecord(IgnoresUnknown = true)]
 public sealed partial record WatchedRoot
 {

@@ -1,6 +1,6 @@
 namespace Praetor.RestClient.Connecting;
 
-/// <summary>An agent's address, taken apart.</summary>
+/// <summary>The components of an agent's address.</summary>
 /// <param name="Scheme"><c>http</c> or <c>https</c>.</param>
 /// <param name="Authority">Host and port as they were given; <c>localhost</c> for a socket.</param>
 /// <param name="PathPrefix">

@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace Praetor.RestClient.Connecting;
 
-/// <summary>Connects to the agent, and says in Go's words why it could not.</summary>
+/// <summary>Connects to the agent, and reports a failure with Go's error text.</summary>
 internal static class Dialer
 {
     /// <summary>A connection by TCP, to the first of the host's addresses that takes it.</summary>
@@ -96,5 +96,5 @@ internal static class Dialer
         };
 }
 
-/// <summary>There is no connection; the message says why in Go's words.</summary>
+/// <summary>The connection could not be opened. The message has Go's error text.</summary>
 public sealed class DialException(string message, Exception? cause) : IOException(message, cause);

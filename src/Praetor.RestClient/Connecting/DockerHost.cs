@@ -2,7 +2,7 @@ using Praetor.Certificates.Connections;
 
 namespace Praetor.RestClient.Connecting;
 
-/// <summary>Where the container engine listens.</summary>
+/// <summary>The address on which the container engine listens.</summary>
 /// <param name="SocketPath">Its Unix socket; null if it listens on a port.</param>
 /// <param name="Url">What requests are sent to.</param>
 public sealed record DockerHost(string? SocketPath, Uri Url)

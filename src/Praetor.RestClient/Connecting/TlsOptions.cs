@@ -5,7 +5,7 @@ using Praetor.Certificates.Trust;
 
 namespace Praetor.RestClient.Connecting;
 
-/// <summary>Reads the files that the settings of TLS name.</summary>
+/// <summary>Builds the TLS options of a connection from the files that the settings name.</summary>
 public static class TlsOptions
 {
     /// <summary>The rules for connections to the agent.</summary>

@@ -3,7 +3,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Coordinates;
 
-/// <summary>Where nodes are in the space of round-trip times: <c>/v1/coordinate</c>.</summary>
+/// <summary>Reads the network coordinates of nodes from <c>/v1/coordinate</c>.</summary>
 public sealed class CoordinateApi
 {
     private readonly ApiTransport _transport;

@@ -3,7 +3,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Events;
 
-/// <summary>Events that go to all agents: <c>/v1/event</c>.</summary>
+/// <summary>Calls the endpoints for user events under <c>/v1/event</c>.</summary>
 public sealed class EventApi
 {
     private readonly ApiTransport _transport;
@@ -43,7 +43,9 @@ public sealed class EventApi
     }
 }
 
-/// <summary>Which agents receive an event: those that match all expressions that are not empty.</summary>
+/// <summary>
+/// Selects the agents that receive a user event. An agent must match every regular expression that is not empty.
+/// </summary>
 /// <param name="Node">For the name of the node.</param>
 /// <param name="Service">For the name of a service on it.</param>
 /// <param name="Tag">For a tag of that service.</param>

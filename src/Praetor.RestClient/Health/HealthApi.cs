@@ -3,7 +3,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Health;
 
-/// <summary>Services with the state of their checks: <c>/v1/health</c>.</summary>
+/// <summary>Reads service instances and their health checks from <c>/v1/health</c>.</summary>
 public sealed class HealthApi
 {
     private readonly ApiTransport _transport;

@@ -7,7 +7,8 @@ using Praetor.RestClient.Requests;
 namespace Praetor.RestClient.Intentions;
 
 /// <summary>
-/// Single intentions: <c>/v1/connect/intentions</c>. A service is named <c>name</c> or <c>namespace/name</c>.
+/// Calls the endpoints for single intentions under <c>/v1/connect/intentions</c>. A service is given as <c>name</c> or
+/// <c>namespace/name</c>.
 /// </summary>
 public sealed class IntentionApi
 {

@@ -6,7 +6,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Journal;
 
-/// <summary>What the servers remember: <c>/v1/praetor/journal</c>.</summary>
+/// <summary>Reads the servers' change history from <c>/v1/praetor/journal</c>.</summary>
 public sealed class JournalApi
 {
     private readonly ApiTransport _transport;

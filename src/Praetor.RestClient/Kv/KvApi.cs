@@ -8,7 +8,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Kv;
 
-/// <summary>Keys and values: <c>/v1/kv</c>.</summary>
+/// <summary>Calls the endpoints of the KV store under <c>/v1/kv</c>.</summary>
 public sealed class KvApi
 {
     private readonly ApiTransport _transport;

@@ -1,12 +1,12 @@
 namespace Praetor.RestClient.Locks;
 
 /// <summary>
-/// A lock that processes share through entries of the key-value store, in the form of Consul's own clients. Take it
-/// once, watch that it is not lost, and dispose it to give it back. Not thread-safe.
+/// A lock that processes share through KV entries, in the same format as Consul's own clients. Take the lock once,
+/// watch for its loss, and dispose it to release it. This class is not thread-safe.
 /// </summary>
 /// <remarks>
-/// The holder is known by its session. If the holder's process or machine fails, the session ends after its TTL, and
-/// the servers free the lock.
+/// A session identifies the holder. If the holder's process or node fails, the session expires after its TTL, and the
+/// servers release the lock.
 /// </remarks>
 public abstract class DistributedLock : IAsyncDisposable
 {

@@ -3,7 +3,7 @@ using Praetor.Model.Kv;
 
 namespace Praetor.RestClient.Locks;
 
-/// <summary>A lock for one holder: the entry with this key, locked by the holder's session.</summary>
+/// <summary>A lock for one holder. The holder's session locks the KV entry with the given key.</summary>
 /// <param name="client">The agent.</param>
 /// <param name="key">The key of the entry.</param>
 /// <param name="settings">How it behaves.</param>

@@ -1,6 +1,6 @@
 namespace Praetor.RestClient.Locks;
 
-/// <summary>How a lock behaves for its holder.</summary>
+/// <summary>The options with which a process takes and holds a lock.</summary>
 public sealed record LockSettings
 {
     /// <summary>The name of its session, for people who look for the holder.</summary>

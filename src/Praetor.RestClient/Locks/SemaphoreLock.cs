@@ -5,12 +5,13 @@ using Praetor.Model.Kv;
 namespace Praetor.RestClient.Locks;
 
 /// <summary>
-/// A lock for a number of holders. Each process that wants it has an entry below the prefix, locked by its session; the
-/// entry <c>.lock</c> names those that hold it, and is changed only by compare-and-set.
+/// A lock for a limited number of holders. Each contender has a KV entry under the prefix, which its session locks. The
+/// entry <c>.lock</c> lists the holders, and is changed only by compare-and-set.
 /// </summary>
 /// <remarks>
-/// A holder whose session has ended may not know yet, and still work. It keeps its place for the session's lock delay,
-/// as the holder of an <see cref="ExclusiveLock"/> does. Consul's clients take the place at once.
+/// A holder whose session has expired may not have noticed yet, and may still be working. It therefore keeps its slot
+/// for the session's lock delay, like the holder of an <see cref="ExclusiveLock"/>. Consul's clients take the slot at
+/// once.
 /// </remarks>
 /// <param name="client">The agent.</param>
 /// <param name="prefix">The prefix of the entries, without a slash at its end.</param>

@@ -4,7 +4,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.RestClient.Locks;
 
-/// <summary>What the entry of a semaphore says: <c>{"Limit":2,"Holders":{"SESSION":true}}</c>.</summary>
+/// <summary>The value of a semaphore's KV entry, such as <c>{"Limit":2,"Holders":{"SESSION":true}}</c>.</summary>
 /// <param name="Limit">The most holders.</param>
 /// <param name="Holders">Their sessions, sorted.</param>
 internal sealed record SemaphoreState(int Limit, IReadOnlyList<string> Holders)

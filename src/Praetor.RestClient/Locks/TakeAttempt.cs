@@ -1,10 +1,10 @@
 namespace Praetor.RestClient.Locks;
 
-/// <summary>What came of an attempt to take a lock.</summary>
-/// <param name="IsTaken">Whether it is held now.</param>
+/// <summary>The result of one attempt to take a lock.</summary>
+/// <param name="IsTaken">Whether this process now holds the lock.</param>
 /// <param name="WaitIndex">
-/// Others hold it, and it can change after this index: 0 to look again at once. Null if the servers refuse it though it
-/// is free: they do so for a time after a holder was lost.
+/// If other processes hold the lock, the index after which that can change. 0 means to retry at once. Null means that
+/// the servers rejected the attempt although the lock is free, which they do during the lock delay.
 /// </param>
 internal readonly record struct TakeAttempt(bool IsTaken, ulong? WaitIndex)
 {

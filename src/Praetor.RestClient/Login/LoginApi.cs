@@ -5,7 +5,10 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Login;
 
-/// <summary>Tokens from auth methods: <c>/v1/acl/login</c>, <c>/v1/acl/logout</c> and <c>/v1/acl/oidc</c>.</summary>
+/// <summary>
+/// Creates and destroys tokens through auth methods, with <c>/v1/acl/login</c>, <c>/v1/acl/logout</c> and
+/// <c>/v1/acl/oidc</c>.
+/// </summary>
 public sealed class LoginApi
 {
     private readonly ApiTransport _transport;

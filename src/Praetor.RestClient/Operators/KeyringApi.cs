@@ -5,7 +5,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Operators;
 
-/// <summary>The keys of encrypted gossip: <c>/v1/operator/keyring</c>.</summary>
+/// <summary>Manages the gossip encryption keys through <c>/v1/operator/keyring</c>.</summary>
 public sealed class KeyringApi
 {
     private const string Path = "/v1/operator/keyring";

@@ -5,7 +5,9 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Operators;
 
-/// <summary>The Raft group, autopilot and the counts of the catalog: <c>/v1/operator</c>.</summary>
+/// <summary>
+/// Calls the endpoints under <c>/v1/operator</c>, for the Raft peers, autopilot and the catalog's usage counts.
+/// </summary>
 public sealed class OperatorApi
 {
     private const string Autopilot = "/v1/operator/autopilot/";

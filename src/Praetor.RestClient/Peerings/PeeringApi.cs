@@ -5,7 +5,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Peerings;
 
-/// <summary>Peerings: <c>/v1/peering/</c> and <c>/v1/peerings</c>.</summary>
+/// <summary>Manages cluster peerings through <c>/v1/peering/</c> and <c>/v1/peerings</c>.</summary>
 public sealed class PeeringApi
 {
     private readonly ApiTransport _transport;

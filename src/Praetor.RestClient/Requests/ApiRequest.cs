@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Praetor.RestClient.Requests;
 
-/// <summary>One request in the making.</summary>
+/// <summary>Builds one HTTP request to the agent.</summary>
 /// <param name="method">The HTTP method.</param>
 /// <param name="path">The escaped path, from <c>/v1</c> on.</param>
 public sealed class ApiRequest(HttpMethod method, string path)

@@ -6,7 +6,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.RestClient.Requests;
 
-/// <summary>What the agent answered.</summary>
+/// <summary>The agent's response to one HTTP request.</summary>
 /// <param name="Status">The HTTP status.</param>
 /// <param name="IndexText">The header <c>X-Consul-Index</c>; null where there is none.</param>
 /// <param name="Body">The whole body.</param>

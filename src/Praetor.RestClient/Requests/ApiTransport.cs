@@ -8,7 +8,7 @@ using Praetor.RestClient.Connecting;
 
 namespace Praetor.RestClient.Requests;
 
-/// <summary>Sends requests to one agent. Any number of requests may be on their way at once.</summary>
+/// <summary>Sends HTTP requests to one agent. Requests may run concurrently.</summary>
 public sealed class ApiTransport : IDisposable
 {
     private readonly ClientSettings _settings;

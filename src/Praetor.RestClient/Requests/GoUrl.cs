@@ -3,7 +3,8 @@ using System.Text;
 namespace Praetor.RestClient.Requests;
 
 /// <summary>
-/// Escapes as Go's net/url does: error texts quote the URL, and the server is to see what Consul's client sends.
+/// Escapes URLs as Go's net/url does. Error messages quote the URL, and the server must receive the same URL as from
+/// Consul's client.
 /// </summary>
 /// <remarks>https://pkg.go.dev/net/url</remarks>
 public static class GoUrl

@@ -3,7 +3,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.RestClient.Requests;
 
-/// <summary>Reads answers that are no records: texts, lists and maps of them.</summary>
+/// <summary>Decodes the responses that are not single records, such as strings, lists and maps.</summary>
 internal static class JsonLists
 {
     public static string Text(ReadOnlySpan<byte> body) => GoJson.DecodeWith(body, ReadText);

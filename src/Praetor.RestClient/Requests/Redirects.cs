@@ -1,7 +1,7 @@
 namespace Praetor.RestClient.Requests;
 
 /// <summary>
-/// Decides whether a request is repeated, with its token, at the address that its answer names. Pure.
+/// Decides whether the client follows a redirect, which sends the request and its token to the new address. Pure.
 /// </summary>
 internal static class Redirects
 {

@@ -4,7 +4,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Sessions;
 
-/// <summary>Sessions: <c>/v1/session</c>.</summary>
+/// <summary>Calls the endpoints for sessions under <c>/v1/session</c>.</summary>
 public sealed class SessionApi
 {
     private readonly ApiTransport _transport;

@@ -4,7 +4,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.RestClient.Sessions;
 
-/// <summary>The properties of a new session. The agent uses its default for an empty text.</summary>
+/// <summary>The properties of a new session. An empty string selects the agent's default.</summary>
 public sealed record SessionDefinition
 {
     /// <summary>The name to display.</summary>

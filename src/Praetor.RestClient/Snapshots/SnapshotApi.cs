@@ -2,7 +2,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Snapshots;
 
-/// <summary>Archives of the state of a datacenter: <c>/v1/snapshot</c>.</summary>
+/// <summary>Saves and restores snapshots of a datacenter's state through <c>/v1/snapshot</c>.</summary>
 public sealed class SnapshotApi
 {
     private const string Path = "/v1/snapshot";

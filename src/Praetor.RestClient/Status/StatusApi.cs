@@ -3,7 +3,7 @@ using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Status;
 
-/// <summary>Who leads: <c>/v1/status</c>.</summary>
+/// <summary>Reads the status of the Raft cluster, such as its leader, from <c>/v1/status</c>.</summary>
 public sealed class StatusApi
 {
     private readonly ApiTransport _transport;

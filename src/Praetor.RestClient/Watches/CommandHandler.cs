@@ -6,7 +6,8 @@ using Praetor.Foundation.Processes;
 namespace Praetor.RestClient.Watches;
 
 /// <summary>
-/// A command that is run on each change, with the JSON on its standard input and the index in <c>CONSUL_INDEX</c>.
+/// A watch handler that runs a command for each change. The command receives the JSON on its standard input, and the
+/// index in <c>CONSUL_INDEX</c>.
 /// </summary>
 /// <param name="command">The command and its arguments.</param>
 /// <param name="usesShell">Whether a shell runs them, joined to one line.</param>

@@ -2,7 +2,9 @@ using System.Text;
 
 namespace Praetor.RestClient.Watches;
 
-/// <summary>Reads what a handler writes, which may be of any length, and keeps its beginning for the log.</summary>
+/// <summary>
+/// Reads the output of a watch handler, which may have any length, and keeps its beginning for the log.
+/// </summary>
 internal static class HandlerOutput
 {
     private const int KeptMax = 4096;

@@ -6,7 +6,8 @@ using Praetor.Model.Watches;
 namespace Praetor.RestClient.Watches;
 
 /// <summary>
-/// A URL that is called on each change, with the JSON as its body and the index in the header <c>X-Consul-Index</c>.
+/// A watch handler that calls a URL for each change. The request has the JSON as its body, and the index in the header
+/// <c>X-Consul-Index</c>.
 /// </summary>
 /// <param name="settings">What is called, and how.</param>
 /// <param name="network">Sends the requests. The caller owns it.</param>

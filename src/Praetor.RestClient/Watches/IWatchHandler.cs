@@ -1,6 +1,6 @@
 namespace Praetor.RestClient.Watches;
 
-/// <summary>What is run or called on each change that a watch sees.</summary>
+/// <summary>Handles each change that a watch detects, by running a command or calling a URL.</summary>
 public interface IWatchHandler
 {
     /// <summary>Hands it a change, and waits until it has handled it.</summary>
@@ -9,7 +9,7 @@ public interface IWatchHandler
     Task<HandlerOutcome> RunAsync(WatchChange change, CancellationToken cancellationToken);
 }
 
-/// <summary>How a handler ended.</summary>
-/// <param name="Failure">Why it failed, in Go's words; null if it did not.</param>
-/// <param name="Output">The beginning of what it wrote or answered, if that was recorded.</param>
+/// <summary>The result of one run of a watch handler.</summary>
+/// <param name="Failure">Go's error text if the handler failed, and otherwise null.</param>
+/// <param name="Output">The beginning of the handler's output or response, if that was recorded.</param>
 public sealed record HandlerOutcome(string? Failure, string Output = "");

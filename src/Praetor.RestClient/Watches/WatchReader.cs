@@ -4,7 +4,7 @@ using Praetor.Model.Watches;
 
 namespace Praetor.RestClient.Watches;
 
-/// <summary>Reads what a watch is about, once or with each change. Not thread-safe.</summary>
+/// <summary>Reads the data of a watch, either once or after each change. This class is not thread-safe.</summary>
 /// <param name="client">The agent.</param>
 /// <param name="query">What is read.</param>
 /// <param name="options">How it is read. Its index and filter are not used.</param>
@@ -120,7 +120,7 @@ public sealed class WatchReader(
     }
 }
 
-/// <summary>A state that a handler has not seen yet.</summary>
+/// <summary>A state of the watched data that the handler has not received yet.</summary>
 /// <param name="Json">The state, in one line, in the form of Consul's Go client.</param>
 /// <param name="Index">Its Raft index; 0 where there is none.</param>
 public sealed record WatchChange(byte[] Json, ulong Index);

@@ -8,7 +8,9 @@ using Praetor.Model.Watches;
 
 namespace Praetor.RestClient.Watches;
 
-/// <summary>What a watch has read, as JSON in the form of Consul's Go client, which handlers parse.</summary>
+/// <summary>
+/// The data that a watch has read. Handlers parse it, so it is written as JSON in the format of Consul's Go client.
+/// </summary>
 /// <param name="Write">Writes the JSON.</param>
 /// <param name="Index">The index to wait beyond.</param>
 public sealed record WatchedData(Action<Utf8JsonWriter> Write, ulong Index)

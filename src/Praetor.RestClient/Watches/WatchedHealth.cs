@@ -6,8 +6,8 @@ using Praetor.Model.Services;
 namespace Praetor.RestClient.Watches;
 
 /// <summary>
-/// Instances and checks in the form of Consul's Go client, which handlers parse. It omits other empty members than the
-/// HTTP API, and the order differs.
+/// Writes instances and checks for watch handlers, in the format of Consul's Go client. That format omits different
+/// empty fields than the HTTP API, and has the fields in a different order.
 /// </summary>
 internal static class WatchedHealth
 {

@@ -16,12 +16,13 @@ using Praetor.State;
 
 namespace Praetor.Server.AgentCommands;
 
-/// <summary>Passes orders to agents, which have no port on which a server could call them.</summary>
+/// <summary>Passes commands to agents, which have no port on which a server could call them.</summary>
 /// <remarks>
-/// 1. The leader checks the caller's rights and keeps the order. The caller's token goes no further.
-/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds
-///    nothing.
-/// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
+/// 1. The leader checks the caller's permissions and keeps the command. The caller's token is not passed on.
+/// 2. A gossip event wakes the agent. The event contains only the node's name, so a forged event causes only one call
+///    that finds no command.
+/// 3. The agent fetches the command with its own token, and reports the result with its next call. The leader then
+///    responds to the caller.
 /// </remarks>
 internal sealed class AgentCommandHandlers(
     GossipPool lan,
@@ -37,8 +38,8 @@ internal sealed class AgentCommandHandlers(
 
     private readonly PendingAgentCommands _pending = new();
 
-    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens
-    // without operator:write are refused.
+    // A cancelled command frees its slot, but has still sent an event to all members. Above this rate, the commands of
+    // tokens without operator:write are rejected.
     private readonly TokenBucket _rate = new(perSecond: 5, burst: 100, time);
 
     public void AddTo(MethodTable table)
@@ -115,9 +116,9 @@ internal sealed class AgentCommandHandlers(
     }
 
     /// <summary>
-    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to
-    /// read it. A new instance stays on the node's disk and has the agent open connections, which needs the right to
-    /// write the node.
+    /// Requires the same permissions as the agent's own API. The errors reveal whether a node exists, so the caller
+    /// must be allowed to read the node. A new instance is stored on the node's disk and makes the agent open
+    /// connections, so registering requires write permission for the node.
     /// </summary>
     private RpcError? DenialOf(AgentCommand command, Authorizer permissions)
     {
@@ -173,7 +174,8 @@ internal sealed class AgentCommandHandlers(
     }
 
     /// <summary>
-    /// The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.
+    /// The agent rejects such a command. The command must not appear in the history of an instance that the caller may
+    /// not write.
     /// </summary>
     private bool NamesInstanceOfOtherService(AgentCommand command) =>
         command.Action != AgentCommandActions.Register

@@ -3,11 +3,13 @@ using Praetor.Model.AgentCommands;
 namespace Praetor.Server.AgentCommands;
 
 /// <summary>
-/// The orders whose callers are waiting, in the leader's memory. Each is handed out at most once. From any thread.
+/// Holds the commands whose callers are waiting, in the leader's memory. Each command is handed out at most once. This
+/// class is thread-safe.
 /// </summary>
 internal sealed class PendingAgentCommands
 {
-    // Orders come from people, and each one sends gossip events while it waits. Further orders are refused.
+    // Commands come from people, and each command sends gossip events while it waits. Commands above these limits are
+    // rejected.
     private const int CountMax = 64;
     private const int CountPerTokenMax = 16;
 
@@ -16,10 +18,11 @@ internal sealed class PendingAgentCommands
     private readonly List<Entry> _entries = [];
 
     /// <param name="isOperator">
-    /// Operators have as many places again, so that other tokens cannot keep them from acting.
+    /// The limit is twice as high for operators, so that other tokens cannot block them.
     /// </param>
     /// <returns>
-    /// Completes with the agent's error, which is empty after success. Null if too many orders are waiting.
+    /// A task source that completes with the agent's error, which is empty after success. Null if too many commands are
+    /// waiting.
     /// </returns>
     public TaskCompletionSource<string>? TryAdd(AgentCommand command, string accessor, bool isOperator = false)
     {
@@ -38,7 +41,9 @@ internal sealed class PendingAgentCommands
         }
     }
 
-    /// <summary>Completes the order that the agent has finished, and takes the oldest one that waits for it.</summary>
+    /// <summary>
+    /// Completes the command that the agent has finished, and returns the oldest command that waits for that agent.
+    /// </summary>
     public AgentCommand? Next(NextAgentCommandRequest request)
     {
         lock (_gate)

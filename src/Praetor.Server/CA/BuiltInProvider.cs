@@ -7,7 +7,7 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Server.CA;
 
-/// <summary>The provider <c>consul</c>, whose key is a record of the replicated state.</summary>
+/// <summary>The CA provider <c>consul</c>, which stores its private key in the replicated state.</summary>
 /// <param name="settings">Its configuration.</param>
 /// <param name="id">The ID of its record.</param>
 /// <param name="signer">Its key and certificate; null unless it is in use.</param>

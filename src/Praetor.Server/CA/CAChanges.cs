@@ -11,9 +11,9 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// All changes of the certificate authority, one at a time. Each reads the state anew and proposes only what differs,
-/// so a leader continues what an earlier one began, whether that was Praetor or Consul, and a restored state needs
-/// nothing special.
+/// Makes all changes to the CA, one at a time. Each change reads the state again and proposes only the difference. A
+/// leader therefore continues what an earlier leader began, whether that was Praetor or Consul, and a restored snapshot
+/// needs no special handling.
 /// </summary>
 internal sealed partial class CAChanges(
     CAStore store,

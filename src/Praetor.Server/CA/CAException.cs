@@ -4,8 +4,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// A step of the certificate authority failed. Its changes take up to seven proposals, each of which can fail, and none
-/// goes on after that.
+/// A step of a CA operation has failed. A change to the CA takes up to seven proposals, and this exception aborts the
+/// change at the first proposal that fails.
 /// </summary>
 internal sealed class CAException(RpcError error) : Exception(error.Text)
 {

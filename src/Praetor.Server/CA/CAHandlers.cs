@@ -9,8 +9,8 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// The methods for the roots, which are public, and for the configuration, which may contain a key and so needs
-/// <c>operator:write</c>.
+/// Handles the RPC methods for the root certificates and the CA configuration. The root certificates are public. The
+/// configuration may contain a private key, and therefore requires <c>operator:write</c>.
 /// </summary>
 internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChanges changes)
 {

@@ -10,9 +10,9 @@ using Praetor.Server.Leadership;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// The leader's task that keeps the certificate authority able to sign. In the primary datacenter it runs when roots or
-/// configuration change and once an hour, or with Vault once a minute; in a secondary one when the primary's roots
-/// change and once a minute.
+/// The leader task that keeps the CA able to sign. In the primary datacenter, it runs when the root certificates or the
+/// configuration change, and also once an hour (with Vault, once a minute). In a secondary datacenter, it runs when the
+/// primary's root certificates change, and also once a minute.
 /// </summary>
 internal sealed partial class CALeaderTask(
     CAChanges changes,

@@ -4,7 +4,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Adds methods that are refused while the mesh is turned off, and that report failures by <see cref="CAException"/>.
+/// Registers the RPC methods of the CA. The methods return an error while the mesh is disabled, and their handlers
+/// report failures by throwing <see cref="CAException"/>.
 /// </summary>
 internal sealed class CAMethodTable(MethodTable table, ServerSettings settings)
 {

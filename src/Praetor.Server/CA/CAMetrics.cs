@@ -5,8 +5,8 @@ using Praetor.Foundation.Signing;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Reports when the certificates of the authority expire. Every server does, so that a change of the leader leaves no
-/// gap.
+/// Reports when the CA's certificates expire. Every server reports these metrics, so that a change of the leader leaves
+/// no gap.
 /// </summary>
 internal static class CAMetrics
 {

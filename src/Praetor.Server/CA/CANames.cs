@@ -5,7 +5,8 @@ using Praetor.Mesh.Spiffe;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// The names in roots and intermediates. Each has a random part, so that no two authorities of a cluster have one name.
+/// Builds the names in root and intermediate certificates. Each name has a random component, so that no two CAs of a
+/// cluster have the same name.
 /// </summary>
 internal static class CANames
 {

@@ -6,8 +6,8 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Gives the provider of a configuration. Those of Vault are kept while this server leads, for their tokens. From any
-/// thread.
+/// Returns the provider for a CA configuration. Vault providers hold tokens, so they are kept while this server is the
+/// leader. This class is thread-safe.
 /// </summary>
 internal sealed class CAProviders(CAStore store, ServerSettings settings, ServerSeams seams)
 {

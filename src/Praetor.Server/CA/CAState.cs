@@ -8,7 +8,7 @@ using Praetor.State;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// What one version of the state says about the certificate authority. No server keeps more of it in memory.
+/// The CA's records in one version of the replicated state. A server keeps no other copy of them in memory.
 /// </summary>
 internal sealed class CAState
 {

@@ -10,8 +10,8 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Reads the certificate authority's state, and proposes its log entries as Consul writes them.</summary>
-/// <remarks>A proposal that fails, or whose condition does not hold, throws <see cref="CAException"/>.</remarks>
+/// <summary>Reads the CA's state, and proposes its log entries in Consul's format.</summary>
+/// <remarks>A proposal throws <see cref="CAException"/> if it fails, or if its condition does not hold.</remarks>
 internal sealed class CAStore(StateStore store, Proposals proposals, ServerSettings settings, TimeProvider time)
 {
     // A new certificate is valid also for machines whose clock is behind by this much. As in Consul.

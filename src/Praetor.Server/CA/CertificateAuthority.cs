@@ -12,7 +12,8 @@ using Praetor.State;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Builds the parts of the mesh's certificate authority, for its methods and its leader task: docs/internals/ca.md.
+/// Builds the components of the mesh's certificate authority (CA) for its RPC methods and its leader task. See
+/// docs/internals/ca.md.
 /// </summary>
 internal sealed class CertificateAuthority
 {

@@ -4,13 +4,13 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Holds the keys of the certificate authority and signs with them: <see cref="BuiltInProvider"/> or
-/// <see cref="Vault.VaultProvider"/>. Its callers have checked rights and names, and write roots and configuration. It
-/// belongs to one configuration, stored or wanted.
+/// Holds the CA's private keys and signs with them. The implementations are <see cref="BuiltInProvider"/> and
+/// <see cref="Vault.VaultProvider"/>. The callers check permissions and names, and write the root certificates and the
+/// configuration. A provider belongs to one configuration, which is either stored or requested.
 /// </summary>
 /// <remarks>
-/// Every method throws <see cref="CAException"/>. The two that sign requests are called from any thread; the others
-/// only during a turn of <see cref="CAChanges"/>.
+/// Every method can throw <see cref="CAException"/>. The two methods that sign requests may be called from any thread.
+/// The other methods are called only within a change of <see cref="CAChanges"/>.
 /// </remarks>
 internal interface ICAProvider
 {
@@ -46,13 +46,13 @@ internal interface ICAProvider
     ValueTask<IssuedCert> SignLeafAsync(CheckedRequest request, CancellationToken cancellationToken);
 }
 
-/// <summary>What a new certificate is to say.</summary>
+/// <summary>A validated certificate signing request, with the content of the new certificate.</summary>
 /// <param name="Pem">The request as it came. Only its key may be used.</param>
 /// <param name="Key">The public key in it.</param>
 /// <param name="Names">The only names that the certificate may have.</param>
 internal sealed record CheckedRequest(string Pem, SubjectKey Key, SubjectNames Names);
 
-/// <summary>A new key that waits for its certificate.</summary>
+/// <summary>A new private key whose intermediate certificate has not been signed yet.</summary>
 /// <param name="Request">Its signing request, in PEM.</param>
 /// <param name="InstallAsync">
 /// Takes the certificate and the root above it. Leaves are signed with that key from then on.

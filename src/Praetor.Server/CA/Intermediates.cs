@@ -6,8 +6,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Replaces the intermediate that signs the leaves of this datacenter: in a secondary one, and with Vault in the
-/// primary one too.
+/// Replaces the intermediate certificate that signs this datacenter's leaf certificates. Every secondary datacenter has
+/// such a certificate. The primary datacenter has one only with Vault.
 /// </summary>
 internal sealed class Intermediates(ICertificateIssuer issuer, TimeProvider time)
 {

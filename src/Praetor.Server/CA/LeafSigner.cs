@@ -7,13 +7,18 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>A request for a leaf whose form is checked. The right to its identity is not.</summary>
+/// <summary>
+/// A well-formed request for a leaf certificate. The caller's permission for the identity has not been checked yet.
+/// </summary>
 internal sealed record LeafRequest(string Pem, SigningRequest Content, SpiffeId Id);
 
 /// <summary>
-/// Signs leaves on the leader, for callers whose right to the identity is established. From any thread.
+/// Signs leaf certificates on the leader. The caller must already have checked the permission for the identity. This
+/// class is thread-safe.
 /// </summary>
-/// <remarks>Every method throws <see cref="CAException"/>, or what <see cref="CatchAsync"/> catches.</remarks>
+/// <remarks>
+/// Every method can throw <see cref="CAException"/>, or an exception that <see cref="CatchAsync"/> catches.
+/// </remarks>
 internal sealed class LeafSigner(
     CAStore store,
     CAProviders providers,

@@ -6,11 +6,17 @@ using Praetor.Server.CA.Vault;
 
 namespace Praetor.Server.CA;
 
-/// <summary>Makes and replaces the root in the primary datacenter, and with Vault the intermediate under it.</summary>
+/// <summary>
+/// Creates and rotates the root certificate in the primary datacenter. With Vault, it also creates the intermediate
+/// certificate under that root.
+/// </summary>
 /// <remarks>
-/// A rotation is: 1. the new provider makes its root; 2. the old provider cross-signs that root; 3. Vault gets an
-/// intermediate; 4. one entry replaces roots and configuration. Nothing uses the new root before step 4, so a leader
-/// may be lost at any point.
+/// A rotation has these steps:
+/// 1. The new provider creates its root certificate.
+/// 2. The old provider cross-signs that certificate.
+/// 3. Vault gets an intermediate certificate.
+/// 4. One log entry replaces the root certificates and the configuration.
+/// Nothing uses the new root certificate before step 4, so the leader may fail at any point.
 /// </remarks>
 internal sealed class PrimaryCA(CAStore store, CAProviders providers, ServerSeams seams)
 {

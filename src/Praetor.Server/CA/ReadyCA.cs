@@ -4,7 +4,7 @@ using Praetor.Model.Mesh;
 
 namespace Praetor.Server.CA;
 
-/// <summary>A certificate authority that can sign, as of one version of the state.</summary>
+/// <summary>A CA that is able to sign, according to one version of the state.</summary>
 internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConfig Settings, string TrustDomain)
 {
     private const string Unready = "CA is uninitialized and unable to sign certificates yet";

@@ -9,11 +9,12 @@ using static Praetor.Server.CA.CAException;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Gets the intermediate with which a secondary datacenter signs its leaves, under the active root of the primary one.
+/// Obtains the intermediate certificate with which a secondary datacenter signs its leaf certificates. The intermediate
+/// chains to the active root certificate of the primary datacenter.
 /// </summary>
 /// <remarks>
-/// The provider takes the intermediate first, and the roots follow in an entry of their own. A leader that finds only
-/// the first step done has a provider that is not in use, and begins again.
+/// The provider stores the intermediate certificate first, and a separate log entry then stores the root certificates.
+/// If a leader finds only the first step done, its provider is not in use, and the leader starts again.
 /// </remarks>
 internal sealed class SecondaryCA(CAStore store, IServerLink primary, ServerSettings settings, ServerSeams seams)
 {

@@ -11,8 +11,8 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// The methods that sign: <c>ConnectCA.Sign</c> for leaves, <c>ConnectCA.SignIntermediate</c> for secondary
-/// datacenters.
+/// Handles the RPC methods that sign certificates. <c>ConnectCA.Sign</c> signs leaf certificates, and
+/// <c>ConnectCA.SignIntermediate</c> signs the intermediate certificates of secondary datacenters.
 /// </summary>
 internal sealed class SigningHandlers(LeafSigner signer, ServerSettings settings, IIdSource ids)
 {

@@ -6,8 +6,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Server.CA;
 
 /// <summary>
-/// Keeps the signing of leaves from using up the leader after a rotation: by <c>CSRMaxPerSecond</c>, or else by
-/// <c>CSRMaxConcurrent</c>. From any thread.
+/// Limits the signing of leaf certificates, so that a root rotation does not overload the leader. The limit is
+/// <c>CSRMaxPerSecond</c> if that is set, and otherwise <c>CSRMaxConcurrent</c>. This class is thread-safe.
 /// </summary>
 internal sealed class SigningLimits(TimeProvider time)
 {

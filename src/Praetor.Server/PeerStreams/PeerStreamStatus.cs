@@ -3,7 +3,9 @@ using Praetor.Model.PeerStreams;
 
 namespace Praetor.Server.PeerStreams;
 
-/// <summary>The status of one peering's stream, over all its connections in this server's term.</summary>
+/// <summary>
+/// The status of one peering's stream. It covers all connections of the stream since this server became the leader.
+/// </summary>
 internal sealed record PeerStreamStatus
 {
     // Only the first is shown. Further refusals are only logged.

@@ -21,7 +21,7 @@ internal sealed partial class StreamSession
     // The peer's first import may have two resources for each name before it reads an answer. Then the session ends.
     private const int UnsentMax = 4 * SizeLimits.Peers.Names;
 
-    // So many answers are sent between two resources.
+    // At most this many responses are sent between two resources.
     private const int ResponsesAtOnce = 256;
 
     // Consul's times.

@@ -1,8 +1,9 @@
 namespace Praetor.State.Operations;
 
 /// <summary>
-/// What a leader writes into the system metadata when all servers of the group can do it: from then on entries of the
-/// log have further effects. The names are Consul's, and so is the order in which it writes them.
+/// The flags that a leader writes to the system metadata when all servers support a feature. Once a flag is set, log
+/// entries have additional effects. The names of the flags, and the order in which they are written, are the same as in
+/// Consul.
 /// </summary>
 public static class FeatureFlags
 {

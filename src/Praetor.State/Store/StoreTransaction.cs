@@ -3,11 +3,12 @@ using Praetor.Foundation;
 namespace Praetor.State.Store;
 
 /// <summary>
-/// Changes to any number of trees that become visible together, or not at all. Reads through it see its own writes.
+/// Collects changes to any number of trees, which become visible together or not at all. Reads through the transaction
+/// see its own writes.
 /// </summary>
 internal sealed class StoreTransaction : StoreView
 {
-    // A leaf, the array of its key, and its part of the inner nodes.
+    // The estimated size of a leaf, of the array for its key, and of its share of the inner nodes.
     private const int LeafBytes = 96;
 
     private readonly StoreRoot _origin;
@@ -16,8 +17,8 @@ internal sealed class StoreTransaction : StoreView
     private readonly RadixTreeBuilder?[] _builders;
     private readonly List<TouchedKey> _touched = [];
 
-    /// <param name="origin">What to start from.</param>
-    /// <param name="stamp">A number no other transaction of the store has had.</param>
+    /// <param name="origin">The root from which the transaction starts.</param>
+    /// <param name="stamp">A number that is unique among the transactions of the store.</param>
     /// <param name="isWatched">Whether queries may watch the keys that are written.</param>
     public StoreTransaction(StoreRoot origin, long stamp, bool isWatched)
     {
@@ -28,22 +29,27 @@ internal sealed class StoreTransaction : StoreView
         Bytes = origin.Bytes;
     }
 
-    /// <summary>What it started from.</summary>
+    /// <summary>The root from which the transaction started.</summary>
     public StoreRoot Origin => _origin;
 
-    /// <summary>The keys written so far, in order; one may occur several times.</summary>
+    /// <summary>The keys that were written so far, in order. A key may occur several times.</summary>
     public List<TouchedKey> Touched => _touched;
 
-    /// <summary>The next <see cref="StoreRoot.Bytes"/>. Keys are counted here, and tables add their records.</summary>
+    /// <summary>
+    /// The value for <see cref="StoreRoot.Bytes"/> of the next root. This class counts the keys, and the tables add the
+    /// sizes of their records.
+    /// </summary>
     public long Bytes { get; set; }
 
-    /// <summary>What tables have added to single records, without regard to what they have removed.</summary>
+    /// <summary>
+    /// The number of bytes by which the tables have enlarged single records. Removed bytes are not subtracted.
+    /// </summary>
     public long EnlargedBytes { get; set; }
 
     /// <inheritdoc/>
     public override RadixTree Tree(int tree) => _builders[tree]?.Current ?? _origin.Tree(tree);
 
-    /// <summary>Inserts a value, and returns the one it replaces.</summary>
+    /// <summary>Inserts a value, and returns the value that it replaces, or null.</summary>
     public object? Set(int tree, byte[] key, object value)
     {
         var replaced = Builder(tree).Set(new RadixLeaf(key, value));
@@ -52,7 +58,7 @@ internal sealed class StoreTransaction : StoreView
         return replaced?.Value;
     }
 
-    /// <summary>Removes a value and returns it; null if there is none.</summary>
+    /// <summary>Removes a value and returns it. Returns null if the key does not exist.</summary>
     public object? Remove(int tree, ReadOnlySpan<byte> key)
     {
         var leaf = Builder(tree).Remove(key);
@@ -89,7 +95,7 @@ internal sealed class StoreTransaction : StoreView
         }
     }
 
-    /// <summary>The finished root. The transaction must not be used afterwards.</summary>
+    /// <summary>Returns the new root. Do not use the transaction afterwards.</summary>
     public StoreRoot Finish()
     {
         var trees = new RadixTree[_builders.Length];

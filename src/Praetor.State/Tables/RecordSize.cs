@@ -14,15 +14,16 @@ namespace Praetor.State.Tables;
 internal static class RecordSize
 {
     /// <summary>
-    /// In bytes, without its keys in the trees. 0 for null, for most derived records, and for those that only servers
-    /// and operators write.
+    /// Returns the size of a record in bytes, without its keys in the trees. The size is 0 for null, for most derived
+    /// records, and for the records that only servers and operators write.
     /// </summary>
     public static long Of(object? record) =>
         record switch
         {
             DirEntry it => it.HeapBytes(),
 
-            // With room for the longest status, in the record and in its key, so that a change of health adds nothing.
+            // The size includes room for the longest status, in the record and in its key. A change of health therefore
+            // never increases the size.
             HealthCheck it => it.HeapBytes() + (3 * Math.Max(0, HealthStatus.Critical.Length - it.Status.Length)),
             ServiceRecord it => it.Service.HeapBytes() + HeapSize.OfText(it.Node),
             Node it => it.HeapBytes(),
@@ -36,7 +37,8 @@ internal static class RecordSize
             AclBindingRule it => it.HeapBytes(),
             ConfigEntry it => it.Content.HeapBytes(),
 
-            // Derived, but as in Consul they stay when their instance is overwritten with another name.
+            // These records are derived. They count because, as in Consul, they remain when their instance is
+            // overwritten with another service name.
             ServiceVirtualIP it => it.HeapBytes(),
             IndexEntry it => it.HeapBytes(),
             _ => 0,

@@ -5,56 +5,59 @@ namespace Praetor.Templates.Values;
 #pragma warning disable CA1720 // The members are types, and have the names that Go gives them.
 
 /// <summary>
-/// What the language can do with the values of a type: the kinds of Go's reflect package that templates meet.
+/// The kinds of Go's reflect package that occur in templates. The kind of a type determines what a template can do with
+/// its values.
 /// </summary>
 public enum GoKind
 {
-    /// <summary><c>interface {}</c>: only of parameters, elements and fields.</summary>
+    /// <summary>Go's <c>interface {}</c>. Only parameters, elements and fields have this kind.</summary>
     Any,
 
-    /// <summary>Held as a C# <c>bool</c>.</summary>
+    /// <summary>The value is a C# <c>bool</c>.</summary>
     Bool,
 
-    /// <summary>Held as <c>nint</c> (Go's <c>int</c>) or <c>long</c> (<c>int64</c>).</summary>
+    /// <summary>The value is an <c>nint</c> (Go's <c>int</c>) or a <c>long</c> (<c>int64</c>).</summary>
     Signed,
 
-    /// <summary>Held as <c>ulong</c> (<c>uint64</c>) or <c>byte</c> (<c>uint8</c>).</summary>
+    /// <summary>The value is a <c>ulong</c> (Go's <c>uint64</c>) or a <c>byte</c> (<c>uint8</c>).</summary>
     Unsigned,
 
-    /// <summary>Held as a C# <c>double</c>.</summary>
+    /// <summary>The value is a C# <c>double</c>.</summary>
     Float,
 
-    /// <summary>Held as a <see cref="Foundation.Text.GoString"/>.</summary>
+    /// <summary>The value is a string as <see cref="Foundation.Text.GoString"/> defines it.</summary>
     String,
 
-    /// <summary>Held as a <see cref="GoList"/>.</summary>
+    /// <summary>The value is a <see cref="GoList"/>.</summary>
     List,
 
-    /// <summary>Held as a <see cref="GoMap"/>.</summary>
+    /// <summary>The value is a <see cref="GoMap"/>.</summary>
     Map,
 
-    /// <summary>Held as a <see cref="GoStruct"/>, or as a <see cref="GoNamed"/> if it has methods only.</summary>
+    /// <summary>
+    /// The value is a <see cref="GoStruct"/>, or a <see cref="GoNamed"/> if the type has only methods.
+    /// </summary>
     Struct,
 
-    /// <summary>A pointer to a struct, held as the struct is.</summary>
+    /// <summary>A pointer to a struct, which is represented in the same way as the struct.</summary>
     Pointer,
 
-    /// <summary>Held as a <see cref="GoChannel"/>.</summary>
+    /// <summary>The value is a <see cref="GoChannel"/>.</summary>
     Channel,
 }
 
-/// <summary>A field of a struct, under its name in templates.</summary>
+/// <summary>A field of a struct, with the name that templates use for it.</summary>
 public sealed record GoField(string Name, GoType Type);
 
 /// <summary>
-/// The Go type of a value. Templates see types: arguments are not converted, and errors and <c>%T</c> name them. Types
-/// with equal names are equal.
+/// The Go type of a value. Types are visible in templates, because arguments are not converted, and because errors and
+/// <c>%T</c> print the names of types. Two types are equal if their names are equal.
 /// </summary>
-/// <param name="Name">As Go prints it: <c>[]string</c>, <c>*dependency.Node</c>.</param>
-/// <param name="Kind">What the language can do with its values.</param>
+/// <param name="Name">The name as Go prints it, such as <c>[]string</c> or <c>*dependency.Node</c>.</param>
+/// <param name="Kind">Determines what a template can do with values of this type.</param>
 public sealed record GoType(string Name, GoKind Kind)
 {
-    /// <summary>Takes every value, and null.</summary>
+    /// <summary>The type that accepts every value, including null.</summary>
     public static readonly GoType Any = new("interface {}", GoKind.Any);
 
     /// <summary>The type of a C# <c>bool</c>.</summary>
@@ -66,7 +69,7 @@ public sealed record GoType(string Name, GoKind Kind)
     /// <summary>The type of a C# <c>long</c>.</summary>
     public static readonly GoType Int64 = new("int64", GoKind.Signed);
 
-    /// <summary>The type of a C# <c>byte</c>, which indexing a string gives.</summary>
+    /// <summary>The type of a C# <c>byte</c>, which results from indexing a string.</summary>
     public static readonly GoType Uint8 = new("uint8", GoKind.Unsigned);
 
     /// <summary>The type of a C# <c>ulong</c>.</summary>
@@ -78,42 +81,43 @@ public sealed record GoType(string Name, GoKind Kind)
     /// <summary>The type of a C# <c>string</c>.</summary>
     public static readonly GoType String = new("string", GoKind.String);
 
-    /// <summary>Go's <c>[]string</c>, which is no list of anything.</summary>
+    /// <summary>Go's <c>[]string</c>, which is a different type from <see cref="AnyList"/>.</summary>
     public static readonly GoType StringList = ListOf(String);
 
-    /// <summary>Go's <c>[]interface {}</c>, as JSON's arrays are.</summary>
+    /// <summary>Go's <c>[]interface {}</c>, the type of JSON arrays.</summary>
     public static readonly GoType AnyList = ListOf(Any);
 
-    /// <summary>Go's <c>map[string]interface {}</c>, as JSON's objects are.</summary>
+    /// <summary>Go's <c>map[string]interface {}</c>, the type of JSON objects.</summary>
     public static readonly GoType AnyMap = MapOf(String, Any);
 
-    /// <summary>Of a list, a map or a channel; otherwise null.</summary>
+    /// <summary>The element type of a list, a map or a channel. It is null for other kinds.</summary>
     public GoType? Element { get; private init; }
 
-    /// <summary>Of a map; otherwise null.</summary>
+    /// <summary>The key type of a map. It is null for other kinds.</summary>
     public GoType? Key { get; private init; }
 
-    /// <summary>The type that <see cref="Named"/> was called on; otherwise null.</summary>
+    /// <summary>The type from which <see cref="Named"/> created this type. It is null for all other types.</summary>
     public GoType? Underlying { get; private init; }
 
-    /// <summary>Of a struct or a pointer to one, in the order in which they print.</summary>
+    /// <summary>The fields of a struct or of a pointer to a struct, in the order in which they are printed.</summary>
     public IReadOnlyList<GoField> Fields { get; init; } = [];
 
     /// <summary>
-    /// Each gets the value as its first argument. One called <c>String</c> decides how the value prints.
+    /// The methods of the type. Each method receives the value as its first argument. A method named <c>String</c>
+    /// determines how the value is printed.
     /// </summary>
     public FunctionSet? Methods { get; init; }
 
     /// <summary>
-    /// Gives the value that JSON writes in place of a value of this type, as Go's <c>MarshalJSON</c> decides; null if
-    /// its kind decides. It is not called for a nil pointer.
+    /// Returns the value that is written to JSON in place of a value of this type, like Go's <c>MarshalJSON</c>. If
+    /// this property is null, the kind determines the JSON. The function is not called for a nil pointer.
     /// </summary>
     public Func<GoObject, object?>? JsonForm { get; init; }
 
-    /// <summary>Whether <c>nil</c> is a value of it.</summary>
+    /// <summary>Whether <c>nil</c> is a value of this type.</summary>
     public bool CanBeNil => Kind is GoKind.Any or GoKind.List or GoKind.Map or GoKind.Pointer or GoKind.Channel;
 
-    /// <summary>What a missing key of a map with such elements gives.</summary>
+    /// <summary>The zero value, which a map with elements of this type returns for a missing key.</summary>
     public object? Zero =>
         Kind switch
         {
@@ -138,7 +142,9 @@ public sealed record GoType(string Name, GoKind Kind)
     /// <summary>The type <c>&lt;-chan element</c>.</summary>
     public static GoType ChannelOf(GoType element) => new($"<-chan {element}", GoKind.Channel) { Element = element };
 
-    /// <summary>A type of its own with the values of this one, as <c>type Tags []string</c> declares it.</summary>
+    /// <summary>
+    /// Creates a distinct type with the same values as this type, as <c>type Tags []string</c> does in Go.
+    /// </summary>
     public GoType Named(string name, FunctionSet? methods = null) =>
         this with
         {
@@ -147,7 +153,7 @@ public sealed record GoType(string Name, GoKind Kind)
             Methods = methods,
         };
 
-    /// <summary>Whether a parameter of this type takes a value of the other.</summary>
+    /// <summary>Whether a parameter of this type accepts a value of the other type.</summary>
     public bool Accepts(GoType other) =>
         Kind == GoKind.Any
         || this == other
@@ -159,10 +165,12 @@ public sealed record GoType(string Name, GoKind Kind)
     /// <inheritdoc/>
     public override int GetHashCode() => StringComparer.Ordinal.GetHashCode(Name);
 
-    /// <summary>The type's name, for errors.</summary>
+    /// <summary>Returns the name of the type, for error messages.</summary>
     public override string ToString() => Name;
 
-    /// <summary>The value of this integer type; what does not fit wraps, as in Go's conversions.</summary>
+    /// <summary>
+    /// Converts an integer to this type. A value that does not fit wraps around, as in Go's conversions.
+    /// </summary>
     internal object FromInteger(Int128 value) =>
         FromScalar(
             (Underlying ?? this).Name switch

@@ -4,22 +4,25 @@ using Praetor.Foundation.Text;
 namespace Praetor.Templates.Values;
 
 /// <summary>
-/// What holds for all values of templates. A value is null (nil, or no value), a <c>bool</c>, <c>nint</c>, <c>long</c>,
-/// <c>byte</c>, <c>ulong</c>, <c>double</c> or <c>string</c>, or a <see cref="GoObject"/>. Go's <c>int</c> is
-/// <c>nint</c>; a C# <c>int</c> is no value.
+/// The operations that apply to all template values. A value is null (nil, or no value), a <c>bool</c>, <c>nint</c>,
+/// <c>long</c>, <c>byte</c>, <c>ulong</c>, <c>double</c> or <c>string</c>, or a <see cref="GoObject"/>. Go's <c>int</c>
+/// is represented by <c>nint</c>. A C# <c>int</c> is not a valid value.
 /// </summary>
 public static class GoValues
 {
     /// <summary>
-    /// The characters of an output or of one string. Files of proxies for 10,000 services take a tenth of it. A
-    /// function that can make far more than it was given calls <see cref="CheckLength"/> before it allocates.
+    /// The maximum number of characters in an output or in one string. A proxy's configuration file for 10,000 services
+    /// needs a tenth of this limit. A function whose result can be far larger than its arguments calls
+    /// <see cref="CheckLength"/> before it allocates the result.
     /// </summary>
     public const int LengthMax = 64 * 1024 * 1024;
 
-    /// <summary>The order of the keys of a map: by value, and keys of different types by the names of those.</summary>
+    /// <summary>
+    /// Orders the keys of a map by value. Keys of different types are ordered by the names of their types.
+    /// </summary>
     public static readonly IComparer<object> KeyOrder = Comparer<object>.Create(CompareKeys);
 
-    /// <summary>The Go type of a value that is not null.</summary>
+    /// <summary>Returns the Go type of a value that is not null.</summary>
     public static GoType TypeOf(object value) =>
         value switch
         {
@@ -34,14 +37,14 @@ public static class GoValues
             _ => throw new UnreachableException($"A {value.GetType()} is no value of templates."),
         };
 
-    /// <summary>A list of the type <c>[]string</c>.</summary>
+    /// <summary>Creates a list of the type <c>[]string</c>.</summary>
     public static GoList ListOf(IEnumerable<string> strings) => new(GoType.StringList, [.. strings]);
 
-    /// <summary>The number, string or truth value inside a named type; any other value as it is.</summary>
+    /// <summary>Returns the number, string or boolean inside a named type. Returns any other value unchanged.</summary>
     public static object? ScalarOf(object? value) =>
         value is GoNamed { Type.Underlying: not null } named ? named.Value : value;
 
-    /// <summary>The value of an integer of any type; null for anything else.</summary>
+    /// <summary>Returns the value of an integer of any type, or null if the value is not an integer.</summary>
     public static Int128? IntegerOf(object? value) =>
         ScalarOf(value) switch
         {
@@ -52,7 +55,7 @@ public static class GoValues
             _ => null,
         };
 
-    /// <summary>False for false, zero, nil and what has length 0, as <c>if</c> decides.</summary>
+    /// <summary>Evaluates a value as <c>if</c> does. False, zero, nil and values of length 0 are false.</summary>
     public static bool IsTrue(object? value) =>
         ScalarOf(value) switch
         {
@@ -66,8 +69,8 @@ public static class GoValues
             var number => IntegerOf(number) != 0,
         };
 
-    /// <summary>Refuses a string or list of more than <see cref="LengthMax"/>.</summary>
-    /// <exception cref="TemplateException">The length is above the bound.</exception>
+    /// <summary>Rejects a string or list that is longer than <see cref="LengthMax"/>.</summary>
+    /// <exception cref="TemplateException">The length exceeds the limit.</exception>
     public static void CheckLength(long length)
     {
         if (length > LengthMax)

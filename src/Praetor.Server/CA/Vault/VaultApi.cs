@@ -9,15 +9,15 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>A request to Vault: https://developer.hashicorp.com/vault/api-docs.</summary>
-/// <param name="Method">Of HTTP.</param>
-/// <param name="Path">After <c>/v1/</c>, not escaped.</param>
-/// <param name="Namespace">Empty for none.</param>
-/// <param name="Body">The members of its JSON object; null for no body.</param>
+/// <param name="Method">The HTTP method.</param>
+/// <param name="Path">The path after <c>/v1/</c>, not escaped.</param>
+/// <param name="Namespace">The Vault namespace, or an empty string.</param>
+/// <param name="Body">The members of the JSON body, or null for no body.</param>
 internal sealed record VaultCall(string Method, string Path, string Namespace, (string, object?)[]? Body = null);
 
 /// <summary>
-/// Sends requests to one Vault. The files of TLS are read for each, so that replaced ones count at once. From any
-/// thread.
+/// Sends requests to one Vault. It reads the TLS files for each request, so that a replaced file takes effect at once.
+/// This class is thread-safe.
 /// </summary>
 internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
 {

@@ -9,8 +9,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// Makes the request that logs in to Vault. <see cref="VaultSettings.DenialOf"/> has decided that its files may be
-/// read.
+/// Builds the request that logs in to Vault. <see cref="VaultSettings.DenialOf"/> has already checked that the files of
+/// the login may be read.
 /// </summary>
 internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSeams seams)
 {

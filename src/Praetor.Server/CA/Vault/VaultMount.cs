@@ -4,9 +4,12 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Server.CA.Vault;
 
-/// <summary>A mount of Vault's engine <c>pki</c>: https://developer.hashicorp.com/vault/api-docs/secret/pki.</summary>
+/// <summary>
+/// A mount of Vault's secrets engine <c>pki</c>: https://developer.hashicorp.com/vault/api-docs/secret/pki.
+/// </summary>
 /// <remarks>
-/// Every method throws <see cref="CAException"/>; those that begin with <c>Try</c> only if Vault does not answer.
+/// Every method can throw <see cref="CAException"/>. The methods that begin with <c>Try</c> throw only if Vault does
+/// not respond.
 /// </remarks>
 internal sealed class VaultMount(VaultSession vault, string path, string space)
 {

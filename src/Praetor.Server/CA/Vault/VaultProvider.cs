@@ -8,8 +8,9 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// The provider <c>vault</c>. One mount holds the root, and another the intermediate that signs the leaves of this
-/// datacenter. Vault is told every name, and takes only the key from a request.
+/// The CA provider <c>vault</c>. One mount holds the root certificate, and another mount holds the intermediate
+/// certificate that signs this datacenter's leaf certificates. The provider passes every name to Vault explicitly, so
+/// Vault takes only the public key from a signing request.
 /// </summary>
 internal sealed class VaultProvider : ICAProvider
 {

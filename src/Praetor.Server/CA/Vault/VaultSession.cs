@@ -6,10 +6,10 @@ using Praetor.Model.Mesh;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// Sends requests to Vault with a token, which is given or comes from a login, and keeps that token alive. From any
-/// thread.
+/// Sends requests to Vault with a token, and renews that token. The token is configured or comes from a login. This
+/// class is thread-safe.
 /// </summary>
-/// <remarks>Every method throws <see cref="CAException"/>.</remarks>
+/// <remarks>Every method can throw <see cref="CAException"/>.</remarks>
 internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
 {
     private const int Forbidden = 403;
@@ -116,6 +116,8 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
             : throw new CAException("login response did not return client token");
     }
 
-    /// <summary>The last attempt to log in: its token or why it failed, and its timestamp.</summary>
+    /// <summary>
+    /// The latest login attempt, with its timestamp and either its token or the reason why it failed.
+    /// </summary>
     private sealed record Login(string? Token, string Failure, long At);
 }

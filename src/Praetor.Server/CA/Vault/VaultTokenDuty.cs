@@ -6,7 +6,7 @@ using Praetor.Mesh.CA;
 namespace Praetor.Server.CA.Vault;
 
 /// <summary>
-/// The leader's task that keeps the token for Vault alive, while the stored configuration has that provider.
+/// The leader task that renews the Vault token while the stored configuration uses the Vault provider.
 /// </summary>
 internal sealed partial class VaultTokenDuty(
     CAStore store,

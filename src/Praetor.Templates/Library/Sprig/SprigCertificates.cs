@@ -156,7 +156,7 @@ internal static class SprigCertificates
         }
     }
 
-    /// <summary>What a template asks to be certified, for so many days from now.</summary>
+    /// <summary>The content and the lifetime in days of a certificate that a template requests.</summary>
     private sealed record CertificateParameters(string Name, long Days, bool IsCA)
     {
         public IPAddress[] Addresses { get; init; } = [];
