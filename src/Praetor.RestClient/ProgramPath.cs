@@ -1,7 +1,8 @@
 namespace Praetor.RestClient;
 
 /// <summary>
-/// Finds a program as a shell does. .NET would look in the working directory first, where others may write.
+/// Finds a program as a shell does. .NET would first search the working directory, to which other users may be able to
+/// write.
 /// </summary>
 public static class ProgramPath
 {
@@ -11,15 +12,25 @@ public static class ProgramPath
     /// <summary>
     /// The name itself if it is a path, else the first program of that name in <c>PATH</c>; null if there is none.
     /// </summary>
-    public static string? Of(string name) =>
-        OperatingSystem.IsWindows() ? name
-        : name.Contains('/', StringComparison.Ordinal) ? Path.Combine(Environment.CurrentDirectory, name)
-        : Environment
+    public static string? Of(string name)
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            return name;
+        }
+
+        if (name.Contains('/', StringComparison.Ordinal))
+        {
+            return Path.Combine(Environment.CurrentDirectory, name);
+        }
+
+        return Environment
             .GetEnvironmentVariable("PATH")
             ?.Split(':')
             .Where(Path.IsPathRooted)
             .Select(folder => Path.Combine(folder, name))
             .FirstOrDefault(IsProgram);
+    }
 
     private static bool IsProgram(string path) =>
         File.Exists(path) && (OperatingSystem.IsWindows() || (File.GetUnixFileMode(path) & Executable) != 0);

@@ -1,13 +1,14 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// ReadIndex: a read is confirmed when a majority has answered a message sent after it (thesis, 6.4).
+/// Implements ReadIndex (Raft thesis, section 6.4). A read is confirmed when a majority has responded to a message that
+/// was sent after the read arrived.
 /// </summary>
 internal sealed class LeaderReads(RaftCore core)
 {
     private readonly List<(ReadRequest Request, LogIndex Index, ulong Round)> _waiting = [];
 
-    private bool _isRequested;
+    private bool _isRoundRequested;
 
     /// <summary>The round that heartbeats carry.</summary>
     public ulong CurrentRound { get; private set; }
@@ -15,8 +16,8 @@ internal sealed class LeaderReads(RaftCore core)
     /// <summary>The highest index that a read was given.</summary>
     public LogIndex NewestIndex { get; private set; }
 
-    /// <param name="index">What a state must have applied to answer the read.</param>
-    public void Request(ReadRequest request, LogIndex index)
+    /// <param name="index">The index that the state must have applied before it serves the read.</param>
+    public void Add(ReadRequest request, LogIndex index)
     {
         NewestIndex = index;
         if (core.IsOnlyVoter)
@@ -29,33 +30,36 @@ internal sealed class LeaderReads(RaftCore core)
     }
 
     /// <summary>
-    /// Has the next flush begin a round, and returns it: a message that is already out was sent before the question.
+    /// Makes the next flush begin a round, and returns that round. The current round does not count, because its
+    /// messages were sent before the read arrived.
     /// </summary>
     public ulong RequestRound()
     {
-        _isRequested = true;
+        _isRoundRequested = true;
         return CurrentRound + 1;
     }
 
-    /// <summary>The newest round that a majority has answered.</summary>
+    /// <summary>The newest round to which a majority has responded.</summary>
     public ulong ConfirmedRound(IReadOnlyDictionary<ServerId, Progress> followers) =>
         CommitRule.ReachedByMajority(core.Configuration, id => id == core.Self ? ulong.MaxValue : followers[id].Round);
 
     /// <summary>Begins a round if a read waits for one; then every follower must be sent a heartbeat.</summary>
     public bool BeginRound()
     {
-        if (!_isRequested)
+        if (!_isRoundRequested)
         {
             return false;
         }
 
-        _isRequested = false;
+        _isRoundRequested = false;
         CurrentRound++;
         return true;
     }
 
-    /// <summary>A follower has answered.</summary>
-    public void RecordResponse(IReadOnlyDictionary<ServerId, Progress> followers)
+    /// <summary>
+    /// Confirms the reads whose round a majority has reached. It is called when a follower has responded.
+    /// </summary>
+    public void ConfirmWaiting(IReadOnlyDictionary<ServerId, Progress> followers)
     {
         if (_waiting.Count == 0)
         {

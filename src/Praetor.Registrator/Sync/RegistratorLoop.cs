@@ -1,5 +1,6 @@
 using System.Net;
 using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Loops;
 using Praetor.Registrator.Containers;
 using Praetor.Registrator.Services;
@@ -9,21 +10,24 @@ using Praetor.RestClient.Agents;
 namespace Praetor.Registrator.Sync;
 
 /// <summary>
-/// The driver: keeps the agent's services equal to those of the containers, by level. An event only makes a round begin
-/// early. A round
-/// 1. takes the events, 2. reads the agent's services, 3. lists the containers if that is due, 4. inspects the stale
-///    ones, and 5. sends what differs.
+/// The driver that keeps the agent's services in sync with the containers. Each round compares the whole state, and an
+/// event only starts the next round early. A round has these steps:
+/// 1. Take the events.
+/// 2. Read the agent's services.
+/// 3. List the containers, if that is due.
+/// 4. Inspect the stale containers.
+/// 5. Send the differences to the agent.
 /// </summary>
 /// <remarks>
-/// While the engine is away the last known containers count: they may still run, and their checks show it if they do
-/// not.
+/// While the engine is unreachable, the loop keeps the last known containers. They may still be running, and their
+/// health checks fail if they are not.
 /// </remarks>
 internal sealed class RegistratorLoop(
     RegistratorSettings settings,
     ContainerReader reader,
     AgentApi agent,
     TimeProvider time,
-    Action<string> log
+    ILogger logger
 )
 {
     // How long an agent that has restarted empty lacks the services at most. An idle round reads its services and
@@ -35,7 +39,7 @@ internal sealed class RegistratorLoop(
 
     private readonly long _began = time.GetTimestamp();
     private readonly KnownContainers _containers = new();
-    private readonly AgentWriter _writer = new(agent, time, log);
+    private readonly AgentWriter _writer = new(agent, time, logger);
 
     // Null until the engine has listed its containers: before that nothing may be removed.
     private Machine? _machine;
@@ -73,7 +77,7 @@ internal sealed class RegistratorLoop(
             // A note is logged when it begins to hold, and not in every round.
             foreach (var note in notes.Distinct().Where(note => !_logged.Contains(note)))
             {
-                log(note);
+                logger.LogNote(note);
             }
 
             _logged = [.. notes];
@@ -168,7 +172,7 @@ internal sealed class RegistratorLoop(
         var listed = await reader.ListAsync(stopping);
         if (isFirst)
         {
-            log($"Syncing services on {listed.Count} containers");
+            logger.LogSyncStarted(listed.Count);
         }
 
         _containers.Compare(listed);

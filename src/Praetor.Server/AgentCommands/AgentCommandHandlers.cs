@@ -16,12 +16,13 @@ using Praetor.State;
 
 namespace Praetor.Server.AgentCommands;
 
-/// <summary>Passes orders to agents, which have no port on which a server could call them.</summary>
+/// <summary>Passes commands to agents, which have no port on which a server could call them.</summary>
 /// <remarks>
-/// 1. The leader checks the caller's rights and keeps the order. The caller's token goes no further.
-/// 2. A gossip event wakes the agent. It holds only the node's name, so a forged event causes one call that finds
-///    nothing.
-/// 3. The agent takes the order with its own token, and reports the result with its next call. That answers the caller.
+/// 1. The leader checks the caller's permissions and keeps the command. The caller's token is not passed on.
+/// 2. A gossip event wakes the agent. The event contains only the node's name, so a forged event causes only one call
+///    that finds no command.
+/// 3. The agent fetches the command with its own token, and reports the result with its next call. The leader then
+///    responds to the caller.
 /// </remarks>
 internal sealed class AgentCommandHandlers(
     GossipPool lan,
@@ -37,8 +38,8 @@ internal sealed class AgentCommandHandlers(
 
     private readonly PendingAgentCommands _pending = new();
 
-    // An order that is cancelled frees its place, and has still sent an event to all members. Further orders of tokens
-    // without operator:write are refused.
+    // A cancelled command frees its slot, but has still sent an event to all members. Above this rate, the commands of
+    // tokens without operator:write are rejected.
     private readonly TokenBucket _rate = new(perSecond: 5, burst: 100, time);
 
     public void AddTo(MethodTable table)
@@ -58,9 +59,9 @@ internal sealed class AgentCommandHandlers(
         {
             ID = ids.NewUuid(),
         };
-        if ((FaultOf(command) ?? DenialOf(command, caller.Permissions) ?? FaultOfMember(command)) is { } refusal)
+        if (FaultOfSubmission(command, caller.Permissions) is { } error)
         {
-            return refusal;
+            return error;
         }
 
         if (command.Action == AgentCommandActions.ForceLeave)
@@ -90,8 +91,8 @@ internal sealed class AgentCommandHandlers(
                 await journal.OrderedAsync(command, caller.Author);
             }
 
-            var error = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
-            return error.Length > 0 ? RpcError.Invalid(error) : EmptyReply.Empty;
+            var agentError = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
+            return agentError.Length > 0 ? RpcError.Invalid(agentError) : EmptyReply.Empty;
         }
         finally
         {
@@ -99,27 +100,56 @@ internal sealed class AgentCommandHandlers(
         }
     }
 
-    private static RpcError? FaultOf(AgentCommand command) =>
-        command.Fault() is { } fault ? RpcError.Invalid(fault) : null;
+    private RpcError? FaultOfSubmission(AgentCommand command, Authorizer permissions)
+    {
+        if (command.Fault() is { } fault)
+        {
+            return RpcError.Invalid(fault);
+        }
+
+        if (DenialOf(command, permissions) is { } denial)
+        {
+            return denial;
+        }
+
+        return FaultOfMember(command);
+    }
 
     /// <summary>
-    /// The rights that the agent's own API asks for. Errors say whether a node exists, so the caller must be able to
-    /// read it. A new instance stays on the node's disk and has the agent open connections, which needs the right to
-    /// write the node.
+    /// Requires the same permissions as the agent's own API. The errors reveal whether a node exists, so the caller
+    /// must be allowed to read the node. A new instance is stored on the node's disk and makes the agent open
+    /// connections, so registering requires write permission for the node.
     /// </summary>
-    private RpcError? DenialOf(AgentCommand command, Authorizer permissions) =>
-        command switch
+    private RpcError? DenialOf(AgentCommand command, Authorizer permissions)
+    {
+        if (command.Action == AgentCommandActions.ForceLeave)
         {
-            { Action: AgentCommandActions.ForceLeave } => permissions.Require(AclResource.Operator, AclAccess.Write),
-            { Action: AgentCommandActions.Register } => permissions.RequireNodeWrite(command.Node)
-                ?? new CatalogWritePermissions(permissions, store.View()).WriteService(
-                    command.Node,
-                    new NodeService { ID = command.ServiceID, Service = command.ServiceName }
-                ),
-            { ServiceID: "" } => permissions.RequireNodeWrite(command.Node),
-            _ => permissions.RequireServiceWrite(command.ServiceName)
-                ?? permissions.Require(AclResource.Node, AclAccess.Read, command.Node),
-        };
+            return permissions.Require(AclResource.Operator, AclAccess.Write);
+        }
+
+        if (command.Action == AgentCommandActions.Register)
+        {
+            if (permissions.RequireNodeWrite(command.Node) is { } nodeDenial)
+            {
+                return nodeDenial;
+            }
+
+            var instance = new NodeService { ID = command.ServiceID, Service = command.ServiceName };
+            return new CatalogWritePermissions(permissions, store.View()).WriteService(command.Node, instance);
+        }
+
+        if (command.ServiceID.Length == 0)
+        {
+            return permissions.RequireNodeWrite(command.Node);
+        }
+
+        if (permissions.RequireServiceWrite(command.ServiceName) is { } serviceDenial)
+        {
+            return serviceDenial;
+        }
+
+        return permissions.Require(AclResource.Node, AclAccess.Read, command.Node);
+    }
 
     private RpcError? FaultOfMember(AgentCommand command)
     {
@@ -129,15 +159,23 @@ internal sealed class AgentCommandHandlers(
             return isLeave ? null : RpcError.Invalid("No agent is running on the node");
         }
 
-        // The console recognizes the second text, and then shows the command to run on the node.
-        return isLeave
-                ? RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first")
-            : MemberVersion.IsPraetor(member.Tags) ? null
-            : RpcError.Invalid("An agent of Consul takes no orders");
+        if (isLeave)
+        {
+            return RpcError.Invalid("The agent on the node is still running and would rejoin. Stop the agent first");
+        }
+
+        if (MemberVersion.IsPraetor(member.Tags))
+        {
+            return null;
+        }
+
+        // The web UI recognizes this text, and then shows the command to run on the node.
+        return RpcError.Invalid("An agent of Consul takes no orders");
     }
 
     /// <summary>
-    /// The agent refuses such an order. It must not appear in the history of an instance that the caller may not write.
+    /// The agent rejects such a command. The command must not appear in the history of an instance that the caller may
+    /// not write.
     /// </summary>
     private bool NamesInstanceOfOtherService(AgentCommand command) =>
         command.Action != AgentCommandActions.Register

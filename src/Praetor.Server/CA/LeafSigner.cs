@@ -8,13 +8,18 @@ using static Praetor.Server.CA.CAException;
 
 namespace Praetor.Server.CA;
 
-/// <summary>A request for a leaf whose form is checked. The right to its identity is not.</summary>
-internal sealed record LeafRequest(string Pem, SigningRequest RecordQuery, SpiffeId Id);
+/// <summary>
+/// A well-formed request for a leaf certificate. The caller's permission for the identity has not been checked yet.
+/// </summary>
+internal sealed record LeafRequest(string Pem, SigningRequest Content, SpiffeId Id);
 
 /// <summary>
-/// Signs leaves on the leader, for callers whose right to the identity is established. From any thread.
+/// Signs leaf certificates on the leader. The caller must already have checked the permission for the identity. This
+/// class is thread-safe.
 /// </summary>
-/// <remarks>Every method throws <see cref="CAException"/>, or what <see cref="CatchAsync"/> catches.</remarks>
+/// <remarks>
+/// Every method can throw <see cref="CAException"/>, or an exception that <see cref="CatchAsync"/> catches.
+/// </remarks>
 internal sealed class LeafSigner(
     CAStore store,
     CAProviders providers,
@@ -99,10 +104,10 @@ internal sealed class LeafSigner(
     )
     {
         var rules = new LeafRules(ca.TrustDomain, settings.Datacenter, settings.Domain);
-        var names = ValueOf(rules.NamesOf(request.Id, request.RecordQuery.Names));
+        var names = ValueOf(rules.NamesOf(request.Id, request.Content.Names));
         var leaf = await _limits.RunAsync(
             ca.Settings,
-            () => ca.Provider.SignLeafAsync(new(request.Pem, request.RecordQuery.Key, names), cancellationToken),
+            () => ca.Provider.SignLeafAsync(new(request.Pem, request.Content.Key, names), cancellationToken),
             cancellationToken
         );
         if (
