@@ -1,6 +1,6 @@
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Foundation.Archives;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.RestClient;
 

@@ -1,7 +1,6 @@
 using System.Globalization;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Foundation.Archives;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Storage;
 using Praetor.RestClient;

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text.Encodings.Web;
 using System.Text.Json;
 using Praetor.Consensus.Core;
-using Praetor.Foundation.Archives;
+using Praetor.Foundation.Storage;
 
 // The names are the format's, whatever ours are called.
 #pragma warning disable CA1507

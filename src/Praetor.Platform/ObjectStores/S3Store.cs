@@ -5,8 +5,8 @@ using Amazon.S3;
 using Amazon.S3.Model;
 using Praetor.Certificates.Connections;
 using Praetor.Foundation;
-using Praetor.Foundation.Archives;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Storage;
 using Praetor.Platform.AutoJoin;
 
 namespace Praetor.Platform.ObjectStores;

@@ -1,6 +1,6 @@
 using Microsoft.Extensions.Logging;
-using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
+using Praetor.Links.Backups;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;

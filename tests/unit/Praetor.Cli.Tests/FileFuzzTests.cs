@@ -4,7 +4,7 @@ using Praetor.Cli.Acl.Templates;
 using Praetor.Cli.Kv;
 using Praetor.Cli.Running;
 using Praetor.Cli.Snapshots;
-using Praetor.Foundation.Archives;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.RestClient;
 using Praetor.RestClient.Connecting;

@@ -1,7 +1,7 @@
 using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 using Praetor.EndToEnd.Processes;
-using Praetor.Foundation.Archives;
+using Praetor.Links.Archives;
 
 namespace Praetor.EndToEnd.Faults;
 

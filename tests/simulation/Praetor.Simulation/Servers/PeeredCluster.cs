@@ -1,5 +1,5 @@
 using System.Globalization;
-using Praetor.Foundation.Archives;
+using Praetor.Links.Archives;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;

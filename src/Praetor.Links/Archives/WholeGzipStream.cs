@@ -1,6 +1,6 @@
 using System.IO.Compression;
 
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
 /// Unpacks a gzip file, and fails if it ends early. The framework's stream takes such an end for the end of the

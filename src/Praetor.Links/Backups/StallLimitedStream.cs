@@ -1,7 +1,7 @@
-using Praetor.Foundation.Archives;
 using Praetor.Foundation.Loops;
+using Praetor.Links.Archives;
 
-namespace Praetor.Foundation.Backups;
+namespace Praetor.Links.Backups;
 
 /// <summary>
 /// The content of a stored file, of which a read fails with an <see cref="IOException"/> when the store sends nothing.

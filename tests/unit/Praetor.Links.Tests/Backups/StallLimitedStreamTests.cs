@@ -1,9 +1,9 @@
 using System.IO.Pipelines;
-using Praetor.Foundation.Backups;
+using Praetor.Links.Backups;
 using Praetor.TestKit.Clocks;
 using Xunit;
 
-namespace Praetor.Foundation.Tests.Backups;
+namespace Praetor.Links.Tests.Backups;
 
 public sealed class StallLimitedStreamTests
 {

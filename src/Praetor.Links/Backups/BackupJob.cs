@@ -1,7 +1,9 @@
-using Praetor.Foundation.Archives;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Storage;
+using Praetor.Links.Archives;
 
-namespace Praetor.Foundation.Backups;
+namespace Praetor.Links.Backups;
 
 /// <summary>Takes backups by a plan, for the leader and for <c>snapshot agent</c> alike.</summary>
 /// <remarks>

@@ -1,4 +1,4 @@
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>A stream that is read once, from its start to its end, and can do nothing else.</summary>
 internal abstract class SequentialReadStream : Stream

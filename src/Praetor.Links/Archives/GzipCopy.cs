@@ -1,4 +1,4 @@
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
 /// Passes a gzip file on, unchanged, from a connection that does not announce its length: only the file shows whether

@@ -2,8 +2,10 @@ using System.Buffers;
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
+using Praetor.Foundation.Storage;
+using Praetor.Foundation.Text;
 
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
 /// Consul's snapshot file: a gzipped tar with exactly meta.json, state.bin and SHA256SUMS. What `consul snapshot save`
@@ -144,7 +146,7 @@ public static class SnapshotArchive
                     break;
                 default:
                     throw new SnapshotArchiveException(
-                        $"failed to read snapshot file: unexpected file {Text.GoQuote.Quote(member.Name)} in snapshot"
+                        $"failed to read snapshot file: unexpected file {GoQuote.Quote(member.Name)} in snapshot"
                     );
             }
         }
@@ -196,18 +198,18 @@ public static class SnapshotArchive
             var parts = line.Split(' ', 2, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             if (parts.Length != 2)
             {
-                throw Integrity($"malformed line {Text.GoQuote.Quote(line)}");
+                throw Integrity($"malformed line {GoQuote.Quote(line)}");
             }
 
             var name = parts[1];
             if (!found.TryGetValue(name, out var sum) && name is not (MetaName or StateName))
             {
-                throw Integrity($"list missing hash for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"list missing hash for {GoQuote.Quote(name)}");
             }
 
             if (sum is not null && !sum.Equals(parts[0], StringComparison.OrdinalIgnoreCase))
             {
-                throw Integrity($"hash check failed for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"hash check failed for {GoQuote.Quote(name)}");
             }
 
             seen.Add(name);
@@ -217,7 +219,7 @@ public static class SnapshotArchive
         {
             if (!seen.Contains(name) || !found.ContainsKey(name))
             {
-                throw Integrity($"file missing for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"file missing for {GoQuote.Quote(name)}");
             }
         }
     }

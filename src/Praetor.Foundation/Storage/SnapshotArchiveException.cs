@@ -1,4 +1,4 @@
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Foundation.Storage;
 
 /// <summary>
 /// A snapshot archive cannot be used; the message is for the operator, and is Consul's where Consul has one.

@@ -2,7 +2,7 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
 
-namespace Praetor.Foundation.Backups;
+namespace Praetor.Links.Backups;
 
 /// <summary>
 /// A backup that was read back and verified. The last one is kept as JSON in the key <see cref="Key"/>: there the next

@@ -1,4 +1,4 @@
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
 /// Lends a length to a stream that has none: the tar head, which comes before the content, needs it. A content of

@@ -1,4 +1,4 @@
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
 /// Reads bytes that were taken from a stream already, and then the rest of the stream, which stays open.
