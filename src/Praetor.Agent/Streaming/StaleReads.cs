@@ -84,7 +84,7 @@ public sealed class StaleReads(
     {
         if (method != (object)HealthMethods.ServiceNodes || request is not ServiceSpecificRequest read || !Serves(read))
         {
-            return ChangesResponses(method, request)
+            return MayOutdateViews(method, request)
                 ? WriteAsync(method, request, cancellationToken)
                 : inner.CallAsync(method, request, cancellationToken);
         }
@@ -129,15 +129,12 @@ public sealed class StaleReads(
         && (read.Datacenter.Length == 0 || read.Datacenter == datacenter)
         && StreamedHealth.FitsView(read);
 
-    private static bool ChangesResponses<TRequest>(RpcMethod method, TRequest request) =>
-        !method.IsRead
-        && (
-            method.Name is "Catalog.Register" or "Catalog.Deregister"
-            || (
-                request is TxnRequest { Ops: { } operations }
-                && operations.Any(static it => it is not { Node: null, Service: null, Check: null })
-            )
-            || method.Name.StartsWith("ACL.", StringComparison.Ordinal)
+    private static bool MayOutdateViews<TRequest>(RpcMethod method, TRequest request) =>
+        method.ChangesCatalog
+        || method.MayChangeAcls
+        || (
+            request is TxnRequest { Ops: { } operations }
+            && operations.Any(static it => it is not { Node: null, Service: null, Check: null })
         );
 
     /// <summary>

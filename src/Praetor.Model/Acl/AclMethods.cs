@@ -5,7 +5,7 @@ namespace Praetor.Model.Acl;
 /// <summary>The methods of access control: <c>ACL.*</c>.</summary>
 public static class AclMethods
 {
-    internal static readonly MethodFamily Family = new();
+    internal static readonly MethodFamily Family = new() { ManagesAcls = true };
 
     /// <summary>Creates the first management token.</summary>
     public static readonly RpcMethod<AclBootstrapRequest, AclToken> BootstrapTokens = Family.Add<

@@ -9,15 +9,13 @@ public static class CatalogMethods
     internal static readonly MethodFamily Family = new();
 
     /// <summary>Puts a node, and with it an instance and checks, into the catalog.</summary>
-    public static readonly RpcMethod<RegisterRequest, EmptyReply> Register = Family.Add<RegisterRequest, EmptyReply>(
+    public static readonly RpcMethod<RegisterRequest, EmptyReply> Register = Family.AddCatalogWrite<RegisterRequest>(
         "Catalog.Register"
     );
 
     /// <summary>Takes an instance, a check or a node out of the catalog.</summary>
-    public static readonly RpcMethod<DeregisterRequest, EmptyReply> Deregister = Family.Add<
-        DeregisterRequest,
-        EmptyReply
-    >("Catalog.Deregister");
+    public static readonly RpcMethod<DeregisterRequest, EmptyReply> Deregister =
+        Family.AddCatalogWrite<DeregisterRequest>("Catalog.Deregister");
 
     /// <summary>The names of all datacenters, the nearest first.</summary>
     public static readonly RpcMethod<DatacentersRequest, IReadOnlyList<string>?> ListDatacenters = Family.Add<

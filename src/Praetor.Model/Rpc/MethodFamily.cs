@@ -12,6 +12,9 @@ internal sealed class MethodFamily
 
     public IReadOnlyList<RpcMethod> Methods => _methods;
 
+    /// <summary>Gives <see cref="RpcMethod.MayChangeAcls"/> to all methods of the family that are not reads.</summary>
+    public bool ManagesAcls { get; init; }
+
     /// <summary>Declares a method whose reply is a record.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name)
         where TRequest : IWireRecord<TRequest>
@@ -20,15 +23,15 @@ internal sealed class MethodFamily
     /// <summary>Declares a method with <see cref="RpcMethod.IsGrpc"/>.</summary>
     public RpcMethod<TRequest, TReply> AddGrpc<TRequest, TReply>(string name)
         where TRequest : IWireRecord<TRequest>
-        where TReply : IWireRecord<TReply>
-    {
-        var method = new RpcMethod<TRequest, TReply>(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<TReply>())
-        {
-            IsGrpc = true,
-        };
-        _methods.Add(method);
-        return method;
-    }
+        where TReply : IWireRecord<TReply> =>
+        Keep<TRequest, TReply>(new(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<TReply>()) { IsGrpc = true });
+
+    /// <summary>Declares a method with <see cref="RpcMethod.ChangesCatalog"/>.</summary>
+    public RpcMethod<TRequest, EmptyReply> AddCatalogWrite<TRequest>(string name)
+        where TRequest : IWireRecord<TRequest> =>
+        Keep<TRequest, EmptyReply>(
+            new(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<EmptyReply>()) { ChangesCatalog = true }
+        );
 
     /// <summary>Declares a method whose reply is a text, a number or a list.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, WireCodec<TReply> reply)
@@ -41,7 +44,12 @@ internal sealed class MethodFamily
         WireCodec<TReply> reply
     )
     {
-        var method = new RpcMethod<TRequest, TReply>(name, request, reply);
+        var isRead = typeof(TRequest).IsAssignableTo(typeof(QueryOptions));
+        return Keep(new RpcMethod<TRequest, TReply>(name, request, reply) { MayChangeAcls = ManagesAcls && !isRead });
+    }
+
+    private RpcMethod<TRequest, TReply> Keep<TRequest, TReply>(RpcMethod<TRequest, TReply> method)
+    {
         _methods.Add(method);
         return method;
     }

@@ -23,6 +23,15 @@ public abstract class RpcMethod
     /// </summary>
     public bool IsGrpc { get; internal init; }
 
+    /// <summary>
+    /// Whether every successful call writes nodes, services or checks. It is false for a transaction, whose effect
+    /// depends on its operations.
+    /// </summary>
+    public bool ChangesCatalog { get; internal init; }
+
+    /// <summary>Whether a successful call may change what ACL tokens are allowed to do.</summary>
+    public bool MayChangeAcls { get; internal init; }
+
     /// <summary>Calls the visitor with the types of the request and the reply.</summary>
     public abstract TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor);
 

@@ -29,6 +29,19 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     private int _subscriptions;
 
     [Fact]
+    public void Writes_that_can_outdate_a_view_are_declared_as_such()
+    {
+        Assert.Equal(
+            ["Catalog.Register", "Catalog.Deregister"],
+            ServerMethods.All.Where(static it => it.ChangesCatalog).Select(static it => it.Name)
+        );
+        Assert.Equal(
+            ServerMethods.All.Where(static it => !it.IsRead && it.Name.StartsWith("ACL.", StringComparison.Ordinal)),
+            ServerMethods.All.Where(static it => it.MayChangeAcls)
+        );
+    }
+
+    [Fact]
     public void Frequent_reads_are_answered_from_a_subscription_that_ends_with_them() =>
         Run(async link =>
         {
