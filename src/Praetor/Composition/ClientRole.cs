@@ -5,7 +5,6 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Agent.Membership;
 using Praetor.Agent.Servers;
-using Praetor.Agent.Streaming;
 using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
@@ -22,10 +21,6 @@ namespace Praetor.Composition;
 internal sealed class ClientRole : IAgentRole
 {
     private readonly OutgoingCalls _outgoing;
-    private readonly RemoteServerLink _link;
-    private readonly ServiceViews _views;
-    private readonly SharingMetrics _sharing;
-    private readonly StaleReads? _stale;
 
     public ClientRole(
         AgentConfig config,
@@ -36,7 +31,7 @@ internal sealed class ClientRole : IAgentRole
     )
     {
         _outgoing = new OutgoingCalls(config, tls, loggers, meters);
-        _link = new RemoteServerLink(
+        RemoteLink = new RemoteServerLink(
             pools.Lan,
             _outgoing.Connections,
             config.Performance.RpcHoldTimeout.ToTimeout(),
@@ -45,14 +40,14 @@ internal sealed class ClientRole : IAgentRole
             meters,
             loggers.CreateLogger<RemoteServerLink>()
         );
-        _link.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
+        RemoteLink.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
         Tokens = new TokenResolver(
             config.Acl.Settings,
             new TokenSeams
             {
                 NodeName = config.Node.Name,
                 Datacenter = config.Node.Datacenter,
-                Servers = _link,
+                Servers = Link,
                 ServersDatacenter = config.Node.Datacenter,
                 AgentTokens = new AgentTokens(),
                 Time = TimeProvider.System,
@@ -61,24 +56,6 @@ internal sealed class ClientRole : IAgentRole
             }
         );
         Queue = FairQueue.OfProcess(isServer: false, TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
-        _sharing = new SharingMetrics(meters);
-        var calls = CallsOf(config);
-        _views = new ServiceViews(
-            calls,
-            () => _link.ServersForSubscriptions,
-            _outgoing.Grpc,
-            config.Http.QueryWaits,
-            new Random(),
-            TimeProvider.System,
-            loggers.CreateLogger<ServiceViews>()
-        );
-        _stale = config.Performance is { SharesReads: true, UsesStreams: true }
-            ? new StaleReads(calls, _views, config.Node.Datacenter, _sharing, TimeProvider.System)
-            {
-                TokenCheckAgeMax = StaleReads.TokenCheckAgeMaxOf(config.Acl.Settings),
-            }
-            : null;
-        Link = config.Performance.UsesStreams ? new StreamedHealth(_stale ?? calls, _views.WaitAsync) : calls;
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(_outgoing.Dialer),
             _outgoing.Connections,
@@ -89,7 +66,12 @@ internal sealed class ClientRole : IAgentRole
 
     public FairQueue Queue { get; }
 
-    public IServerLink Link { get; }
+    public IServerLink Link => RemoteLink;
+
+    /// <summary>Chooses a server and sends calls to it. It is the last link of the <see cref="ReadPath"/>.</summary>
+    public RemoteServerLink RemoteLink { get; }
+
+    public IRemoteSubscriptions Subscriptions => _outgoing.Grpc;
 
     public IRemoteServers Remote => _outgoing.Connections;
 
@@ -105,22 +87,17 @@ internal sealed class ClientRole : IAgentRole
     public void Run(Background background, CancellationToken stopping)
     {
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
-        background.Run("server-choice", _link.RunAsync, stopping);
+        background.Run("server-choice", RemoteLink.RunAsync, stopping);
         background.Run("tokens", Tokens.RunAsync, stopping);
-        background.Run("service-views", _views.RunAsync, stopping);
-        if (_stale is not null)
-        {
-            background.Run("stale-reads", _stale.RunAsync, stopping);
-        }
     }
 
     public void Apply(AgentConfig config)
     {
         _outgoing.Connections.CallTimeout = config.Limits.RpcClientTimeout.ToTimeout();
-        _link.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
+        RemoteLink.LimitCalls(config.Limits.RpcRate, config.Limits.RpcMaxBurst);
     }
 
-    public void MemberChanged(SerfEvent.Member change) => _link.MembersChanged();
+    public void MemberChanged(SerfEvent.Member change) => RemoteLink.MembersChanged();
 
     public IReadOnlyDictionary<string, IReadOnlyDictionary<string, string>> Stats(LocalAgent agent) =>
         new SortedList<string, IReadOnlyDictionary<string, string>>(StringComparer.Ordinal)
@@ -128,43 +105,30 @@ internal sealed class ClientRole : IAgentRole
             ["consul"] = new SortedList<string, string>(StringComparer.Ordinal)
             {
                 ["acl"] = agent.Config.Acl.Enabled ? "enabled" : "disabled",
-                ["known_servers"] = _link.KnownServers.ToString(CultureInfo.InvariantCulture),
+                ["known_servers"] = RemoteLink.KnownServers.ToString(CultureInfo.InvariantCulture),
                 ["server"] = "false",
             },
         };
 
     public ValueTask HandOverLeadershipAsync(CancellationToken cancellationToken) => ValueTask.CompletedTask;
 
-    public void EndWaits()
-    {
-        _views.EndWaits();
-        _link.EndWaits();
-    }
+    public void EndWaits() => RemoteLink.EndWaits();
 
     public async ValueTask DisposeAsync()
     {
         await _outgoing.DisposeAsync();
         Tokens.Dispose();
-        _views.Dispose();
-        _link.Dispose();
-        _sharing.Dispose();
+        RemoteLink.Dispose();
     }
-
-    private IServerLink CallsOf(AgentConfig config) =>
-        config.Performance.SharesReads
-            ? new SharedCalls(
-                _link,
-                _link.Current,
-                config.Http.QueryWaits,
-                new Jitter(new Random()),
-                _sharing,
-                TimeProvider.System
-            )
-            : _link;
 
     /// <summary>
     /// The servers that are alive. As for calls, a server is lost when gossip no longer reports it as alive.
     /// </summary>
     private IReadOnlyList<SnapshotServer> SnapshotServers() =>
-        [.. _link.Servers.Select(server => new SnapshotServer(server, () => !_link.Servers.Contains(server)))];
+        [
+            .. RemoteLink.Servers.Select(server => new SnapshotServer(
+                server,
+                () => !RemoteLink.Servers.Contains(server)
+            )),
+        ];
 }

@@ -1,14 +1,12 @@
 using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
-using Praetor.Agent.Caching;
 using Praetor.Configuration;
 using Praetor.Dns.Listeners;
 using Praetor.Foundation.Loops;
 using Praetor.Http.Requests;
 using Praetor.Http.Serving;
-using Praetor.Links.Readers;
-using Praetor.Model.Diagnosis;
+using Praetor.Links;
 using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
@@ -17,6 +15,7 @@ namespace Praetor.Composition;
 internal sealed partial class NodeInterfaces(
     LocalAgent agent,
     IAgentRole role,
+    IServerLink dnsLink,
     AgentCertificates certificates,
     AccessLogs access,
     ILoggerFactory loggers
@@ -99,18 +98,7 @@ internal sealed partial class NodeInterfaces(
 
     private DnsServer StartDns(Background background)
     {
-        _dns = DnsInterface.Create(
-            _config,
-            agent.TokenStore.DnsToken,
-            new RecordingLink(
-                new CachedLink(role.Link, agent.Cache, () => agent.Config.Dns),
-                role.Reads,
-                ReaderEntry.Dns,
-                client: null
-            ),
-            loggers,
-            agent.Telemetry
-        );
+        _dns = DnsInterface.Create(_config, agent.TokenStore.DnsToken, dnsLink, loggers, agent.Telemetry);
         agent.TokenStore.Changed += ConfigureDns;
         // A client may have set a token in the meantime.
         ConfigureDns();
