@@ -72,7 +72,7 @@ public sealed partial class RepositoryRules
             from line in Repository.Lines("src", ".cs")
             where DecidesAboutNames().IsMatch(line.Place) && !ReadsKeywords().IsMatch(line.Place)
             where OtherCasing().IsMatch(line.Line)
-            select $"{line.Place}: use NameCase, so that rights, agent and state mean the same record";
+            select $"{line.Place}: use NameCase, so that the ACL check, the agent and the state mean the same record";
 
         Assert.Empty(wrong);
     }
@@ -143,7 +143,7 @@ public sealed partial class RepositoryRules
     private static partial Regex ProjectReference();
 
     [GeneratedRegex(
-        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(Consoles|Exchanges|Routing|Serving)/))/"
+        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(Exchanges|Routing|Serving|WebUi)/))/"
     )]
     private static partial Regex DecidesAboutNames();
 
