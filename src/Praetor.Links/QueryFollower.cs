@@ -39,7 +39,7 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
 
     /// <summary>Asks at once, and then again until the token is cancelled.</summary>
     /// <exception cref="OperationCanceledException">The only way in which it ends, unless the query throws.</exception>
-    public async Task RunAsync(FollowedQuery request, CancellationToken cancellationToken)
+    public async Task RunAsync(FollowedQuery query, CancellationToken cancellationToken)
     {
         var pace = new QueryPace();
         var (index, failures, pause) = (0UL, 0, TimeSpan.Zero);
@@ -52,12 +52,12 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             }
 
             var began = time.GetTimestamp();
-            if ((await request(index, cancellationToken)).TryGet(out var responded, out _))
+            if ((await query(index, cancellationToken)).TryGet(out var newIndex, out _))
             {
                 var rest = UnchangedInterval - time.GetElapsedTime(began);
-                pause = responded == index && rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
+                pause = newIndex == index && rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
                 // A lower index comes from servers that were restored: waiting for the old one could take forever.
-                (index, failures) = (responded < index ? 0 : responded, 0);
+                (index, failures) = (newIndex < index ? 0 : newIndex, 0);
             }
             else
             {

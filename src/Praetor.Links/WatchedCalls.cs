@@ -99,7 +99,7 @@ public static class WatchedCalls
         {
             _faultOfServer = faultOfServer;
             _ended = new ResettableTimeout(Timeout.InfiniteTimeSpan, time, cancellationToken);
-            _timer = time.CreateTimer(static watch => ((Watch)watch!).Request(), this, Interval, Interval); // Not null: this.
+            _timer = time.CreateTimer(static watch => ((Watch)watch!).CheckServer(), this, Interval, Interval); // Not null: this.
         }
 
         /// <summary>Cancelled by the caller, or when the server is lost.</summary>
@@ -114,7 +114,7 @@ public static class WatchedCalls
             _ended.Dispose();
         }
 
-        private void Request()
+        private void CheckServer()
         {
             if (_faultOfServer() is { } reason)
             {

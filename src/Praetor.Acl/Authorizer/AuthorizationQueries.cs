@@ -11,7 +11,7 @@ public static class AuthorizationQueries
     // As in Consul.
     private const int CountMax = 64;
 
-    public static RpcResult<IReadOnlyList<AclAuthorization>?> Respond(
+    public static RpcResult<IReadOnlyList<AclAuthorization>?> Authorize(
         this Authorizer permissions,
         IReadOnlyList<AclAuthorizationRequest> queries
     )

@@ -39,7 +39,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         };
         return _tokens.GetAsync(
             secret,
-            stopping => RequestAsync(AclMethods.TokenRead, request, stopping),
+            stopping => CallServerAsync(AclMethods.TokenRead, request, stopping),
             cancellationToken
         );
     }
@@ -58,7 +58,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         };
         return _roles.GetAsync(
             KeyOf(secret, ids),
-            stopping => RequestAsync(AclMethods.RoleResolve, request, stopping),
+            stopping => CallServerAsync(AclMethods.RoleResolve, request, stopping),
             cancellationToken
         );
     }
@@ -78,7 +78,10 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
         return _policies.GetAsync(
             KeyOf(secret, ids),
             async stopping =>
-                (await RequestAsync(AclMethods.PolicyResolve, request, stopping)).TryGet(out var reply, out var error)
+                (await CallServerAsync(AclMethods.PolicyResolve, request, stopping)).TryGet(
+                    out var reply,
+                    out var error
+                )
                     ? RpcResult.Of(reply with { Policies = [.. (reply.Policies ?? []).Select(WithSharedText)] })
                     : error,
             cancellationToken
@@ -106,7 +109,7 @@ internal sealed partial class RemoteAcls(AclSettings settings, TokenSeams seams,
     /// Asks any server, and the leader if that one refuses: a follower may not have a token that was created a moment
     /// ago.
     /// </summary>
-    private async ValueTask<RpcResult<TReply>> RequestAsync<TRequest, TReply>(
+    private async ValueTask<RpcResult<TReply>> CallServerAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken stopping

@@ -34,7 +34,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
     public async ValueTask<RpcResult<CachedReply<T>>> GetAsync(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> fetch,
         CancellationToken cancellationToken
     )
     {
@@ -46,14 +46,14 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
         if (cached is not null && settings.DownPolicy == "async-cache")
         {
-            TryJoinCall(key, request, waiter: null, isKnown: true);
+            TryJoinCall(key, fetch, waiter: null, isKnown: true);
             return cached;
         }
 
         var waiter = new TaskCompletionSource<RpcResult<CachedReply<T>>>(
             TaskCreationOptions.RunContinuationsAsynchronously
         );
-        return TryJoinCall(key, request, waiter, isKnown: cached is not null)
+        return TryJoinCall(key, fetch, waiter, isKnown: cached is not null)
             ? await CancellableWait.WaitAsync(waiter, cancellationToken)
             : new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.CallsRateLimited);
     }
@@ -65,7 +65,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     /// </summary>
     private bool TryJoinCall(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> fetch,
         TaskCompletionSource<RpcResult<CachedReply<T>>>? waiter,
         bool isKnown
     )
@@ -80,7 +80,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
                 }
 
                 _calls.Add(key, call = new Call());
-                tasks.Begin(stopping => CallAsync(key, request, stopping));
+                tasks.Begin(stopping => CallAsync(key, fetch, stopping));
             }
 
             if (waiter is not null)
@@ -94,7 +94,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
 
     private async Task CallAsync(
         string key,
-        Func<CancellationToken, ValueTask<RpcResult<T>>> request,
+        Func<CancellationToken, ValueTask<RpcResult<T>>> fetch,
         CancellationToken stopping
     )
     {
@@ -108,13 +108,13 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
                 settings.ExtendsCache && _replies.Find(key) is not null
                     ? time.CreateTimer(_ => ServeFromCache(key), null, OverdueAfter, Timeout.InfiniteTimeSpan)
                     : null;
-            result = Keep(key, await request(stopping));
+            result = Keep(key, await fetch(stopping));
         }
         finally
         {
             lock (_lock)
             {
-                _calls[key].Respond(result);
+                _calls[key].Complete(result);
                 _calls.Remove(key);
             }
         }
@@ -127,7 +127,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         {
             lock (_lock)
             {
-                _calls.GetValueOrDefault(key)?.Respond(cached);
+                _calls.GetValueOrDefault(key)?.Complete(cached);
             }
         }
     }
@@ -165,11 +165,11 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
             _waiters.Add(waiter);
             if (_response is { } response)
             {
-                Respond(response);
+                Complete(response);
             }
         }
 
-        public void Respond(RpcResult<CachedReply<T>> response)
+        public void Complete(RpcResult<CachedReply<T>> response)
         {
             _response = response;
             _waiters.ForEach(waiter => waiter.TrySetResult(response));

@@ -97,14 +97,14 @@ internal sealed class FirstCertificate(AgentConfig config, EnrollmentSeams seams
         CancellationToken cancellationToken
     )
     {
-        var requested = new AutoEncryptRequest
+        var signRequest = new AutoEncryptRequest
         {
             Datacenter = config.Node.Datacenter,
             Token = token,
             CSR = request,
         };
         if (
-            !(await server.CallAsync(AutoConfigMethods.Sign, requested, cancellationToken)).TryGet(
+            !(await server.CallAsync(AutoConfigMethods.Sign, signRequest, cancellationToken)).TryGet(
                 out var reply,
                 out var error
             )

@@ -45,8 +45,8 @@ public sealed class CachedLink(IServerLink inner, AgentCache cache, Func<DnsConf
         where TRequest : QueryOptions
         where TCached : QueryMeta
     {
-        var requested = (TRequest)(request with { UseCache = true, MaxAge = config().CacheMaxAge });
-        var cached = await cache.ReadAsync(method, requested, cancellationToken);
+        var cacheRequest = (TRequest)(request with { UseCache = true, MaxAge = config().CacheMaxAge });
+        var cached = await cache.ReadAsync(method, cacheRequest, cancellationToken);
         return (RpcResult<TReply>)(object)cached.Result;
     }
 }

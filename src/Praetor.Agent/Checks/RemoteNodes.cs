@@ -19,9 +19,9 @@ internal sealed partial class RemoteNodes(IServerLink link, string datacenter, I
     /// <param name="time">The clock for retries.</param>
     /// <param name="jitter">Varies the pauses before retries.</param>
     public QueryWatches<RemoteNode, NodeHealth> Watch(Action changed, TimeProvider time, Jitter jitter) =>
-        new(RequestAsync, changed, (node, error) => LogFailed(logger, node.Name, error.Text), time, jitter);
+        new(FetchAsync, changed, (node, error) => LogFailed(logger, node.Name, error.Text), time, jitter);
 
-    private async ValueTask<RpcResult<WatchResult<NodeHealth>>> RequestAsync(
+    private async ValueTask<RpcResult<WatchResult<NodeHealth>>> FetchAsync(
         RemoteNode node,
         ulong index,
         CancellationToken cancellationToken

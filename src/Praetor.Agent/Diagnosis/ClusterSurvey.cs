@@ -35,7 +35,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         }
 
         var responses = await Task.WhenAll(
-            own.Servers().Select(it => RequestAsync(it.Member, it.Server, token, cancellationToken))
+            own.Servers().Select(it => SurveyServerAsync(it.Member, it.Server, token, cancellationToken))
         );
         var servers = await ServersOfAsync(responses, token, cancellationToken);
         var clients = pool
@@ -129,7 +129,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     /// right, all members count as voters.
     /// </summary>
     private async ValueTask<(IReadOnlyList<string>, IReadOnlyList<ServerHealthEntry>)> GroupAtAsync(
-        ServerResponse requested,
+        ServerResponse surveyed,
         string token,
         CancellationToken cancellationToken
     )
@@ -137,7 +137,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         var request = new DCSpecificRequest { Datacenter = agent.Config.Node.Datacenter, Token = token };
         var voters = (
             await CallAsync(
-                requested.Server,
+                surveyed.Server,
                 OperatorMethods.RaftGetConfiguration,
                 request with
                 {
@@ -147,10 +147,10 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             )
         ).TryGet(out var raft, out _)
             ? [.. (raft.Servers ?? []).Where(static it => it.Voter).Select(static it => it.Address)]
-            : requested.Peers;
+            : surveyed.Peers;
         return
-            requested.Leader == requested.Status.Address
-            && (await CallAsync(requested.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
+            surveyed.Leader == surveyed.Status.Address
+            && (await CallAsync(surveyed.Server, OperatorMethods.ServerHealth, request, cancellationToken)).TryGet(
                 out var health,
                 out _
             )
@@ -158,7 +158,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             : (voters, []);
     }
 
-    private async Task<ServerResponse> RequestAsync(
+    private async Task<ServerResponse> SurveyServerAsync(
         SerfMember member,
         ServerMember server,
         string token,

@@ -35,7 +35,7 @@ public sealed class ReaderSurvey(
         (string Node, ReaderList List)[] responses =
         [
             (pool.Name, reads.Of(request)),
-            .. await Task.WhenAll(servers.Select(it => RequestAsync(it.Server, request, cancellationToken))),
+            .. await Task.WhenAll(servers.Select(it => FetchReadersAsync(it.Server, request, cancellationToken))),
         ];
         var members = pool.View.Members.ToLookup(static it => it.Address.ToString(), StringComparer.Ordinal);
         var readers =
@@ -58,7 +58,7 @@ public sealed class ReaderSurvey(
     /// <summary>
     /// The list is empty and incomplete if the server is Consul's, denies the call or does not answer.
     /// </summary>
-    private async Task<(string, ReaderList)> RequestAsync(
+    private async Task<(string, ReaderList)> FetchReadersAsync(
         ServerMember server,
         ReaderRequest request,
         CancellationToken cancellationToken

@@ -29,7 +29,7 @@ internal sealed partial class SidecarLeaves(
     {
         var wake = new WakeSignal(time);
         var watches = new QueryWatches<(string Service, string Token), IssuedCert>(
-            RequestAsync,
+            FetchAsync,
             wake.Raise,
             (sidecar, error) => LogFailed(logger, sidecar.Service, error.Text),
             time,
@@ -73,7 +73,7 @@ internal sealed partial class SidecarLeaves(
                 .Where(static sidecar => sidecar.Service.Length > 0),
         ];
 
-    private async ValueTask<RpcResult<WatchResult<IssuedCert>>> RequestAsync(
+    private async ValueTask<RpcResult<WatchResult<IssuedCert>>> FetchAsync(
         (string Service, string Token) sidecar,
         ulong index,
         CancellationToken cancellationToken

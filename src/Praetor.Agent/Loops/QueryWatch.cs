@@ -7,7 +7,7 @@ namespace Praetor.Agent.Loops;
 /// <summary>Follows what the servers answer about one thing, with queries that wait for a change.</summary>
 internal sealed class QueryWatch<TKey, TResponse>(
     TKey thing,
-    WatchedQuery<TKey, TResponse> request,
+    WatchedQuery<TKey, TResponse> query,
     Action changed,
     Action<TKey, RpcError> failed,
     TimeProvider time,
@@ -36,7 +36,7 @@ internal sealed class QueryWatch<TKey, TResponse>(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token, stopping);
         try
         {
-            await new QueryFollower(Retries, jitter, time).RunAsync(RequestAsync, ended.Token);
+            await new QueryFollower(Retries, jitter, time).RunAsync(FetchAsync, ended.Token);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
@@ -47,9 +47,9 @@ internal sealed class QueryWatch<TKey, TResponse>(
     /// <summary>Only when the watch has ended.</summary>
     public void Dispose() => _ended.Dispose();
 
-    private async ValueTask<RpcResult<ulong>> RequestAsync(ulong index, CancellationToken cancellationToken)
+    private async ValueTask<RpcResult<ulong>> FetchAsync(ulong index, CancellationToken cancellationToken)
     {
-        if (!(await request(thing, index, cancellationToken)).TryGet(out var response, out var error))
+        if (!(await query(thing, index, cancellationToken)).TryGet(out var response, out var error))
         {
             _error = error;
             changed();

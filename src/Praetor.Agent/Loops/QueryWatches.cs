@@ -8,13 +8,13 @@ namespace Praetor.Agent.Loops;
 /// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one
 /// waiting query for each thing. For one loop alone.
 /// </summary>
-/// <param name="request">Asks about one thing.</param>
+/// <param name="query">Asks about one thing.</param>
 /// <param name="changed">Called when there is an answer or an error. Must not wait.</param>
 /// <param name="failed">Called when a query failed, with the reason; it is repeated.</param>
 /// <param name="time">The clock for retries.</param>
 /// <param name="jitter">Varies the pauses before retries.</param>
 internal sealed class QueryWatches<TKey, TResponse>(
-    WatchedQuery<TKey, TResponse> request,
+    WatchedQuery<TKey, TResponse> query,
     Action changed,
     Action<TKey, RpcError> failed,
     TimeProvider time,
@@ -51,7 +51,7 @@ internal sealed class QueryWatches<TKey, TResponse>(
 
         foreach (var thing in things.Where(thing => !_watches.ContainsKey(thing)))
         {
-            var watch = new QueryWatch<TKey, TResponse>(thing, request, OnChanged, failed, time, jitter);
+            var watch = new QueryWatch<TKey, TResponse>(thing, query, OnChanged, failed, time, jitter);
             _watches.Add(thing, new RunningWatch(watch, ObserveAsync(watch, stopping)));
         }
     }

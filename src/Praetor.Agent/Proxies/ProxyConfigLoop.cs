@@ -45,7 +45,7 @@ internal sealed partial class ProxyConfigLoop(
     public async Task RunAsync(CancellationToken stopping)
     {
         var responses = new QueryWatches<ProxyQuery, ServiceConfigResponse>(
-            RequestAsync,
+            FetchAsync,
             _wake.Raise,
             LogFailed,
             time,
@@ -159,7 +159,7 @@ internal sealed partial class ProxyConfigLoop(
             );
     }
 
-    private async ValueTask<RpcResult<WatchResult<ServiceConfigResponse>>> RequestAsync(
+    private async ValueTask<RpcResult<WatchResult<ServiceConfigResponse>>> FetchAsync(
         ProxyQuery query,
         ulong index,
         CancellationToken cancellationToken

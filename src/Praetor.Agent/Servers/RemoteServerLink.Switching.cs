@@ -165,12 +165,12 @@ public sealed partial class RemoteServerLink
     /// <summary>Null if the server names a leader in time; otherwise why not.</summary>
     private async ValueTask<RpcError?> QueryLeaderAsync(ServerAddress server, CancellationToken cancellationToken)
     {
-        var requested = await CallDeadline.RunAsync(
+        var leader = await CallDeadline.RunAsync(
             ended => remote.CallAsync(server, StatusMethods.Leader, new(), ended),
             LeaderSearchMax,
             time,
             cancellationToken
         );
-        return requested.Error ?? (requested.Value.Length > 0 ? null : RpcError.NoLeader);
+        return leader.Error ?? (leader.Value.Length > 0 ? null : RpcError.NoLeader);
     }
 }

@@ -90,7 +90,7 @@ public sealed class StaleReads(
         }
 
         var key = ViewKey.Of(read);
-        return TryRespond(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
+        return TryReadView(key, read, out var isCounted) is TReply reply ? ValueTask.FromResult(RpcResult.Of(reply))
             : isCounted ? inner.CallAsync(method, request, cancellationToken)
             : CountAsync(key, inner.CallAsync(method, request, cancellationToken));
     }
@@ -158,7 +158,7 @@ public sealed class StaleReads(
         return result;
     }
 
-    private IndexedCheckServiceNodes? TryRespond(ViewKey key, ServiceSpecificRequest read, out bool isCounted)
+    private IndexedCheckServiceNodes? TryReadView(ViewKey key, ServiceSpecificRequest read, out bool isCounted)
     {
         Service? service;
         long writtenAt;

@@ -23,7 +23,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 
     private async ValueTask AuthorizeAsync(ApiExchange exchange)
     {
-        if (await QueriesAsync(exchange) is not { } queries)
+        if (await ReadQueriesAsync(exchange) is not { } queries)
         {
             return;
         }
@@ -40,19 +40,19 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
         var result =
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(
-                    permissions => permissions.Respond(queries),
+                    permissions => permissions.Authorize(queries),
                     refusal => refusal
                 )
                 : await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
         await (
             result.TryGet(out var responses, out var error) ? exchange.RespondWithJsonListAsync(responses)
-            : Authorizer.DenyAll.Respond(queries).Error is { } malformed
+            : Authorizer.DenyAll.Authorize(queries).Error is { } malformed
                 ? exchange.RespondBadRequestAsync(malformed.Text)
             : exchange.RespondWithErrorAsync(error)
         );
     }
 
-    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> QueriesAsync(ApiExchange exchange)
+    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> ReadQueriesAsync(ApiExchange exchange)
     {
         var body = await exchange.ReadBodyAsync(SizeLimits.Requests.LoginBodyBytes);
         if (body.Bytes is null)

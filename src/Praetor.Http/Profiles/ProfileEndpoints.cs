@@ -64,7 +64,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
                     StatusCodes.Status501NotImplemented,
                     "Execution traces require the Go runtime, which Praetor does not use. Use /debug/pprof/profile to see which threads are busy\n"
                 ),
-                "profile" => RespondWithProcessorAsync(exchange),
+                "profile" => RespondWithCpuProfileAsync(exchange),
                 "goroutine" or "threadcreate" => RespondWithThreadsAsync(exchange),
                 "heap" or "allocs" => RespondAsync(exchange, Heap()),
                 "block" or "mutex" => RespondAsync(
@@ -110,7 +110,7 @@ internal sealed class ProfileEndpoints(ApiAgent agent)
     }
 
     /// <summary>Measures for a while how long each thread runs.</summary>
-    private async ValueTask RespondWithProcessorAsync(ApiExchange exchange)
+    private async ValueTask RespondWithCpuProfileAsync(ApiExchange exchange)
     {
         var seconds =
             int.TryParse(exchange.Query.Get("seconds"), CultureInfo.InvariantCulture, out var given) && given > 0

@@ -160,7 +160,7 @@ internal sealed partial class ApiApplication(
             exchange.Headers[name] = value;
         }
 
-        return route is null ? RespondOtherAsync(exchange) : RespondAsync(exchange, route);
+        return route is null ? RespondWithoutRouteAsync(exchange) : RespondAsync(exchange, route);
     }
 
     private ValueTask RespondAsync(ApiExchange exchange, Route route)
@@ -258,7 +258,7 @@ internal sealed partial class ApiApplication(
     }
 
     /// <summary>Answers for a path that is not one of the API.</summary>
-    private async ValueTask RespondOtherAsync(ApiExchange exchange)
+    private async ValueTask RespondWithoutRouteAsync(ApiExchange exchange)
     {
         if (settings.WebUi is { } webUi && await webUi.TryRespondAsync(exchange))
         {

@@ -54,13 +54,14 @@ internal static class BrowserRules
     // A proxy in front of the console may replace the Host, or pass it on without its port.
     private static bool IsOwn(string origin, IHeaderDictionary headers, ApiSettings settings)
     {
-        if (origin.Split("://") is not [_, var ca])
+        if (origin.Split("://") is not [_, var hostAndPort])
         {
             return false;
         }
 
-        var host = new HostString(ca).Host;
-        bool IsNamedBy(string header) => Ascii.EqualsIgnoreCase(header, ca) || Ascii.EqualsIgnoreCase(header, host);
+        var host = new HostString(hostAndPort).Host;
+        bool IsNamedBy(string header) =>
+            Ascii.EqualsIgnoreCase(header, hostAndPort) || Ascii.EqualsIgnoreCase(header, host);
         string[] named = [headers.Host.ToString(), headers["X-Forwarded-Host"].ToString()];
 
         // The list has no ports. If a header has this name with another port, the page belongs to another server on the

@@ -28,19 +28,19 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     internal WebUiSources Sources => sources;
 
     /// <summary>Whether a path is the console's without the last slash.</summary>
-    internal bool LacksSlash(string requested) => requested + "/" == path;
+    internal bool LacksSlash(string requestPath) => requestPath + "/" == path;
 
     /// <summary>Answers a request that no route of the API takes; false if it is not for the console either.</summary>
     internal async ValueTask<bool> TryRespondAsync(ApiExchange exchange)
     {
-        var requested = exchange.Target.Path.ToString();
-        if (requested == "/" && path != "/")
+        var requestPath = exchange.Target.Path.ToString();
+        if (requestPath == "/" && path != "/")
         {
             await exchange.RedirectAsync(path);
             return true;
         }
 
-        if (requested == "/" + Robots || requested == path + Robots)
+        if (requestPath == "/" + Robots || requestPath == path + Robots)
         {
             exchange.Headers.AcceptRanges = "bytes";
             await exchange.RespondWithTextAsync(StatusCodes.Status200OK, NoRobots);
@@ -49,15 +49,15 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
 
         // With the console at the root, a misspelt request to the API must not get a page and status 200.
         if (
-            !requested.StartsWith(path, StringComparison.Ordinal)
-            || (path == "/" && requested.StartsWith("/v1/", StringComparison.Ordinal))
+            !requestPath.StartsWith(path, StringComparison.Ordinal)
+            || (path == "/" && requestPath.StartsWith("/v1/", StringComparison.Ordinal))
         )
         {
             return false;
         }
 
         await (
-            requested[path.Length..] switch
+            requestPath[path.Length..] switch
             {
                 "" => RespondWithPageAsync(exchange),
                 Index => exchange.RedirectAsync("./"),
@@ -72,7 +72,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     {
         if (await sources.ReadFile(Index, exchange.Aborted) is not { } template)
         {
-            await RespondMissingAsync(exchange);
+            await RespondNotFoundAsync(exchange);
             return;
         }
 
@@ -105,7 +105,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
             // asset.
             await (
                 isAsset && IsBrowser(exchange.RequestHeaders)
-                    ? RespondMissingAsync(exchange)
+                    ? RespondNotFoundAsync(exchange)
                     : RespondWithPageAsync(exchange)
             );
             return;
@@ -176,7 +176,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     )]
     private static partial void LogScriptUnreadable(ILogger logger, string reason);
 
-    private static ValueTask RespondMissingAsync(ApiExchange exchange) =>
+    private static ValueTask RespondNotFoundAsync(ApiExchange exchange) =>
         exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "404 page not found\n");
 
     private static string ContentTypeOf(string name) =>

@@ -11,6 +11,6 @@ internal static class AuthorizeHandler
         table.Add(
             AclMethods.Authorize,
             ServedBy.Leader,
-            static (request, caller, _) => ValueTask.FromResult(caller.Permissions.Respond(request.Requests ?? []))
+            static (request, caller, _) => ValueTask.FromResult(caller.Permissions.Authorize(request.Requests ?? []))
         );
 }
