@@ -73,10 +73,17 @@ internal sealed record HttpCheckRequest(CheckType Check, string Method, Uri Url)
     public static string? FaultOfUrl(string url)
     {
         var scheme = SchemeOf(url);
-        return scheme != Uri.UriSchemeHttp && scheme != Uri.UriSchemeHttps
-                ? $"unsupported protocol scheme {GoQuote.Quote(scheme)}"
-            : Uri.TryCreate(url, UriKind.Absolute, out _) ? null
-            : "invalid URL";
+        if (scheme != Uri.UriSchemeHttp && scheme != Uri.UriSchemeHttps)
+        {
+            return $"unsupported protocol scheme {GoQuote.Quote(scheme)}";
+        }
+
+        if (Uri.TryCreate(url, UriKind.Absolute, out _))
+        {
+            return null;
+        }
+
+        return "invalid URL";
     }
 
     /// <summary>The message to send. The definition's headers replace those that every check sends.</summary>

@@ -71,16 +71,27 @@ public static class CatalogPermissions
         /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes
         /// a destination for unknown kinds too, and merges the defaults of that service into them.
         /// </summary>
-        public RpcError? RequireWrite(NodeService service) =>
-            permissions.RequireServiceWrite(service.Service)
-            ?? (
+        public RpcError? RequireWrite(NodeService service)
+        {
+            if (permissions.RequireServiceWrite(service.Service) is { } denial)
+            {
+                return denial;
+            }
+
+            var hasDestination =
                 service
-                    is { Kind: ServiceKinds.ConnectProxy }
-                        or { Kind: not ServiceKinds.Typical, Proxy.DestinationServiceName: not "" }
-                    ? permissions.RequireServiceWrite(service.Proxy.DestinationServiceName)
-                    : null
+                is { Kind: ServiceKinds.ConnectProxy }
+                    or { Kind: not ServiceKinds.Typical, Proxy.DestinationServiceName: not "" };
+            if (
+                hasDestination
+                && permissions.RequireServiceWrite(service.Proxy.DestinationServiceName) is { } destinationDenial
             )
-            ?? (service.Kind == ServiceKinds.MeshGateway ? permissions.RequireMeshGatewayWrite() : null);
+            {
+                return destinationDenial;
+            }
+
+            return service.Kind == ServiceKinds.MeshGateway ? permissions.RequireMeshGatewayWrite() : null;
+        }
 
         /// <summary>
         /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right

@@ -27,12 +27,25 @@ public static class ConfigEntryPermissions
                 _ => permissions.Require(AclResource.Mesh, AclAccess.Read),
             };
 
-        public RpcError? RequireWrite(ConfigEntry entry) =>
-            entry.Kind == ConfigEntryKinds.BoundApiGateway ? RpcError.Of(BoundApiGateway.OnlyByController)
-            : entry.Kind == ConfigEntryKinds.ServiceIntentions
-                ? permissions.Require(AclResource.Intention, AclAccess.Write, entry.Name)
-            : IsOfService(entry.Kind) ? permissions.Require(AclResource.Service, AclAccess.Write, entry.Name)
-            : permissions.Require(AclResource.Mesh, AclAccess.Write);
+        public RpcError? RequireWrite(ConfigEntry entry)
+        {
+            if (entry.Kind == ConfigEntryKinds.BoundApiGateway)
+            {
+                return RpcError.Of(BoundApiGateway.OnlyByController);
+            }
+
+            if (entry.Kind == ConfigEntryKinds.ServiceIntentions)
+            {
+                return permissions.Require(AclResource.Intention, AclAccess.Write, entry.Name);
+            }
+
+            if (IsOfService(entry.Kind))
+            {
+                return permissions.Require(AclResource.Service, AclAccess.Write, entry.Name);
+            }
+
+            return permissions.Require(AclResource.Mesh, AclAccess.Write);
+        }
 
         /// <summary>
         /// For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.

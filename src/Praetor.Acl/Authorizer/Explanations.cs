@@ -32,18 +32,28 @@ public static class Explanations
         {
             AccessorID = permissions.AccessorId,
             Allow = allows,
-            Reason =
-                rules.Find(rule => rule.Decides) is { } first
-                    ? $"The rule {first.Rule} ({first.Level}) of {OriginOf(first)} {verdict}."
-                : permissions.Token is null
-                    ? $"The built-in identity {GoQuote.Quote(permissions.AccessorId)} {verdict}."
-                : $"None of the token's rules applies in this datacenter, and the default policy {verdict}.",
+            Reason = ReasonOf(permissions, rules, verdict),
             Rules = [.. rules.Where(rule => rule.Decides), .. rules.Where(rule => !rule.Decides)],
         };
 
         // The deciding rule's resource: that of the operator may decide about the mesh.
         bool Matches(Rule rule) =>
             rule == deciding || (rule.Resource == (deciding?.Resource ?? resource) && rule.Matches(bytes));
+    }
+
+    private static string ReasonOf(Authorizer permissions, List<AclExplainedRule> rules, string verdict)
+    {
+        if (rules.Find(rule => rule.Decides) is { } first)
+        {
+            return $"The rule {first.Rule} ({first.Level}) of {OriginOf(first)} {verdict}.";
+        }
+
+        if (permissions.Token is null)
+        {
+            return $"The built-in identity {GoQuote.Quote(permissions.AccessorId)} {verdict}.";
+        }
+
+        return $"None of the token's rules applies in this datacenter, and the default policy {verdict}.";
     }
 
     private static IReadOnlyList<Rule> RulesOf(RuleSource source) =>
@@ -62,11 +72,20 @@ public static class Explanations
             Decides = decides,
         };
 
-    private static string TextOf(Rule rule) =>
-        rule.Resource == AclResource.Intention ? TextOf(rule with { Resource = AclResource.Service }) + " intentions"
-        : rule.Resource.HasNames
-            ? $"{rule.Resource.Name}{(rule.IsPrefix ? "_prefix" : "")} {GoQuote.Quote(rule.Name.ToString())}"
-        : rule.Resource.Name;
+    private static string TextOf(Rule rule)
+    {
+        if (rule.Resource == AclResource.Intention)
+        {
+            return TextOf(rule with { Resource = AclResource.Service }) + " intentions";
+        }
+
+        if (rule.Resource.HasNames)
+        {
+            return $"{rule.Resource.Name}{(rule.IsPrefix ? "_prefix" : "")} {GoQuote.Quote(rule.Name.ToString())}";
+        }
+
+        return rule.Resource.Name;
+    }
 
     private static string OriginOf(AclExplainedRule rule) =>
         $"{rule.Source.Replace('-', ' ')} {GoQuote.Quote(rule.SourceName)}"

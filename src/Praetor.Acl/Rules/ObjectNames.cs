@@ -20,13 +20,25 @@ public static class ObjectNames
     public static bool IsPolicy(string name) => FaultOfPolicy(name) is null;
 
     /// <summary>Why a policy cannot have the name; null if it can.</summary>
-    public static string? FaultOfPolicy(string name) =>
-        name.Length is 0 or > PolicyLengthMax ? $"Length must be greater than 0 and less than {PolicyLengthMax}"
-        : name[0] == '/' || NameCase.Lower(name).StartsWith("builtin/", StringComparison.Ordinal)
-            ? "Names cannot be prefixed with '/' or 'builtin/'"
-        : !name.Split('/', 2).All(part => part.All(IsPlain))
-            ? "Only alphanumeric characters, a single '/', '-' and '_' are allowed"
-        : null;
+    public static string? FaultOfPolicy(string name)
+    {
+        if (name.Length is 0 or > PolicyLengthMax)
+        {
+            return $"Length must be greater than 0 and less than {PolicyLengthMax}";
+        }
+
+        if (name[0] == '/' || NameCase.Lower(name).StartsWith("builtin/", StringComparison.Ordinal))
+        {
+            return "Names cannot be prefixed with '/' or 'builtin/'";
+        }
+
+        if (!name.Split('/', 2).All(part => part.All(IsPlain)))
+        {
+            return "Only alphanumeric characters, a single '/', '-' and '_' are allowed";
+        }
+
+        return null;
+    }
 
     private static bool IsPlain(char letter) => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_';
 }

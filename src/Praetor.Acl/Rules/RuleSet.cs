@@ -62,8 +62,18 @@ public sealed class RuleSet
     internal bool HasSameRules(RuleSet other) =>
         this == other || (_allowsByDefault == other._allowsByDefault && _rules.SequenceEqual(other._rules));
 
-    private RuleTable TableOf(AclResource resource) =>
-        Array.FindAll(_rules, rule => rule.Resource == resource) is { Length: > 0 } own ? new RuleTable(own)
-        : resource is AclResource.Mesh or AclResource.Peering ? TableOf(AclResource.Operator)
-        : RuleTable.Empty;
+    private RuleTable TableOf(AclResource resource)
+    {
+        if (Array.FindAll(_rules, rule => rule.Resource == resource) is { Length: > 0 } own)
+        {
+            return new RuleTable(own);
+        }
+
+        if (resource is AclResource.Mesh or AclResource.Peering)
+        {
+            return TableOf(AclResource.Operator);
+        }
+
+        return RuleTable.Empty;
+    }
 }

@@ -77,10 +77,20 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
     }
 
     // The anonymous token is missing only until the first leader has written it.
-    private RpcResult<AclToken> Missing() =>
-        secret == AnonymousToken.Secret ? new AclToken { AccessorID = AnonymousToken.AccessorId }
-        : state is { AwaitsBootstrap: true } ? TokenErrors.NotBootstrapped
-        : TokenErrors.NotFound;
+    private RpcResult<AclToken> Missing()
+    {
+        if (secret == AnonymousToken.Secret)
+        {
+            return new AclToken { AccessorID = AnonymousToken.AccessorId };
+        }
+
+        if (state is { AwaitsBootstrap: true })
+        {
+            return TokenErrors.NotBootstrapped;
+        }
+
+        return TokenErrors.NotFound;
+    }
 
     private async ValueTask<RpcResult<AclRole[]>> RolesAsync(string[] ids, CancellationToken cancellationToken)
     {

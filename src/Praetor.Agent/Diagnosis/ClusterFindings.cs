@@ -109,37 +109,55 @@ internal static class ClusterFindings
             );
         }
 
-        return responding <= quorum
-                ? Warning(
-                    "quorum",
-                    $"{count}: one more failure will cause an outage of {status.Datacenter}",
-                    "Start the missing servers, or add servers until there are three or five"
-                )
-            : responding < status.VotersExpected ? Warning("quorum", count, "Start or replace the missing servers")
-            : null;
+        if (responding <= quorum)
+        {
+            return Warning(
+                "quorum",
+                $"{count}: one more failure will cause an outage of {status.Datacenter}",
+                "Start the missing servers, or add servers until there are three or five"
+            );
+        }
+
+        if (responding < status.VotersExpected)
+        {
+            return Warning("quorum", count, "Start or replace the missing servers");
+        }
+
+        return null;
     }
 
-    private static Finding? OfServer(AgentStatus server) =>
-        server.Failure.Length > 0
-            ? Critical(
+    private static Finding? OfServer(AgentStatus server)
+    {
+        if (server.Failure.Length > 0)
+        {
+            return Critical(
                 "server-down",
                 $"The server {server.Node} does not respond: {server.Failure}",
                 "Start the server, or read its log. If it is permanently lost, run: "
                     + $"praetor operator raft remove-peer -address={server.Address}"
-            )
-        : server.EntriesBehind > 0
-            ? Warning(
+            );
+        }
+
+        if (server.EntriesBehind > 0)
+        {
+            return Warning(
                 "server-behind",
                 Invariant($"The server {server.Node} is {server.EntriesBehind} log entries behind the leader"),
                 "A server that has just started catches up automatically. If it stays behind, check its disk and read its log"
-            )
-        : server.ReportError.Length > 0
-            ? Warning(
+            );
+        }
+
+        if (server.ReportError.Length > 0)
+        {
+            return Warning(
                 "not-examined",
                 $"The server {server.Node} did not return a status report: {server.ReportError}",
                 "Use an ACL token with operator:read. If the server runs an older version, upgrade it"
-            )
-        : null;
+            );
+        }
+
+        return null;
+    }
 
     private static Finding OfUnknownToken() =>
         Critical(
@@ -165,10 +183,22 @@ internal static class ClusterFindings
         const string Remedy = "Free some space, or enlarge the disk. The agent cannot save data when the disk is full";
         var (free, total) = (it.Report.DiskBytesFree, it.Report.DiskBytes);
         var problem = Invariant($"The data directory of {it.Agent.Node} has {free >> 20} of {total >> 20} MiB free");
-        return total == 0 ? null
-            : free < DiskBytesCritical ? Critical("disk", problem, Remedy)
-            : free < Math.Min(total / 10, DiskBytesPlenty) ? Warning("disk", problem, Remedy)
-            : null;
+        if (total == 0)
+        {
+            return null;
+        }
+
+        if (free < DiskBytesCritical)
+        {
+            return Critical("disk", problem, Remedy);
+        }
+
+        if (free < Math.Min(total / 10, DiskBytesPlenty))
+        {
+            return Warning("disk", problem, Remedy);
+        }
+
+        return null;
     }
 
     private static Finding? OfQuota(AgentReport leader)

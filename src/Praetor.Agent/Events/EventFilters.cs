@@ -31,10 +31,22 @@ internal static class EventFilters
             return "Cannot provide tag filter without service filter";
         }
 
-        return !GoPattern.TryRead(it.NodeFilter, out _, out var error) ? $"Invalid node filter: {error}"
-            : !GoPattern.TryRead(it.ServiceFilter, out _, out error) ? $"Invalid service filter: {error}"
-            : !GoPattern.TryRead(it.TagFilter, out _, out error) ? $"Invalid tag filter: {error}"
-            : null;
+        if (!GoPattern.TryRead(it.NodeFilter, out _, out var error))
+        {
+            return $"Invalid node filter: {error}";
+        }
+
+        if (!GoPattern.TryRead(it.ServiceFilter, out _, out error))
+        {
+            return $"Invalid service filter: {error}";
+        }
+
+        if (!GoPattern.TryRead(it.TagFilter, out _, out error))
+        {
+            return $"Invalid tag filter: {error}";
+        }
+
+        return null;
     }
 
     /// <summary>

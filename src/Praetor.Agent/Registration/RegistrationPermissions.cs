@@ -15,8 +15,15 @@ namespace Praetor.Agent.Registration;
 public readonly struct RegistrationPermissions(Authorizer permissions, LocalView view, string node)
 {
     /// <summary>For a service and its checks, without its sidecar.</summary>
-    public RegistrationFault? Register(ServiceDefinition definition) =>
-        ServiceRules.FaultOf(definition) ?? Denied(DenialOf(definition));
+    public RegistrationFault? Register(ServiceDefinition definition)
+    {
+        if (ServiceRules.FaultOf(definition) is { } invalid)
+        {
+            return invalid;
+        }
+
+        return Denied(DenialOf(definition));
+    }
 
     public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
         // Any port gives the default checks the IDs that they will have.
@@ -24,14 +31,20 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             ? null
             : DenialOf(Sidecars.DefinitionOf(owner, sidecar, port: 1));
 
-    public RegistrationFault? Register(CheckDefinition definition) =>
-        ServiceRules.FaultOf(definition)
-        ?? (
-            definition.ServiceID.Length == 0 ? Denied(permissions.RequireNodeWrite(node))
-            : view.Service(definition.ServiceID) is null ? RegistrationFault.NoServiceForCheck(definition.ServiceID)
-            : ChangeService(definition.ServiceID)
-        )
-        ?? Denied(DenialOfReplacingCheck(CheckDefinitions.IdOf(definition)));
+    public RegistrationFault? Register(CheckDefinition definition)
+    {
+        if (ServiceRules.FaultOf(definition) is { } invalid)
+        {
+            return invalid;
+        }
+
+        if (FaultOfOwner(definition) is { } fault)
+        {
+            return fault;
+        }
+
+        return Denied(DenialOfReplacingCheck(CheckDefinitions.IdOf(definition)));
+    }
 
     public RegistrationFault? ChangeService(string id) =>
         view.Service(id) is { } entry
@@ -43,22 +56,51 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             ? Denied(permissions.RequireWrite(entry.Check))
             : RegistrationFault.UnknownCheck(id);
 
+    /// <summary>A check needs write permission on its service, or on the node if it has no service.</summary>
+    private RegistrationFault? FaultOfOwner(CheckDefinition definition)
+    {
+        if (definition.ServiceID.Length == 0)
+        {
+            return Denied(permissions.RequireNodeWrite(node));
+        }
+
+        if (view.Service(definition.ServiceID) is null)
+        {
+            return RegistrationFault.NoServiceForCheck(definition.ServiceID);
+        }
+
+        return ChangeService(definition.ServiceID);
+    }
+
     private RpcError? DenialOf(ServiceDefinition definition)
     {
         var service = ServiceDefinitions.ServiceOf(definition);
-        var denial =
-            permissions.RequireWrite(service)
-            ?? permissions.RequireForCode(ProxyCode.In(service.Proxy))
-            ?? DenialOfReplacingService(service.ID);
+        if (permissions.RequireWrite(service) is { } serviceDenial)
+        {
+            return serviceDenial;
+        }
+
+        if (permissions.RequireForCode(ProxyCode.In(service.Proxy)) is { } codeDenial)
+        {
+            return codeDenial;
+        }
+
+        if (DenialOfReplacingService(service.ID) is { } replacementDenial)
+        {
+            return replacementDenial;
+        }
+
         var types = ServiceDefinitions.ChecksOf(definition);
         for (var i = 0; i < types.Count; i++)
         {
-            denial ??= DenialOfReplacingCheck(
-                CheckDefinitions.CheckOf(types[i], node, service, types.Count == 1 ? 0 : i + 1).CheckID
-            );
+            var check = CheckDefinitions.CheckOf(types[i], node, service, types.Count == 1 ? 0 : i + 1);
+            if (DenialOfReplacingCheck(check.CheckID) is { } checkDenial)
+            {
+                return checkDenial;
+            }
         }
 
-        return denial;
+        return null;
     }
 
     /// <summary>

@@ -70,20 +70,50 @@ internal static class ServiceRules
     }
 
     /// <summary>Why a standalone check is not valid; null if it is.</summary>
-    public static RegistrationFault? FaultOf(CheckDefinition definition) =>
-        definition.Type.Name.Length == 0 ? RegistrationFault.Invalid("Missing check name")
-        : definition.Type.Status.Length > 0 && !HealthStatus.IsValid(definition.Type.Status)
-            ? RegistrationFault.Invalid("Bad check status")
-        : CheckRules.FaultOf(CheckDefinitions.TypeOf(definition)) is { } fault
-            ? RegistrationFault.Invalid($"Invalid check: {fault}")
-        : null;
+    public static RegistrationFault? FaultOf(CheckDefinition definition)
+    {
+        if (definition.Type.Name.Length == 0)
+        {
+            return RegistrationFault.Invalid("Missing check name");
+        }
 
-    public static string? FaultOfWeights(Weights? weights) =>
-        weights is null ? null
-        : weights.Passing < 1 ? "Passing must be greater than 0"
-        : weights.Warning < 0 ? "Warning must be greater or equal than 0"
-        : weights.Passing > WeightMax || weights.Warning > WeightMax ? "DNS Weight must be between 0 and 65535"
-        : null;
+        if (definition.Type.Status.Length > 0 && !HealthStatus.IsValid(definition.Type.Status))
+        {
+            return RegistrationFault.Invalid("Bad check status");
+        }
+
+        if (CheckRules.FaultOf(CheckDefinitions.TypeOf(definition)) is { } fault)
+        {
+            return RegistrationFault.Invalid($"Invalid check: {fault}");
+        }
+
+        return null;
+    }
+
+    public static string? FaultOfWeights(Weights? weights)
+    {
+        if (weights is null)
+        {
+            return null;
+        }
+
+        if (weights.Passing < 1)
+        {
+            return "Passing must be greater than 0";
+        }
+
+        if (weights.Warning < 0)
+        {
+            return "Warning must be greater or equal than 0";
+        }
+
+        if (weights.Passing > WeightMax || weights.Warning > WeightMax)
+        {
+            return "DNS Weight must be between 0 and 65535";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Rejects what the leader would reject for its size. Each check repeats the names, tags and token of its service,

@@ -56,11 +56,20 @@ public sealed class SharedCalls(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
-    ) =>
-        request is not QueryOptions options || !IsShared(method) || KeyOf(method, options) is not { } key
-            ? inner.CallAsync(method, request, cancellationToken)
-        : options.MinQueryIndex > 0 ? BlockAsync(method, options, key, cancellationToken)
-        : ReadAsync(method, request, key, cancellationToken);
+    )
+    {
+        if (request is not QueryOptions options || !IsShared(method) || KeyOf(method, options) is not { } key)
+        {
+            return inner.CallAsync(method, request, cancellationToken);
+        }
+
+        if (options.MinQueryIndex > 0)
+        {
+            return BlockAsync(method, options, key, cancellationToken);
+        }
+
+        return ReadAsync(method, request, key, cancellationToken);
+    }
 
     /// <summary>
     /// Other reads are rare, have an effect (the renewal of a session), or differ for each caller (the order of a

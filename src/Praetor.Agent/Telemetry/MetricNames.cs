@@ -56,11 +56,19 @@ internal sealed class MetricNames
     public IReadOnlyList<string> All(MetricFamily metric)
     {
         var prefix = metric.Kind == MetricKind.Gauge ? _gaugePrefix : _prefix;
-        return metric.IsOfProcess
+        if (
+            metric.IsOfProcess
             || (metric.Name == TelemetryConfig.PerMethodMetric && !Allows(prefix + TelemetryConfig.PerMethodMetric))
-                ? []
-            : Array.Exists(Renamed, it => metric.Name.StartsWith(it, StringComparison.Ordinal))
-                ? [prefix + metric.Name, prefix + OldPrefix + metric.Name]
-            : [prefix + metric.Name];
+        )
+        {
+            return [];
+        }
+
+        if (Array.Exists(Renamed, it => metric.Name.StartsWith(it, StringComparison.Ordinal)))
+        {
+            return [prefix + metric.Name, prefix + OldPrefix + metric.Name];
+        }
+
+        return [prefix + metric.Name];
     }
 }

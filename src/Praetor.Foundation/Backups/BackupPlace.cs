@@ -54,14 +54,35 @@ public sealed record BackupPlace
             };
 
     /// <summary>What contradicts itself; null if nothing does.</summary>
-    public string? Fault() =>
-        Folder.Length > 0 && Bucket.Length > 0 ? "specify either a local path or an S3 bucket, not both"
-        : Folder.Length + Bucket.Length == 0 ? "specify a local path or an S3 bucket"
-        : Bucket.Length == 0 && (IsEncrypted || KmsKey.Length + Endpoint.Length > 0)
-            ? "the S3 settings require a bucket"
-        : AccessKeyId.Length > 0 != SecretAccessKey.Length > 0 ? "an access key needs both its ID and its secret"
-        : Endpoint.Length > 0 && EndpointUrl() is null ? "the S3 endpoint is not an HTTP or HTTPS URL"
-        : null;
+    public string? Fault()
+    {
+        if (Folder.Length > 0 && Bucket.Length > 0)
+        {
+            return "specify either a local path or an S3 bucket, not both";
+        }
+
+        if (Folder.Length + Bucket.Length == 0)
+        {
+            return "specify a local path or an S3 bucket";
+        }
+
+        if (Bucket.Length == 0 && (IsEncrypted || KmsKey.Length + Endpoint.Length > 0))
+        {
+            return "the S3 settings require a bucket";
+        }
+
+        if (AccessKeyId.Length > 0 != SecretAccessKey.Length > 0)
+        {
+            return "an access key needs both its ID and its secret";
+        }
+
+        if (Endpoint.Length > 0 && EndpointUrl() is null)
+        {
+            return "the S3 endpoint is not an HTTP or HTTPS URL";
+        }
+
+        return null;
+    }
 
     /// <summary>Null for AWS itself, and if the endpoint is no URL.</summary>
     public Uri? EndpointUrl() =>

@@ -151,20 +151,60 @@ internal sealed class FilterSyntax
         return null;
     }
 
-    private FilterOperator? ReadOperatorBeforeValue() =>
-        Symbol("==") ? FilterOperator.Equal
-        : Symbol("!=") ? FilterOperator.NotEqual
-        : Words("contains") ? FilterOperator.In
-        : Words("not", "contains") ? FilterOperator.NotIn
-        : Words("matches") ? FilterOperator.Matches
-        : Words("not", "matches") ? FilterOperator.NotMatches
-        : null;
+    private FilterOperator? ReadOperatorBeforeValue()
+    {
+        if (Symbol("=="))
+        {
+            return FilterOperator.Equal;
+        }
 
-    private FilterOperator? ReadEmptiness() =>
-        !Word("is") ? null
-        : Word("empty") ? FilterOperator.IsEmpty
-        : Word("not") && Word("empty") ? FilterOperator.IsNotEmpty
-        : null;
+        if (Symbol("!="))
+        {
+            return FilterOperator.NotEqual;
+        }
+
+        if (Words("contains"))
+        {
+            return FilterOperator.In;
+        }
+
+        if (Words("not", "contains"))
+        {
+            return FilterOperator.NotIn;
+        }
+
+        if (Words("matches"))
+        {
+            return FilterOperator.Matches;
+        }
+
+        if (Words("not", "matches"))
+        {
+            return FilterOperator.NotMatches;
+        }
+
+        return null;
+    }
+
+    private FilterOperator? ReadEmptiness()
+    {
+        if (!Word("is"))
+        {
+            return null;
+        }
+
+        if (Word("empty"))
+        {
+            return FilterOperator.IsEmpty;
+        }
+
+        if (Word("not") && Word("empty"))
+        {
+            return FilterOperator.IsNotEmpty;
+        }
+
+        return null;
+    }
 
     private FilterOperator? ReadMembership() =>
         Words("in") ? FilterOperator.In

@@ -80,9 +80,23 @@ internal static class GoFlagReaders
             return null;
         };
 
-    private static string? Describe(FlagWords words, string function, string text, GoNumberFault fault) =>
-        fault == GoNumberFault.None ? null
-        : words == FlagWords.Strconv ? GoNumber.Describe(function, text, fault)
-        : fault == GoNumberFault.Range ? "value out of range"
-        : "parse error";
+    private static string? Describe(FlagWords words, string function, string text, GoNumberFault fault)
+    {
+        if (fault == GoNumberFault.None)
+        {
+            return null;
+        }
+
+        if (words == FlagWords.Strconv)
+        {
+            return GoNumber.Describe(function, text, fault);
+        }
+
+        if (fault == GoNumberFault.Range)
+        {
+            return "value out of range";
+        }
+
+        return "parse error";
+    }
 }

@@ -20,17 +20,33 @@ public static class UuidText
     /// </summary>
     /// <param name="id">What was sent.</param>
     /// <param name="kind">What is looked up: <c>acl policy</c>.</param>
-    public static string? FaultOfLookup(string id, string kind)
+    public static string? FaultOfLookup(string id, string kind) =>
+        FaultOfFormat(id) is { } fault ? $"failed {kind} lookup: index error: {fault}" : null;
+
+    private static string? FaultOfFormat(string id)
     {
         var dashes = id.Count(static letter => letter == '-');
-        var fault =
-            id.Length != Length ? "UUID must be 36 characters"
-            : dashes > Dashes ? $"UUID should have maximum of 4 \"-\"; got {dashes}"
-            : (id.Length - dashes) % 2 != 0 ? "UUID (without hyphens) must be even length"
-            : id.EnumerateRunes().FirstOrDefault(IsForeign) is { Value: not 0 } foreign
-                ? $"Invalid UUID: encoding/hex: invalid byte: U+{foreign.Value:X4} '{foreign}'"
-            : null;
-        return fault is null ? null : $"failed {kind} lookup: index error: {fault}";
+        if (id.Length != Length)
+        {
+            return "UUID must be 36 characters";
+        }
+
+        if (dashes > Dashes)
+        {
+            return $"UUID should have maximum of 4 \"-\"; got {dashes}";
+        }
+
+        if ((id.Length - dashes) % 2 != 0)
+        {
+            return "UUID (without hyphens) must be even length";
+        }
+
+        if (id.EnumerateRunes().FirstOrDefault(IsForeign) is { Value: not 0 } foreign)
+        {
+            return $"Invalid UUID: encoding/hex: invalid byte: U+{foreign.Value:X4} '{foreign}'";
+        }
+
+        return null;
     }
 
     private static bool IsForeign(Rune letter) =>

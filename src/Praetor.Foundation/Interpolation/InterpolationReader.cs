@@ -194,10 +194,22 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
 
         // Names may have dots, stars and dashes in them, but not at the beginning.
         var name = _at < text.Length && IsLetter(text[_at]) ? TakeWhile(IsPartOfName) : throw Unexpected("expression");
-        return name is "true" or "false" ? name == "true"
-            : PassToken("(") ? Call(from, name)
-            : scope.Variables.TryGetValue(name, out var value) ? value
-            : Refuse(from, $"unknown variable accessed: {name}", "");
+        if (name is "true" or "false")
+        {
+            return name == "true";
+        }
+
+        if (PassToken("("))
+        {
+            return Call(from, name);
+        }
+
+        if (scope.Variables.TryGetValue(name, out var value))
+        {
+            return value;
+        }
+
+        return Refuse(from, $"unknown variable accessed: {name}", "");
     }
 
     private object ReadNested()
@@ -225,10 +237,17 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
             arguments.Add(ReadExpression());
         }
 
-        return !scope.Functions.TryGetValue(name, out var function)
-                ? Refuse(from, $"unknown function called: {name}", "")
-            : arguments.Count != 1 ? Refuse(from, $"{name}: expected 1 arguments, got {arguments.Count}", "")
-            : function(NumberOf(arguments[0]));
+        if (!scope.Functions.TryGetValue(name, out var function))
+        {
+            return Refuse(from, $"unknown function called: {name}", "");
+        }
+
+        if (arguments.Count != 1)
+        {
+            return Refuse(from, $"{name}: expected 1 arguments, got {arguments.Count}", "");
+        }
+
+        return function(NumberOf(arguments[0]));
     }
 
     private static bool IsLetter(char letter) => char.IsAsciiLetter(letter) || letter == '_';
@@ -247,11 +266,20 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         return text[from.._at];
     }
 
-    private long NumberOf(object value) =>
-        value is long number ? number
-        : long.TryParse(TextOf(value), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var parsed)
-            ? parsed
-        : Refuse(_at, $"strconv.ParseInt: parsing \"{TextOf(value)}\": invalid syntax", 0L);
+    private long NumberOf(object value)
+    {
+        if (value is long number)
+        {
+            return number;
+        }
+
+        if (long.TryParse(TextOf(value), NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var parsed))
+        {
+            return parsed;
+        }
+
+        return Refuse(_at, $"strconv.ParseInt: parsing \"{TextOf(value)}\": invalid syntax", 0L);
+    }
 
     private bool TruthOf(object value) =>
         value is bool truth ? truth

@@ -35,11 +35,28 @@ public sealed record TlsProtocolSettings
 
 #pragma warning disable SYSLIB0039, CA5397 // They are only named.
     /// <summary>The lowest of them, as the digit after <c>1.</c>.</summary>
-    public char MinorVersionMin =>
-        Versions.HasFlag(SslProtocols.Tls) ? '0'
-        : Versions.HasFlag(SslProtocols.Tls11) ? '1'
-        : Versions.HasFlag(SslProtocols.Tls12) ? '2'
-        : '3';
+    public char MinorVersionMin
+    {
+        get
+        {
+            if (Versions.HasFlag(SslProtocols.Tls))
+            {
+                return '0';
+            }
+
+            if (Versions.HasFlag(SslProtocols.Tls11))
+            {
+                return '1';
+            }
+
+            if (Versions.HasFlag(SslProtocols.Tls12))
+            {
+                return '2';
+            }
+
+            return '3';
+        }
+    }
 #pragma warning restore SYSLIB0039, CA5397
 
     /// <summary>

@@ -102,12 +102,18 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         where TRequest : AclWrite
     {
         var error = (await CallAsync(exchange, method, request)).Error;
-        await (
-            error is null ? exchange.RespondWithJsonAsync(true)
-            : AclErrors.IsMissing(error)
-                ? exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"Cannot find {kind} to delete")
-            : exchange.RespondWithErrorAsync(error)
-        );
+        if (error is null)
+        {
+            await exchange.RespondWithJsonAsync(true);
+        }
+        else if (AclErrors.IsMissing(error))
+        {
+            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"Cannot find {kind} to delete");
+        }
+        else
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
     }
 
     private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(

@@ -6,6 +6,7 @@ using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Acl;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Acl;
 
@@ -44,12 +45,18 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
                     refusal => refusal
                 )
                 : await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
-        await (
-            result.TryGet(out var responses, out var error) ? exchange.RespondWithJsonListAsync(responses)
-            : Authorizer.DenyAll.Authorize(queries).Error is { } malformed
-                ? exchange.RespondBadRequestAsync(malformed.Text)
-            : exchange.RespondWithErrorAsync(error)
-        );
+        if (result.TryGet(out var responses, out var error))
+        {
+            await exchange.RespondWithJsonListAsync(responses);
+        }
+        else if (Authorizer.DenyAll.Authorize(queries).Error is { } malformed)
+        {
+            await exchange.RespondBadRequestAsync(malformed.Text);
+        }
+        else
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
     }
 
     private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> ReadQueriesAsync(ApiExchange exchange)
@@ -85,12 +92,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             return;
         }
 
-        var accessor = exchange.Query.Get("accessor");
-        var result = await (
-            accessor.Length > 0 ? RemotePermissions.OfAccessorAsync(exchange, agent, accessor)
-            : DatacenterOf(exchange) != agent.Datacenter ? RemotePermissions.OfCallerAsync(exchange, agent)
-            : agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)
-        );
+        var result = await ResolveExplainedTokenAsync(exchange);
         await (
             result.TryGet(out var permissions, out error)
                 ? exchange.RespondWithJsonAsync(
@@ -98,6 +100,22 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
                 )
                 : exchange.RespondWithErrorAsync(error)
         );
+    }
+
+    private ValueTask<RpcResult<Authorizer>> ResolveExplainedTokenAsync(ApiExchange exchange)
+    {
+        var accessor = exchange.Query.Get("accessor");
+        if (accessor.Length > 0)
+        {
+            return RemotePermissions.OfAccessorAsync(exchange, agent, accessor);
+        }
+
+        if (DatacenterOf(exchange) != agent.Datacenter)
+        {
+            return RemotePermissions.OfCallerAsync(exchange, agent);
+        }
+
+        return agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
     }
 
     private string DatacenterOf(ApiExchange exchange) => ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);

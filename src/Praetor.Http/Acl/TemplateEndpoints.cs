@@ -26,9 +26,19 @@ internal sealed class TemplateEndpoints(ApiSettings settings, ApiAgent agent)
     private ApiHandler ForReaders(ApiHandler handler) =>
         async exchange =>
         {
-            var permissions = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
-            var refusal = permissions.Error ?? permissions.Value.Require(AclResource.Acl, AclAccess.Read);
-            await (refusal is null ? handler(exchange) : exchange.RespondWithErrorAsync(refusal));
+            var resolved = await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
+            if (!resolved.TryGet(out var permissions, out var error))
+            {
+                await exchange.RespondWithErrorAsync(error);
+            }
+            else if (permissions.Require(AclResource.Acl, AclAccess.Read) is { } denial)
+            {
+                await exchange.RespondWithErrorAsync(denial);
+            }
+            else
+            {
+                await handler(exchange);
+            }
         };
 
     private static ValueTask ListAsync(ApiExchange exchange) =>

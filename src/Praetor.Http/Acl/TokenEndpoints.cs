@@ -38,13 +38,18 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
 
         var request = new AclBootstrapRequest { Datacenter = agent.Datacenter, BootstrapSecret = body.BootstrapSecret };
         var result = await agent.Server.CallAsync(AclMethods.BootstrapTokens, request, exchange.Aborted);
-        await (
-            result.TryGet(out var token, out var error)
-                ? exchange.RespondWithJsonAsync(new AclBootstrapToken { ID = token.SecretID, Token = token })
-            : error.Text.Contains(AclErrors.BootstrapDone, StringComparison.Ordinal)
-                ? exchange.RespondWithErrorAsync(RpcError.Of($"{WellKnownErrors.PermissionDenied}: {error.Text}"))
-            : exchange.RespondWithErrorAsync(error)
-        );
+        if (result.TryGet(out var token, out var error))
+        {
+            await exchange.RespondWithJsonAsync(new AclBootstrapToken { ID = token.SecretID, Token = token });
+        }
+        else if (error.Text.Contains(AclErrors.BootstrapDone, StringComparison.Ordinal))
+        {
+            await exchange.RespondWithErrorAsync(RpcError.Of($"{WellKnownErrors.PermissionDenied}: {error.Text}"));
+        }
+        else
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
     }
 
     private ValueTask ListAsync(ApiExchange exchange)

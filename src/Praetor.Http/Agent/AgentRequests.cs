@@ -36,11 +36,20 @@ internal static class AgentRequests
     }
 
     /// <summary>Answers 200, or with the error.</summary>
-    public static ValueTask RespondAsync(ApiExchange exchange, RegistrationFault? fault) =>
-        fault is null ? exchange.RespondAsync(StatusCodes.Status200OK)
-        : fault.Kind == RegistrationFaultKind.Denied
-            ? exchange.RespondWithErrorAsync(new RpcError(RpcErrorKind.PermissionDenied, fault.Text))
-        : exchange.RespondWithTextAsync(StatusOf(fault.Kind), fault.Text);
+    public static ValueTask RespondAsync(ApiExchange exchange, RegistrationFault? fault)
+    {
+        if (fault is null)
+        {
+            return exchange.RespondAsync(StatusCodes.Status200OK);
+        }
+
+        if (fault.Kind == RegistrationFaultKind.Denied)
+        {
+            return exchange.RespondWithErrorAsync(new RpcError(RpcErrorKind.PermissionDenied, fault.Text));
+        }
+
+        return exchange.RespondWithTextAsync(StatusOf(fault.Kind), fault.Text);
+    }
 
     /// <summary>The value of <c>?enable=</c>; null with an error text if it is missing or not valid.</summary>
     public static bool? Enable(QueryParameters query, out string refusal)

@@ -65,11 +65,20 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
     }
 
     /// <summary>As recorded: a denial does not name the permission here, and an unknown token is status 500.</summary>
-    private static ValueTask RefuseAsync(ApiExchange exchange, RpcError error) =>
-        error.Kind != RpcErrorKind.PermissionDenied ? exchange.RespondWithErrorAsync(error)
-        : error.Text.Contains(WellKnownErrors.PermissionDenied, StringComparison.Ordinal)
-            ? exchange.RespondWithErrorAsync(RpcError.PermissionDenied)
-        : exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Text);
+    private static ValueTask RefuseAsync(ApiExchange exchange, RpcError error)
+    {
+        if (error.Kind != RpcErrorKind.PermissionDenied)
+        {
+            return exchange.RespondWithErrorAsync(error);
+        }
+
+        if (error.Text.Contains(WellKnownErrors.PermissionDenied, StringComparison.Ordinal))
+        {
+            return exchange.RespondWithErrorAsync(RpcError.PermissionDenied);
+        }
+
+        return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Text);
+    }
 
     private async ValueTask ListAsync(ApiExchange exchange)
     {

@@ -56,11 +56,17 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
             Config = new(configuration),
         };
         var error = (await agent.Server.CallAsync(CAMethods.ConfigurationSet, request, exchange.Aborted)).Error;
-        await (
-            error is null ? exchange.RespondAsync(StatusCodes.Status200OK)
-            : error.Text.EndsWith(WellKnownErrors.CAStateReadOnly, StringComparison.Ordinal)
-                ? exchange.RespondBadRequestAsync(WellKnownErrors.CAStateReadOnly)
-            : exchange.RespondWithErrorAsync(error)
-        );
+        if (error is null)
+        {
+            await exchange.RespondAsync(StatusCodes.Status200OK);
+        }
+        else if (error.Text.EndsWith(WellKnownErrors.CAStateReadOnly, StringComparison.Ordinal))
+        {
+            await exchange.RespondBadRequestAsync(WellKnownErrors.CAStateReadOnly);
+        }
+        else
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
     }
 }

@@ -68,12 +68,18 @@ internal sealed class KeyringEndpoints(ApiSettings settings, ApiAgent agent)
 
         var responses = reply.Responses ?? [];
         List<string> faults = [.. responses.SelectMany(FaultsOf)];
-        await (
-            faults.Count > 0
-                ? exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, MultiError.Format(faults))
-            : isList ? exchange.RespondWithJsonListAsync(responses)
-            : exchange.RespondAsync(StatusCodes.Status200OK)
-        );
+        if (faults.Count > 0)
+        {
+            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, MultiError.Format(faults));
+        }
+        else if (isList)
+        {
+            await exchange.RespondWithJsonListAsync(responses);
+        }
+        else
+        {
+            await exchange.RespondAsync(StatusCodes.Status200OK);
+        }
     }
 
     /// <summary>What one pool said is wrong; what members of a pool say that did it all is no fault.</summary>

@@ -66,10 +66,20 @@ internal static class LargeBodies
             ? DenialOf(await RemotePermissions.OfCallerAsync(exchange, agent))
             : denial;
 
-        RpcError? DenialOf(RpcResult<Authorizer> resolved) =>
-            !resolved.TryGet(out var permissions, out var unknown) ? unknown
-            : resources.Any(it => permissions.AllowsAny(it, access)) ? null
-            : permissions.Denial(resources[0], access);
+        RpcError? DenialOf(RpcResult<Authorizer> resolved)
+        {
+            if (!resolved.TryGet(out var permissions, out var unknown))
+            {
+                return unknown;
+            }
+
+            if (resources.Any(it => permissions.AllowsAny(it, access)))
+            {
+                return null;
+            }
+
+            return permissions.Denial(resources[0], access);
+        }
     }
 
     private static async ValueTask<RpcError?> DecideAsync(

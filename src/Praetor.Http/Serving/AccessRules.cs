@@ -18,11 +18,22 @@ internal static class AccessRules
             }
         }
 
-        return Reads(exchange.Method) ? null
-            : BrowserRules.IsFromOtherSite(exchange, settings)
-                ? "Cross-site write requests are not allowed. If a reverse proxy replaces the Host header, see http_config.allowed_hosts"
-            : settings.WritersFrom.Count == 0 || IsWriter(exchange, settings) ? null
-            : "Access is restricted";
+        if (Reads(exchange.Method))
+        {
+            return null;
+        }
+
+        if (BrowserRules.IsFromOtherSite(exchange, settings))
+        {
+            return "Cross-site write requests are not allowed. If a reverse proxy replaces the Host header, see http_config.allowed_hosts";
+        }
+
+        if (settings.WritersFrom.Count == 0 || IsWriter(exchange, settings))
+        {
+            return null;
+        }
+
+        return "Access is restricted";
     }
 
     private static bool Reads(string method) =>

@@ -68,9 +68,18 @@ internal sealed class RequestRedaction(bool hidesAnyToken)
 
     public static string SourceOf(ApiExchange exchange) => exchange.ClientAddress?.ToString() ?? "unix";
 
-    private static string Without(string text, string secret) =>
-        secret.Length <= SearchedLengthMax ? text.Replace(secret, AuditText.Hidden, StringComparison.OrdinalIgnoreCase)
-        : text.IndexOf(secret[..SearchedLengthMax], StringComparison.OrdinalIgnoreCase) is >= 0 and var at
-            ? text[..at] + AuditText.Hidden
-        : text;
+    private static string Without(string text, string secret)
+    {
+        if (secret.Length <= SearchedLengthMax)
+        {
+            return text.Replace(secret, AuditText.Hidden, StringComparison.OrdinalIgnoreCase);
+        }
+
+        if (text.IndexOf(secret[..SearchedLengthMax], StringComparison.OrdinalIgnoreCase) is >= 0 and var at)
+        {
+            return text[..at] + AuditText.Hidden;
+        }
+
+        return text;
+    }
 }

@@ -35,22 +35,49 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
         }
         else if (await _permissions.ResolveAsync(exchange) is { } permissions)
         {
-            await (
-                DenialOf(permissions) is { } denial ? exchange.RespondWithErrorAsync(denial)
-                : UrlOf(exchange, ui) is not { } url ? exchange.RespondBadRequestAsync("Invalid path.")
-                : ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText())
-                    ? ForwardAsync(exchange, url, ui, settings.WebUi.Sources)
-                : exchange.RespondAsync(StatusCodes.Status403Forbidden)
-            );
+            await ForwardIfAllowedAsync(exchange, permissions, ui, settings.WebUi.Sources);
         }
     }
 
-    private static RpcError? DenialOf(Authorizer permissions) =>
-        !permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
-            ? permissions.Denial(AclResource.Node, AclAccess.Read, "all nodes")
-        : !permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
-            ? permissions.Denial(AclResource.Service, AclAccess.Read, "all services")
-        : null;
+    private static ValueTask ForwardIfAllowedAsync(
+        ApiExchange exchange,
+        Authorizer permissions,
+        UiConfig ui,
+        WebUiSources sources
+    )
+    {
+        if (DenialOf(permissions) is { } denial)
+        {
+            return exchange.RespondWithErrorAsync(denial);
+        }
+
+        if (UrlOf(exchange, ui) is not { } url)
+        {
+            return exchange.RespondBadRequestAsync("Invalid path.");
+        }
+
+        if (ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText()))
+        {
+            return ForwardAsync(exchange, url, ui, sources);
+        }
+
+        return exchange.RespondAsync(StatusCodes.Status403Forbidden);
+    }
+
+    private static RpcError? DenialOf(Authorizer permissions)
+    {
+        if (!permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, []))
+        {
+            return permissions.Denial(AclResource.Node, AclAccess.Read, "all nodes");
+        }
+
+        if (!permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, []))
+        {
+            return permissions.Denial(AclResource.Service, AclAccess.Read, "all services");
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Null for a path that a backend could resolve to something outside the base URL, by decoding it again or

@@ -18,14 +18,25 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
             new Route("/v1/internal/ui/gateway-intentions/", ["GET"], IntentionsAsync),
         ];
 
-    private ValueTask TopologyAsync(ApiExchange exchange) =>
-        exchange.PathRest.IsEmpty ? exchange.RespondBadRequestAsync("Missing service name")
-        : !exchange.Query.Has("kind") ? exchange.RespondBadRequestAsync("Missing service kind")
-        : exchange.Query.Get("kind")
-            is var kind
-                and not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway)
-            ? exchange.RespondBadRequestAsync($"Unsupported service kind {GoQuote.Quote(kind)}")
-        : Reads.ReadAsync(
+    private ValueTask TopologyAsync(ApiExchange exchange)
+    {
+        if (exchange.PathRest.IsEmpty)
+        {
+            return exchange.RespondBadRequestAsync("Missing service name");
+        }
+
+        if (!exchange.Query.Has("kind"))
+        {
+            return exchange.RespondBadRequestAsync("Missing service kind");
+        }
+
+        var kind = exchange.Query.Get("kind");
+        if (kind is not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway))
+        {
+            return exchange.RespondBadRequestAsync($"Unsupported service kind {GoQuote.Quote(kind)}");
+        }
+
+        return Reads.ReadAsync(
             exchange,
             agent,
             TopologyMethods.ServiceTopology,
@@ -43,6 +54,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
                 ),
             fallsBackToStale: true
         );
+    }
 
     private ValueTask IntentionsAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty

@@ -110,11 +110,12 @@ public static class SnapshotArchive
     {
         var header = new byte[GzipHeaderBytes];
         var read = await input.ReadAtLeastAsync(header, header.Length, throwOnEndOfStream: false, cancellationToken);
-        var fault =
-            read == 0 ? "EOF"
-            : read < header.Length ? "unexpected EOF"
-            : header is not [0x1f, 0x8b, 8, ..] ? "gzip: invalid header"
-            : null;
+        var fault = read switch
+        {
+            0 => "EOF",
+            < GzipHeaderBytes => "unexpected EOF",
+            _ => header is [0x1f, 0x8b, 8, ..] ? null : "gzip: invalid header",
+        };
         return fault is null ? header : throw new SnapshotArchiveException($"failed to decompress snapshot: {fault}");
     }
 

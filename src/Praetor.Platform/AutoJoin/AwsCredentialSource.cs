@@ -142,10 +142,17 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
         }
 
         // A profile with half of a way to credentials is an error: going on would take the role of the machine instead.
-        return profile.CanCreateAWSCredentials
-                ? AWSCredentialsFactory.GetAWSCredentials(profile, files, nonCallbackOnly: true)
-            : profile.Options is { RoleArn: null, AccessKey: null } ? null
-            : throw new AutoJoinException($"the profile \"{name}\" is incomplete");
+        if (profile.CanCreateAWSCredentials)
+        {
+            return AWSCredentialsFactory.GetAWSCredentials(profile, files, nonCallbackOnly: true);
+        }
+
+        if (profile.Options is { RoleArn: null, AccessKey: null })
+        {
+            return null;
+        }
+
+        throw new AutoJoinException($"the profile \"{name}\" is incomplete");
     }
 
     private GenericContainerCredentials? Container() =>

@@ -12,12 +12,21 @@ internal abstract class InitSystem
     private const string ScriptFolder = "/etc/init.d";
 
     /// <summary>The one that started this machine; null if there is none that is known.</summary>
-    public static InitSystem? OfThisMachine() =>
-        Directory.Exists(SystemdFolder) ? new Systemd("systemctl")
+    public static InitSystem? OfThisMachine()
+    {
+        if (Directory.Exists(SystemdFolder))
+        {
+            return new Systemd("systemctl");
+        }
+
         // Containers often have the scripts, but not the process that runs them.
-        : Directory.Exists(ScriptFolder) && File.ReadAllText("/proc/1/comm").Trim() == "init"
-            ? new InitScripts(ScriptFolder)
-        : null;
+        if (Directory.Exists(ScriptFolder) && File.ReadAllText("/proc/1/comm").Trim() == "init")
+        {
+            return new InitScripts(ScriptFolder);
+        }
+
+        return null;
+    }
 
     /// <summary>The command that tells the state of a service.</summary>
     public abstract IReadOnlyList<string> StatusCommand(string service);

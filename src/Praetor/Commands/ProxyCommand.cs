@@ -91,13 +91,21 @@ internal sealed class ProxyCommand : ApiCommand
         CommandContext context,
         IReadOnlyList<string> arguments,
         CancellationToken cancellationToken
-    ) =>
-        arguments.Count > 0 ? throw new CommandException("Should have no non-flag arguments.")
-        : LogLevels.Find(_logLevel.Value) is null
-            ? throw new CommandException(
+    )
+    {
+        if (arguments.Count > 0)
+        {
+            throw new CommandException("Should have no non-flag arguments.");
+        }
+
+        if (LogLevels.Find(_logLevel.Value) is null)
+        {
+            throw new CommandException(
                 $"Invalid log level: {_logLevel.Value}. Valid log levels are: [{LogLevels.Names}]"
-            )
-        : RequestAsync(
+            );
+        }
+
+        return RequestAsync(
             context,
             "Error querying the agent",
             async client =>
@@ -121,6 +129,7 @@ internal sealed class ProxyCommand : ApiCommand
                 }
             }
         );
+    }
 
     private async Task<ProxyOptions> PlanAsync(
         CommandContext context,
@@ -251,15 +260,21 @@ internal sealed class ProxyCommand : ApiCommand
                 ? null
                 : TlsOptions.Of(client.Tls) with
                 {
-                    Trust =
-                        caCertificates.Length > 0
-                            ? CertificateTrust.FromPem(caCertificates)
-                                ?? throw new CommandException("Error loading CA: no certificate can be used")
-                        : isRemote ? CertificateTrust.Machine
-                        : null,
+                    Trust = TrustOf(caCertificates, isRemote),
                     VerifiesHost = isRemote,
                 },
         };
+    }
+
+    private static CertificateTrust? TrustOf(string caCertificates, bool isRemote)
+    {
+        if (caCertificates.Length > 0)
+        {
+            return CertificateTrust.FromPem(caCertificates)
+                ?? throw new CommandException("Error loading CA: no certificate can be used");
+        }
+
+        return isRemote ? CertificateTrust.Machine : null;
     }
 
     private static async Task<IPEndPoint?> AddressOfAsync(

@@ -142,15 +142,40 @@ internal sealed record MachineFiles
         }
     }
 
-    private string? OverriddenIn(AgentConfig config, Admission admission) =>
-        config.Node.DataDirectory != DataFolder ? "data_dir"
-        : config.Node.Name != Node ? "node_name"
-        : config.Node.Datacenter != admission.Datacenter ? "datacenter"
-        : config.Acl is not { Enabled: true, Settings.DefaultPolicy: "deny" } ? "acl"
-        : config.Encryption is not { VerifyIncoming: true, VerifyOutgoing: true } ? "the encryption of gossip"
-        : !config.Tls.Rpc.VerifiesServerName || (config.Node.Server && !config.Tls.Rpc.VerifiesIncoming)
-            ? "tls.internal_rpc"
-        : null;
+    private string? OverriddenIn(AgentConfig config, Admission admission)
+    {
+        if (config.Node.DataDirectory != DataFolder)
+        {
+            return "data_dir";
+        }
+
+        if (config.Node.Name != Node)
+        {
+            return "node_name";
+        }
+
+        if (config.Node.Datacenter != admission.Datacenter)
+        {
+            return "datacenter";
+        }
+
+        if (config.Acl is not { Enabled: true, Settings.DefaultPolicy: "deny" })
+        {
+            return "acl";
+        }
+
+        if (config.Encryption is not { VerifyIncoming: true, VerifyOutgoing: true })
+        {
+            return "the encryption of gossip";
+        }
+
+        if (!config.Tls.Rpc.VerifiesServerName || (config.Node.Server && !config.Tls.Rpc.VerifiesIncoming))
+        {
+            return "tls.internal_rpc";
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Undoes a failed attempt. <see cref="PrepareAsync"/> has seen that none of these was there before.

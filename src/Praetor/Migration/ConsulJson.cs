@@ -93,11 +93,23 @@ internal static class ConsulJson
         ];
 
     /// <summary>Decodes a config entry as Praetor decodes the body of a write.</summary>
-    public static (ConfigEntry? Entry, UndecodableEntry? Undecodable) EntryOf(string kind, JsonElement json) =>
-        JsonTree.ReadFirst(JsonMarshal.GetRawUtf8Value(json)) is not ObjectNode text
-            ? throw new JsonException("a config entry is not an object")
-        : ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), text, out var entry, out var fault) ? (entry, null)
-        : (null, new UndecodableEntry(kind, json.Get("Name").AsText() is { Length: > 0 } name ? name : kind, fault));
+    public static (ConfigEntry? Entry, UndecodableEntry? Undecodable) EntryOf(string kind, JsonElement json)
+    {
+        if (JsonTree.ReadFirst(JsonMarshal.GetRawUtf8Value(json)) is not ObjectNode text)
+        {
+            throw new JsonException("a config entry is not an object");
+        }
+
+        if (ConfigEntryText.TryRead(ConfigEntryKinds.Of(kind), text, out var entry, out var fault))
+        {
+            return (entry, null);
+        }
+
+        return (
+            null,
+            new UndecodableEntry(kind, json.Get("Name").AsText() is { Length: > 0 } name ? name : kind, fault)
+        );
+    }
 
     /// <summary>A token that Consul has not yet given an accessor ID was also created through the legacy API.</summary>
     public static bool IsLegacyToken(JsonElement json) =>

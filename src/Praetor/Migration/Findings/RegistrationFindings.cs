@@ -180,6 +180,7 @@ internal static class RegistrationFindings
             Array.TrueForAll(Names, name => authorizer.Allows(AclResource.Service, AclAccess.Write, name));
 
         public bool IsAllowedByPraetor(Authorizer authorizer) =>
-            (authorizer.RequireWrite(Service) ?? authorizer.RequireForCode(Code.Length > 0 ? [Code] : [])) is null;
+            authorizer.RequireWrite(Service) is null
+            && authorizer.RequireForCode(Code.Length > 0 ? [Code] : []) is null;
     }
 }
