@@ -5,20 +5,28 @@ using Praetor.Model.Rpc;
 namespace Praetor.Links;
 
 /// <summary>
-/// What a server answers to clients that have no agent, such as consul-dataplane. Any server answers from its own
-/// state, as for a stale read. Each call counts as one read for the request limits. A stream gives the present value at
-/// once and then each change; its last item is an error: the token is gone, or the server stops.
+/// The calls that a server offers to clients without an agent, such as consul-dataplane. Any server serves them from
+/// its own state, like a stale read. Each call counts as one read for the request limits. A stream returns the current
+/// value immediately, and then each change. Its last item is an error, which says that the token no longer exists or
+/// that the server is stopping.
 /// </summary>
 public interface IDataplaneCalls
 {
-    /// <summary>Null if the caller has a token, whatever its rights, or if access control is off.</summary>
+    /// <summary>
+    /// Returns null if the client has a token with any permissions, or if ACLs are disabled. Otherwise, returns the
+    /// error.
+    /// </summary>
     ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken);
 
-    /// <summary>The roots of the mesh, for any token but the anonymous one. Waits while there are none yet.</summary>
+    /// <summary>
+    /// Streams the root certificates of the service mesh, and waits if there are none yet. It accepts any token except
+    /// the anonymous token.
+    /// </summary>
     IAsyncEnumerable<RpcResult<IndexedCARoots>> WatchRootsAsync(string token, CancellationToken cancellationToken);
 
     /// <summary>
-    /// The servers of this datacenter that can take calls, by ID, for any token but the anonymous one.
+    /// Streams the servers of this datacenter that are ready for calls, ordered by ID. It accepts any token except the
+    /// anonymous token.
     /// </summary>
     IAsyncEnumerable<RpcResult<IReadOnlyList<ReadyServer>>> WatchServersAsync(
         string token,
@@ -26,7 +34,8 @@ public interface IDataplaneCalls
     );
 
     /// <summary>
-    /// An instance of the catalog with the central configuration merged in. Needs <c>service:read</c> on it.
+    /// Returns a service instance from the catalog, merged with the central configuration. The token needs
+    /// <c>service:read</c> on the service.
     /// </summary>
     /// <param name="instance">The node's name or ID, and the instance's ID.</param>
     ValueTask<RpcResult<CatalogProxy>> FindProxyAsync(
@@ -37,7 +46,8 @@ public interface IDataplaneCalls
 }
 
 /// <summary>
-/// A server that dataplanes may connect to. The addresses have no port: the client is configured with it.
+/// A server that dataplanes may connect to. The addresses have no port, because the port is part of the client's
+/// configuration.
 /// </summary>
 public sealed record ReadyServer
 {
@@ -45,12 +55,12 @@ public sealed record ReadyServer
 
     public required string Address { get; init; }
 
-    /// <summary>The same as <see cref="Address"/> if it is in no WAN pool.</summary>
+    /// <summary>Equals <see cref="Address"/> if the server is not in a WAN pool.</summary>
     public required string WanAddress { get; init; }
 
-    /// <summary>The version of Consul that it announces, such as <c>1.16.4</c>.</summary>
+    /// <summary>The Consul version that the server announces, such as <c>1.16.4</c>.</summary>
     public required string Version { get; init; }
 }
 
-/// <summary>A registration of the catalog, in the server's own datacenter.</summary>
+/// <summary>A service instance and its node, from the catalog of the server's own datacenter.</summary>
 public sealed record CatalogProxy(Node Node, NodeService Service, string Datacenter);

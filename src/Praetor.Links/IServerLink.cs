@@ -3,30 +3,31 @@ using Praetor.Model.Rpc;
 namespace Praetor.Links;
 
 /// <summary>
-/// The one way from an agent to a server: in process where the agent is a server, by RPC where it is a client. The
-/// executable hands the right one to the agent; Http and Dns reach it through the agent.
+/// Sends an agent's calls to a server. A server agent makes the calls in its own process, and a client agent makes them
+/// by RPC. The executable gives the agent the matching implementation. The HTTP API and DNS also call servers only
+/// through this interface.
 /// </summary>
 public interface IServerLink
 {
-    /// <summary>Asks a server and waits for its answer.</summary>
+    /// <summary>Sends a request to a server and waits for the reply.</summary>
     /// <remarks>
     /// <para>
-    /// Whichever server gets the request sees to it that the right one answers: the leader for writes and for reads
-    /// that are not stale, another datacenter where the request names one. A blocking read returns when the index
-    /// passes its minimum or its time is up, in both cases with a value.
+    /// The server that receives the request forwards it if necessary. Writes and reads that are not stale go to the
+    /// leader, and a request that names another datacenter goes to that datacenter. A blocking query returns a value
+    /// when the index exceeds the query's minimum index, or when the wait time has passed.
     /// </para>
     /// <para>
-    /// What Consul would answer as an error is <see cref="RpcResult{T}.Error"/>, never an exception. A write that
-    /// failed with <see cref="RpcErrorKind.NoLeader"/> or <see cref="RpcErrorKind.Unavailable"/> may have been done
-    /// nevertheless; nothing is done twice by the link itself. A write that succeeded is on the disks of a majority,
-    /// and every later call through any link to the same servers sees it, unless it allows stale answers.
+    /// An error that Consul would return is in <see cref="RpcResult{T}.Error"/>, and is never thrown. A write that
+    /// failed with <see cref="RpcErrorKind.NoLeader"/> or <see cref="RpcErrorKind.Unavailable"/> may still have been
+    /// applied. The link itself never causes a write to be applied twice. A successful write is on the disks of a
+    /// quorum. Every later call to the same servers sees that write, unless the call allows a stale reply.
     /// </para>
-    /// <para>Many calls may be under way at once; their order is not kept.</para>
+    /// <para>Calls may run concurrently, and the link does not preserve their order.</para>
     /// </remarks>
-    /// <param name="method">Which method; one of <see cref="ServerMethods"/>.</param>
-    /// <param name="request">The request. It is not changed, and may be kept until the answer is there.</param>
-    /// <param name="cancellationToken">Gives up waiting; what was asked for may be done nevertheless.</param>
-    /// <exception cref="OperationCanceledException">The caller gave up.</exception>
+    /// <param name="method">The method to call, which is one of <see cref="ServerMethods"/>.</param>
+    /// <param name="request">The link does not change the request, but may keep it until the reply arrives.</param>
+    /// <param name="cancellationToken">Cancels the wait. The server may still execute the request.</param>
+    /// <exception cref="OperationCanceledException">The caller cancelled the call.</exception>
     ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,

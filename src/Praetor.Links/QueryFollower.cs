@@ -3,42 +3,47 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Links;
 
-/// <summary>Sends a blocking query and uses its answer or its error.</summary>
-/// <param name="index">The query's <see cref="QueryOptions.MinQueryIndex"/>; with 0 it is answered at once.</param>
-/// <param name="cancellationToken">The answer is no longer needed.</param>
-/// <returns>The index of the answer.</returns>
+/// <summary>Sends one blocking query, and handles its reply or its error.</summary>
+/// <param name="index">
+/// The query's <see cref="QueryOptions.MinQueryIndex"/>. With 0, the query returns immediately.
+/// </param>
+/// <param name="cancellationToken">Is cancelled when the reply is no longer needed.</param>
+/// <returns>The index of the reply.</returns>
 public delegate ValueTask<RpcResult<ulong>> FollowedQuery(ulong index, CancellationToken cancellationToken);
 
 /// <summary>
-/// Repeats a blocking query, so that its caller gets each new answer. It decides which index the next query waits for,
-/// and how long to pause before that query. Each run keeps its own state.
+/// Repeats a blocking query, so that the caller receives each new result. The follower decides which index the next
+/// query waits for, and how long to pause before that query. Each run keeps its own state.
 /// </summary>
-/// <param name="retries">The pauses after errors.</param>
+/// <param name="retries">Determines the pauses after errors.</param>
 /// <param name="jitter">
-/// Varies those pauses: all followers lose a server at the same moment. Null keeps them exact.
+/// Randomizes the pauses after errors, because all followers lose a server at the same moment. If it is null, the
+/// pauses are exact.
 /// </param>
-/// <param name="time">The clock.</param>
+/// <param name="time">Measures the pauses.</param>
 public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider time)
 {
-    // Between the beginnings of two queries if the first brought no news. A server that stops answers waiting queries
-    // at once, and would be asked again without end; in the process of that server, the loop would keep it from
-    // stopping.
+    // The minimum time between the starts of two queries if the first query returned an unchanged index. A stopping
+    // server completes blocking queries immediately, so the follower would otherwise repeat its query in a tight loop.
+    // Inside that server's process, the loop would prevent the server from stopping.
     private static readonly TimeSpan UnchangedInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Limits how often it asks when the answer changes all the time; read before each query. By default there is no
-    /// limit.
+    /// Limits the rate of queries while the result changes constantly. The follower reads the limit before each query.
+    /// By default, there is no limit.
     /// </summary>
     public Func<QueryRate> Rate { get; init; } = static () => default;
 
     /// <summary>
-    /// Read after an error: a task that completes when its cause may be gone, or null. It ends the pause, but not
-    /// within its first second.
+    /// The follower calls this function after an error. It returns null, or a task that completes when the cause of the
+    /// error may be gone. That task shortens the pause, but not to less than one second.
     /// </summary>
     public Func<Task?>? RetryDue { get; init; }
 
-    /// <summary>Asks at once, and then again until the token is cancelled.</summary>
-    /// <exception cref="OperationCanceledException">The only way in which it ends, unless the query throws.</exception>
+    /// <summary>Runs the query immediately, and repeats it until the token is cancelled.</summary>
+    /// <exception cref="OperationCanceledException">
+    /// The token was cancelled. The method does not return otherwise, unless the query throws.
+    /// </exception>
     public async Task RunAsync(FollowedQuery query, CancellationToken cancellationToken)
     {
         var pace = new QueryPace();
@@ -56,15 +61,16 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
             {
                 var rest = UnchangedInterval - time.GetElapsedTime(began);
                 pause = newIndex == index && rest > TimeSpan.Zero ? rest : TimeSpan.Zero;
-                // A lower index comes from servers that were restored: waiting for the old one could take forever.
+                // A lower index means that the servers were restored from a snapshot. A wait for the old index might
+                // never end.
                 (index, failures) = (newIndex < index ? 0 : newIndex, 0);
             }
             else
             {
                 failures++;
                 await BackOffAsync(failures, cancellationToken);
-                // The servers may have been rebuilt during the outage. Their indexes are lower then, and a query for
-                // the old one would block.
+                // The servers may have been rebuilt during the outage. Their indexes would then be lower, and a query
+                // for the old index would block.
                 (index, pause) = (0, TimeSpan.Zero);
             }
 
@@ -88,7 +94,7 @@ public sealed class QueryFollower(Backoff retries, Jitter? jitter, TimeProvider 
         }
         catch (TimeoutException)
         {
-            // The pause has had its whole length.
+            // The task did not complete, so the full pause has passed.
         }
     }
 }

@@ -5,7 +5,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Answers clients that ask what their token may do: <c>ACL.Authorize</c>.</summary>
+/// <summary>
+/// Evaluates the queries of <c>ACL.Authorize</c>, with which a client tests the permissions of its token.
+/// </summary>
 public static class AuthorizationQueries
 {
     // As in Consul.

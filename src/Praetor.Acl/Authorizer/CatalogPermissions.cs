@@ -7,7 +7,8 @@ using Praetor.Model.Sessions;
 namespace Praetor.Acl.Authorizer;
 
 /// <summary>
-/// Whether a token may read or write a record of the catalog: which resources a record needs is decided only here.
+/// Decides whether a token may read or write a catalog record. Only this class defines which permissions a record
+/// requires.
 /// </summary>
 public static class CatalogPermissions
 {
@@ -68,8 +69,9 @@ public static class CatalogPermissions
         public bool CanSeeTokens() => permissions.Allows(AclResource.Acl, AclAccess.Write, ""u8);
 
         /// <summary>
-        /// A proxy receives the traffic of its destination, so registering one writes both services. The catalog takes
-        /// a destination for unknown kinds too, and merges the defaults of that service into them.
+        /// A proxy receives the traffic of its destination, so registering a proxy requires write permission on both
+        /// services. The catalog also accepts a destination for unknown kinds, and merges the destination's defaults
+        /// into them.
         /// </summary>
         public RpcError? RequireWrite(NodeService service)
         {
@@ -94,9 +96,9 @@ public static class CatalogPermissions
         }
 
         /// <summary>
-        /// Proxies and peers send the traffic of all services to whatever has the kind of a mesh gateway, so the right
-        /// to one's own name is not enough. The tokens of gateways from before <c>mesh:write</c> existed may write the
-        /// gateways' default name.
+        /// Proxies and peers send the traffic of all services to any instance that has the kind of a mesh gateway, so
+        /// write permission on the instance's own name is not enough. Gateway tokens that predate <c>mesh:write</c> are
+        /// accepted if they may write the default name of mesh gateways.
         /// </summary>
         private RpcError? RequireMeshGatewayWrite() =>
             permissions.Allows(AclResource.Service, AclAccess.Write, ServiceKinds.MeshGateway)
@@ -115,8 +117,8 @@ public static class CatalogPermissions
         public RpcError? RequireNodeWrite(string node) => permissions.Require(AclResource.Node, AclAccess.Write, node);
 
         /// <summary>
-        /// The items that may be read. If those are all, it is the same list: HTTP and DNS keep encoded answers by its
-        /// identity.
+        /// Returns the items that the token may read. If it may read all of them, the result is the same list object,
+        /// because HTTP and DNS cache encoded responses by the list's identity.
         /// </summary>
         public IReadOnlyList<T> Readable<T>(IReadOnlyList<T> items, Func<Authorizer, T, bool> canRead)
         {
@@ -132,7 +134,7 @@ public static class CatalogPermissions
         }
     }
 
-    /// <summary>The name of a template may be empty: it then answers all names.</summary>
+    /// <summary>The name of a template may be empty. Such a template matches all names.</summary>
     private static bool HasName(PreparedQuery query) => query.Name.Length > 0 || query.Template.Type.Length > 0;
 
     private static List<T> Filter<T>(

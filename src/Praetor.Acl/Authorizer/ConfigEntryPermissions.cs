@@ -4,14 +4,16 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Whether a token may read or write a configuration entry.</summary>
+/// <summary>Decides whether a token may read or write a config entry.</summary>
 public static class ConfigEntryPermissions
 {
     extension(Authorizer permissions)
     {
         public bool CanRead(ConfigEntry entry) => permissions.RequireEntryRead(entry.Kind, entry.Name) is null;
 
-        /// <summary>The same for an entry that may not exist: a refusal must not tell whether it does.</summary>
+        /// <summary>
+        /// Checks read permission on a config entry that may not exist. A denial must not reveal whether it exists.
+        /// </summary>
         public RpcError? RequireEntryRead(string kind, string name) =>
             kind switch
             {

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>The rights for operations on all keys with a prefix.</summary>
+/// <summary>Checks the permissions for an operation on all KV entries with a prefix.</summary>
 public static class KvPermissions
 {
     /// <summary>Deleting a tree needs the right to write every key that it could have.</summary>

@@ -3,7 +3,8 @@ using Praetor.Model.Proxies;
 namespace Praetor.Acl.Authorizer;
 
 /// <summary>
-/// Who may see the state of a proxy, on its agent and on the leader, and the traffic that it has observed.
+/// Decides which tokens may read the state of a proxy and the traffic that the proxy has observed. The proxy's agent
+/// and the leader apply the same rules.
 /// </summary>
 public static class ProxyPermissions
 {

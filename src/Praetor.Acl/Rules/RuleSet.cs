@@ -2,14 +2,17 @@ using Praetor.Acl.Authorizer;
 
 namespace Praetor.Acl.Rules;
 
-/// <summary>All rules of a token with the default policy. Immutable; tokens with the same policies share one.</summary>
+/// <summary>
+/// Holds all ACL rules of a token, and the default policy. A rule set is immutable, so tokens with the same policies
+/// share one.
+/// </summary>
 public sealed class RuleSet
 {
     private readonly RuleTable[] _tables = new RuleTable[AclNames.ResourceCount];
     private readonly Rule[] _rules;
     private readonly bool _allowsByDefault;
 
-    // A bit for each resource of which all names may be read.
+    // This mask has one bit per resource. The bit is set if the token may read all names of that resource.
     private readonly int _readable;
 
     public RuleSet(IEnumerable<Rule> rules, bool allowsByDefault)
@@ -30,31 +33,36 @@ public sealed class RuleSet
 
     internal bool AllowsEverything { get; }
 
-    /// <summary>True for most tokens of services, whose lists of nodes and instances then need no look-ups.</summary>
+    /// <summary>
+    /// Whether the token may read all names of a resource. This is true for most service tokens, so their lists of
+    /// nodes and instances need no lookup per item.
+    /// </summary>
     internal bool ReadsAll(AclResource resource) => (_readable & (1 << (int)resource)) != 0;
 
-    /// <summary>The rule that decides about one name; null if the default policy does.</summary>
+    /// <summary>Returns the rule that decides the access to one name, or null if the default policy decides.</summary>
     internal Rule? Decide(AclResource resource, AclAccess access, ReadOnlySpan<byte> name)
     {
         if (resource == AclResource.Intention && name is [(byte)'*'])
         {
-            // An intention for all services is visible to each of them, and changes all of them.
+            // A wildcard intention affects every service. Reading it requires access to any one service, and writing it
+            // requires access to all services.
             return access == AclAccess.Write ? DecideAll(resource, access, []) : DecideAny(resource, access);
         }
 
         return _tables[(int)resource].Find(name);
     }
 
-    /// <summary>The rule that decides whether the access is allowed to all names with a prefix.</summary>
+    /// <summary>Returns the rule that decides whether the access is allowed for all names with a prefix.</summary>
     internal Rule? DecideAll(AclResource resource, AclAccess access, ReadOnlySpan<byte> prefix) =>
         _tables[(int)resource].FindBelow(prefix, access, allows: false) ?? _tables[(int)resource].FindPrefix(prefix);
 
-    /// <summary>The rule that decides whether the access is allowed to at least one name.</summary>
+    /// <summary>Returns the rule that decides whether the access is allowed for at least one name.</summary>
     internal Rule? DecideAny(AclResource resource, AclAccess access) =>
         _tables[(int)resource].FindBelow([], access, allows: true) ?? _tables[(int)resource].FindPrefix([]);
 
     /// <summary>
-    /// The answer of the deciding rule, or of the default policy, which never allows access to access control itself.
+    /// Applies the deciding rule, or the default policy if there is no such rule. The default policy never allows
+    /// access to the resource <c>acl</c>.
     /// </summary>
     internal bool Allows(Rule? deciding, AclResource resource, AclAccess access) =>
         deciding?.Allows(access) ?? (_allowsByDefault && resource != AclResource.Acl);

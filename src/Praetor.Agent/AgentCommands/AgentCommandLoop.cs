@@ -10,8 +10,8 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.AgentCommands;
 
 /// <summary>
-/// Takes this agent's orders from the leader, which has checked the rights of their callers, and carries them out one
-/// after another.
+/// Fetches the commands for this agent from the leader, and executes them one after another. The leader has already
+/// checked the permissions of the clients that submitted the commands.
 /// </summary>
 internal sealed partial class AgentCommandLoop(
     LocalAgent agent,

@@ -2,7 +2,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Agent.AntiEntropy;
 
-/// <summary>The node's own entry as the agent registers it in the catalog.</summary>
+/// <summary>Describes the agent's own node, as the agent registers it in the catalog.</summary>
 public sealed record LocalNode
 {
     /// <summary>The node's ID in the catalog, a UUID.</summary>

@@ -8,7 +8,7 @@ namespace Praetor.Agent.Loops;
 /// Knows what the servers answer about a changing set of things, such as the health of other nodes. There is one
 /// waiting query for each thing. For one loop alone.
 /// </summary>
-/// <param name="query">Asks about one thing.</param>
+/// <param name="query">Runs the blocking query for one key.</param>
 /// <param name="changed">Called when there is an answer or an error. Must not wait.</param>
 /// <param name="failed">Called when a query failed, with the reason; it is repeated.</param>
 /// <param name="time">The clock for retries.</param>
@@ -107,5 +107,5 @@ internal delegate ValueTask<RpcResult<WatchResult<TResponse>>> WatchedQuery<TKey
     CancellationToken cancellationToken
 );
 
-/// <summary>An answer and its index.</summary>
+/// <summary>The value that a watched query returned, and the index of that value.</summary>
 internal readonly record struct WatchResult<T>(ulong Index, T Value);

@@ -9,8 +9,9 @@ using Praetor.Model.Services;
 namespace Praetor.Agent.Registration;
 
 /// <summary>
-/// The rights that a change of the agent's services and checks needs: for what the request names, and for what it
-/// replaces by having the same ID. Each method returns the refusal, or null. Pure.
+/// Checks the permissions for a change of the agent's services and checks. A request needs permission for the objects
+/// that it names, and for existing objects that it replaces because they have the same ID. Each method returns the
+/// error, or null if the change is allowed. Pure.
 /// </summary>
 public readonly struct RegistrationPermissions(Authorizer permissions, LocalView view, string node)
 {

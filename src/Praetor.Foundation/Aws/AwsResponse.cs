@@ -2,7 +2,7 @@ using System.Xml;
 
 namespace Praetor.Foundation.Aws;
 
-/// <summary>An element of an XML answer of STS or IAM.</summary>
+/// <summary>An XML element in a response from the AWS services STS or IAM.</summary>
 public sealed class AwsResponse
 {
     private readonly string _name;

@@ -2,7 +2,9 @@ using System.Net;
 
 namespace Praetor.Foundation.Network;
 
-/// <summary>What building a configuration needs to know of the machine. Scripted in tests.</summary>
+/// <summary>
+/// Provides the facts about the host's network that are needed to build a configuration. Tests replace it with a fake.
+/// </summary>
 public interface IHostNetwork
 {
     /// <summary>The machine's own name, as the system gives it.</summary>

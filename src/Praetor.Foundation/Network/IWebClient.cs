@@ -37,7 +37,7 @@ public sealed record WebCall(Uri Url)
     public (string Chain, string Key)? Certificate { get; init; }
 }
 
-/// <summary>The status code and the whole body of an answer.</summary>
+/// <summary>The status code and the complete body of an HTTP response.</summary>
 public sealed record WebReply(int Status, byte[] Body)
 {
     public bool IsSuccess => Status is >= 200 and < 300;

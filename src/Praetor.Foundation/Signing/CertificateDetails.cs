@@ -1,6 +1,8 @@
 namespace Praetor.Foundation.Signing;
 
-/// <summary>What a certificate says. IDs are bytes in hex with colons, as Consul shows them.</summary>
+/// <summary>
+/// The parsed fields of a certificate. IDs are hexadecimal bytes separated by colons, as Consul shows them.
+/// </summary>
 public sealed record CertificateDetails
 {
     /// <summary>The SHA-1 of the whole certificate, which is the ID of a root.</summary>
@@ -23,5 +25,5 @@ public sealed record CertificateDetails
     public required CertificateTerms Terms { get; init; }
 }
 
-/// <summary>What the holder of a key asks to have signed. None of it is checked.</summary>
+/// <summary>The public key and the names of a certificate signing request. None of them has been validated.</summary>
 public sealed record SigningRequest(SubjectKey Key, SubjectNames Names);

@@ -1,8 +1,8 @@
 namespace Praetor.Foundation.Storage;
 
 /// <summary>
-/// A snapshot archive cannot be used; the message is for the operator, and is Consul's where Consul has one.
+/// A snapshot archive cannot be used. The message is for the operator, and matches Consul's message if there is one.
 /// </summary>
-/// <param name="message">What is wrong with it.</param>
-/// <param name="inner">What the decoder said; null where we found the fault ourselves.</param>
+/// <param name="message">What is wrong with the archive.</param>
+/// <param name="inner">The decoder's exception, or null if Praetor's own check found the error.</param>
 public sealed class SnapshotArchiveException(string message, Exception? inner = null) : Exception(message, inner);

@@ -8,8 +8,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.Acl;
 
 /// <summary>
-/// Rights that the agent's own resolver cannot give: those of another token, or in another datacenter. They come from
-/// an expanded read of the token in the request's datacenter, which Consul's servers answer too, and are not cached.
+/// Resolves permissions that the agent's own resolver cannot provide: the permissions of another token, or of a token
+/// in another datacenter. It reads the expanded token in the request's datacenter, which also works with Consul's
+/// servers. It does not cache the result.
 /// </summary>
 internal static class RemotePermissions
 {

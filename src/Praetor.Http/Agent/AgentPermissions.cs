@@ -7,8 +7,8 @@ using Praetor.Model.Services;
 namespace Praetor.Http.Agent;
 
 /// <summary>
-/// Checks the rights of a client for requests to the agent itself: before any effect, and before the body is read
-/// unless the right depends on it.
+/// Checks a client's permissions for requests to the agent itself. The check runs before the request has any effect. It
+/// also runs before the body is read, unless the required permission depends on the body.
 /// </summary>
 internal sealed class AgentPermissions(ApiAgent agent)
 {

@@ -8,7 +8,10 @@ using Praetor.Model.AgentCommands;
 
 namespace Praetor.Http.AgentCommands;
 
-/// <summary>Changes the registrations of any agent: <c>/v1/praetor/order</c>, which Consul does not have.</summary>
+/// <summary>
+/// Serves <c>/v1/praetor/order</c>, which sends any agent a command to change its registrations. Consul does not have
+/// this endpoint.
+/// </summary>
 internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>

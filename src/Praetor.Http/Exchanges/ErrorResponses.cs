@@ -4,7 +4,9 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Exchanges;
 
-/// <summary>How a refusal of a server becomes a status: Consul's table, kind by kind.</summary>
+/// <summary>
+/// Converts a server's error to an HTTP response. Each kind of error gets the same status code as in Consul.
+/// </summary>
 internal static class ErrorResponses
 {
     public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, RpcError error)

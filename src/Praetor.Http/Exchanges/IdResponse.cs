@@ -1,6 +1,6 @@
 namespace Praetor.Http.Exchanges;
 
-/// <summary>Answers a request that created something: <c>{"ID": "..."}</c>.</summary>
+/// <summary>Writes the response to a request that created an object: <c>{"ID": "..."}</c>.</summary>
 internal static class IdResponse
 {
     public static ValueTask RespondWithIdAsync(this ApiExchange exchange, string id) =>

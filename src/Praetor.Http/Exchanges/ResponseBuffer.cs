@@ -3,11 +3,12 @@ using System.Buffers;
 namespace Praetor.Http.Exchanges;
 
 /// <summary>
-/// The bytes of an answer before they are sent: its size decides on compression and Content-Length. A connection has
-/// one and reuses it; between answers it holds no memory, so that a client which waits costs nothing here.
+/// Holds a response body until it is sent, because compression and Content-Length depend on the body's size. Each
+/// connection reuses one buffer. The buffer holds no memory between responses, so a waiting client uses none.
 /// </summary>
 /// <param name="growing">
-/// Told the length that the buffer is about to get; throws to refuse it. Null where the user bounds what it writes.
+/// Receives the new length before the buffer grows, and may throw to prevent the growth. It is null if the caller
+/// limits what it writes.
 /// </param>
 internal sealed class ResponseBuffer(Action<int>? growing = null) : IBufferWriter<byte>
 {

@@ -1,6 +1,9 @@
 namespace Praetor.Http.Exchanges;
 
-/// <summary>The JSON of an answer that many clients get, compressed when the first of them asks for that.</summary>
+/// <summary>
+/// Holds the JSON of a response that many clients receive. It compresses the JSON when the first client requests
+/// compression.
+/// </summary>
 internal sealed class SharedResponse(byte[] json)
 {
     private byte[]? _gzip;

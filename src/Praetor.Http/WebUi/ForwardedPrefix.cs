@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// The part of the path that a reverse proxy removed from a request, and named in <c>X-Forwarded-Prefix</c>.
+/// Reads the path prefix that a reverse proxy has removed from a request and reported in <c>X-Forwarded-Prefix</c>.
 /// </summary>
 internal static partial class ForwardedPrefix
 {

@@ -12,8 +12,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are
-/// passed on: no header of the client, so neither its token nor its cookies.
+/// Forwards the web UI's queries to the metrics backend that <c>ui_config.metrics_proxy</c> names. It forwards only the
+/// path and the query parameters. The backend receives none of the client's headers, such as its token or cookies.
 /// </summary>
 internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAgent agent)
 {

@@ -7,7 +7,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Executes the page of another console as a Go template over the settings, as Consul does with its own.
+/// Renders the page of an external web UI as a Go template with the agent's settings, as Consul does for its own web
+/// UI.
 /// </summary>
 internal static class PageTemplate
 {

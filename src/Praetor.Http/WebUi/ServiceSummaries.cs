@@ -3,7 +3,7 @@ using Praetor.Model.Catalog;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Groups the instances of a server's reply into one summary for each service, sorted by name and peer.
+/// Groups the instances in a server's reply into one summary per service. The summaries are sorted by name and peer.
 /// </summary>
 internal static class ServiceSummaries
 {

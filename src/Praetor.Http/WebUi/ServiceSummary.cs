@@ -4,9 +4,7 @@ using Praetor.Model.Json;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>
-/// One line of a console's list of services, accumulated from the instances and proxies of the service.
-/// </summary>
+/// <summary>Accumulates the instances and proxies of a service into one row of the web UI's list of services.</summary>
 internal sealed class ServiceSummary
 {
     // The set stays in memory until the client has read the answer. Further tags are left out.

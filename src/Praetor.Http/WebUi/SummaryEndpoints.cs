@@ -10,8 +10,8 @@ using Praetor.Model.Summaries;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Small answers about a large state: <c>/v1/praetor/summary</c> and <c>/v1/praetor/keys</c>, which Consul does not
-/// have.
+/// Serves <c>/v1/praetor/summary</c> and <c>/v1/praetor/keys</c>, whose responses stay small even if the state is
+/// large. Consul does not have these endpoints.
 /// </summary>
 internal sealed class SummaryEndpoints(ApiAgent agent)
 {

@@ -9,7 +9,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>The mesh as consoles show it: the neighbours of a service, and the intentions behind a gateway.</summary>
+/// <summary>
+/// Serves the web UI's views of the service mesh: the upstreams and downstreams of a service, and the intentions for
+/// the services behind a gateway.
+/// </summary>
 internal sealed class TopologyEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>

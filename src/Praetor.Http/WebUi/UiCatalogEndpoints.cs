@@ -11,7 +11,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>The catalog as consoles show it: <c>/v1/internal/ui/</c>.</summary>
+/// <summary>Serves the web UI's views of the catalog under <c>/v1/internal/ui/</c>.</summary>
 internal sealed class UiCatalogEndpoints(ApiAgent agent)
 {
     private const string VersionKey = "consul-version";

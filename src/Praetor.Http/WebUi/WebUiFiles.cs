@@ -8,10 +8,11 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Serves a console for browsers: the one in the executable, or the folder of <c>ui_config.dir</c>. Needs no rights.
+/// Serves the files of the web UI, either from the executable or from the directory <c>ui_config.dir</c>. These
+/// requests need no ACL permissions.
 /// </summary>
-/// <param name="path">Where it is served, with a slash at both ends: <c>/ui/</c>.</param>
-/// <param name="sources">Its files and settings.</param>
+/// <param name="path">The URL path of the web UI, with a slash at both ends, such as <c>/ui/</c>.</param>
+/// <param name="sources">The files and settings of the web UI.</param>
 public sealed partial class WebUiFiles(string path, WebUiSources sources)
 {
     /// <summary>Where Consul's console loads the scripts of metrics providers from.</summary>

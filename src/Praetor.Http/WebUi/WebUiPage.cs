@@ -7,7 +7,8 @@ using Praetor.Model;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Writes the agent's settings into a console's <c>index.html</c>: ours has placeholders, Consul's is a Go template.
+/// Inserts the agent's settings into the <c>index.html</c> of a web UI. Praetor's page has placeholders, and Consul's
+/// page is a Go template.
 /// </summary>
 internal static class WebUiPage
 {

@@ -4,7 +4,7 @@ using Praetor.Foundation.Ids;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>What serving a console needs from outside this project.</summary>
+/// <summary>The files, settings and functions that the executable provides for serving the web UI.</summary>
 public sealed record WebUiSources
 {
     /// <summary>The configuration in effect, which a reload replaces.</summary>

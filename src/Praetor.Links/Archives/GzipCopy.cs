@@ -1,8 +1,8 @@
 namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Passes a gzip file on, unchanged, from a connection that does not announce its length: only the file shows whether
-/// it is complete.
+/// Copies a gzip file unchanged from a connection that does not announce the file's length. Only the content shows
+/// whether the file is complete.
 /// </summary>
 public static class GzipCopy
 {

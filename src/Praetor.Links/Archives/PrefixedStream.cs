@@ -1,7 +1,7 @@
 namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Reads bytes that were taken from a stream already, and then the rest of the stream, which stays open.
+/// Returns the bytes that were already read from a stream, and then the rest of that stream. It leaves the stream open.
 /// </summary>
 internal sealed class PrefixedStream(ReadOnlyMemory<byte> prefix, Stream rest) : SequentialReadStream
 {

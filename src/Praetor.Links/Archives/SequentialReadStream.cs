@@ -1,6 +1,6 @@
 namespace Praetor.Links.Archives;
 
-/// <summary>A stream that is read once, from its start to its end, and can do nothing else.</summary>
+/// <summary>The base class of streams that can only be read, once and from start to end.</summary>
 internal abstract class SequentialReadStream : Stream
 {
     public override bool CanRead => true;

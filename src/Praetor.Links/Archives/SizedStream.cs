@@ -1,8 +1,8 @@
 namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Lends a length to a stream that has none: the tar head, which comes before the content, needs it. A content of
-/// another length is refused at its end.
+/// Reports a known length for a stream that has no length, because a tar header precedes the content and contains the
+/// length. If the content has a different length, reading it fails.
 /// </summary>
 internal sealed class SizedStream(Stream inner, long size) : Stream
 {

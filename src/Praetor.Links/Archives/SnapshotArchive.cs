@@ -8,8 +8,8 @@ using Praetor.Foundation.Text;
 namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Consul's snapshot file: a gzipped tar with exactly meta.json, state.bin and SHA256SUMS. What `consul snapshot save`
-/// writes is read, and what is written here, `consul snapshot restore` and `inspect` read.
+/// Reads and writes Consul's snapshot file, which is a gzip-compressed tar archive of exactly three files: meta.json,
+/// state.bin and SHA256SUMS. The format is compatible with <c>consul snapshot</c> in both directions.
 /// </summary>
 public static class SnapshotArchive
 {

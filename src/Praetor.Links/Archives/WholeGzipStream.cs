@@ -3,8 +3,8 @@ using System.IO.Compression;
 namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Unpacks a gzip file, and fails if it ends early. The framework's stream takes such an end for the end of the
-/// content, also when the checksum is missing. A complete file ends with its unpacked length (RFC 1952, 2.3.1).
+/// Decompresses a gzip file, and fails if the file is truncated. .NET's own stream treats a truncated file as complete,
+/// even if the checksum is missing. A complete file ends with its uncompressed length (RFC 1952, 2.3.1).
 /// </summary>
 /// <remarks>
 /// Reading throws <see cref="EndOfStreamException"/> for an early end, and <see cref="InvalidDataException"/> for other

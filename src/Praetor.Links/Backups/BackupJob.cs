@@ -5,15 +5,20 @@ using Praetor.Links.Archives;
 
 namespace Praetor.Links.Backups;
 
-/// <summary>Takes backups by a plan, for the leader and for <c>snapshot agent</c> alike.</summary>
+/// <summary>Takes backups on a schedule. Both the leader and <c>snapshot agent</c> use this job.</summary>
 /// <remarks>
-/// One backup: 1. Remove what killed writers have left. 2. Stream the archive into the store. 3. Read it back and
-/// verify its checksums; if that fails, delete it. 4. Report it. 5. Delete damaged ones that failed attempts have left.
-/// 6. Only now delete the oldest ones.
+/// <list type="number">
+/// <item>The job removes the partial files that killed writers have left.</item>
+/// <item>It streams the snapshot archive into the store.</item>
+/// <item>It reads the archive back and verifies the checksums. If that fails, it deletes the archive.</item>
+/// <item>It reports the backup.</item>
+/// <item>It deletes the damaged backups that failed attempts have left.</item>
+/// <item>Only then does it delete the oldest backups.</item>
+/// </list>
 /// </remarks>
-/// <param name="plan">When, where and how many.</param>
-/// <param name="store">The store of the plan's place.</param>
-/// <param name="source">The cluster, and the log.</param>
+/// <param name="plan">When to take backups, where to store them, and how many to keep.</param>
+/// <param name="store">The storage that the plan names.</param>
+/// <param name="source">Provides the snapshots, and receives the job's reports.</param>
 /// <param name="time">The clock.</param>
 public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource source, TimeProvider time)
 {
@@ -216,8 +221,8 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 }
 
 /// <summary>
-/// The cluster of a <see cref="BackupJob"/>: the leader itself, or an agent's HTTP API. Failures are
-/// <see cref="IOException"/>s.
+/// Connects a <see cref="BackupJob"/> to its cluster, either inside the leader or through an agent's HTTP API. Its
+/// methods throw <see cref="IOException"/> when they fail.
 /// </summary>
 public interface IBackupSource
 {

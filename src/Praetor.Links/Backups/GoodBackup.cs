@@ -5,12 +5,13 @@ using System.Text.Json.Nodes;
 namespace Praetor.Links.Backups;
 
 /// <summary>
-/// A backup that was read back and verified. The last one is kept as JSON in the key <see cref="Key"/>: there the next
-/// leader or snapshot agent finds when the next one is due, and servers and the console find its age.
+/// Describes a backup that was read back and verified. The KV entry <see cref="Key"/> holds the latest one as JSON. The
+/// next leader or snapshot agent computes from that entry when a backup is due, and the servers and the web UI report
+/// the backup's age.
 /// </summary>
-/// <param name="Address">Its path or address, as <c>snapshot restore</c> takes it.</param>
-/// <param name="Time">When it was begun.</param>
-/// <param name="Interval">How long after that the next one is due.</param>
+/// <param name="Address">The backup's path or address, in the form that <c>snapshot restore</c> accepts.</param>
+/// <param name="Time">When the backup started.</param>
+/// <param name="Interval">The time from that start until the next backup is due.</param>
 public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan Interval)
 {
     /// <summary>Beside the default lock of <c>snapshot agent</c>, so that one rule of a policy covers both.</summary>

@@ -3,10 +3,8 @@ using Praetor.Links.Archives;
 
 namespace Praetor.Links.Backups;
 
-/// <summary>
-/// The content of a stored file, of which a read fails with an <see cref="IOException"/> when the store sends nothing.
-/// </summary>
-/// <param name="content">Stays its owner's.</param>
+/// <summary>Reads a stored file, and throws an <see cref="IOException"/> if the store stops sending data.</summary>
+/// <param name="content">The file's content. The caller remains responsible for disposing it.</param>
 /// <param name="time">The clock.</param>
 internal sealed class StallLimitedStream(Stream content, TimeProvider time) : SequentialReadStream
 {

@@ -1,8 +1,11 @@
 namespace Praetor.Platform.AutoJoin;
 
-/// <summary>Sends the requests of a provider's SDK over our connections, and reads each answer whole.</summary>
+/// <summary>
+/// Sends the requests of a cloud provider's SDK over Praetor's connections, and reads each response completely, up to a
+/// size limit.
+/// </summary>
 /// <param name="network">Sends the requests, and decides which certificates are trusted.</param>
-/// <param name="responseBytesMax">A longer answer is a failure.</param>
+/// <param name="responseBytesMax">A longer response makes the request fail.</param>
 internal sealed class BoundedResponses(HttpMessageInvoker network, int responseBytesMax) : HttpMessageHandler
 {
     protected override async Task<HttpResponseMessage> SendAsync(

@@ -9,7 +9,9 @@ using Praetor.Platform.Tls;
 
 namespace Praetor.Composition;
 
-/// <summary>The part of an agent's report that comes from its disk, its certificates and its configuration.</summary>
+/// <summary>
+/// Builds the part of an agent's status report that describes its disk, its certificates and its configuration.
+/// </summary>
 internal static class HostReport
 {
     public static AgentReport Read(AgentConfig config, TlsProfiles tls, bool hasGossipKey)

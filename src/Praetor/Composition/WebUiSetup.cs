@@ -8,7 +8,8 @@ using Praetor.Platform.Network;
 namespace Praetor.Composition;
 
 /// <summary>
-/// The console that an agent serves: the files of <c>ui/dist</c>, which are resources of the executable, or a folder.
+/// Sets up the web UI that an agent serves. The files come either from <c>ui/dist</c>, which is embedded in the
+/// executable, or from a configured directory.
 /// </summary>
 internal static class WebUiSetup
 {

@@ -8,8 +8,8 @@ using Praetor.Model.Mesh;
 namespace Praetor.Migration.Findings;
 
 /// <summary>
-/// What the HTTP API of one Consul agent has shown. If a request failed, its facts are empty or null, and
-/// <see cref="Unread"/> says so.
+/// The data that was read from the HTTP API of one Consul agent. If a request failed, the corresponding properties are
+/// empty or null, and <see cref="Unread"/> lists the failure.
 /// </summary>
 internal sealed record ClusterInventory
 {
