@@ -5,13 +5,15 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Answers clients that ask what their token may do: <c>ACL.Authorize</c>.</summary>
+/// <summary>
+/// Evaluates the queries of <c>ACL.Authorize</c>, with which a client tests the permissions of its token.
+/// </summary>
 public static class AuthorizationQueries
 {
     // As in Consul.
     private const int CountMax = 64;
 
-    public static RpcResult<IReadOnlyList<AclAuthorization>?> Respond(
+    public static RpcResult<IReadOnlyList<AclAuthorization>?> Authorize(
         this Authorizer permissions,
         IReadOnlyList<AclAuthorizationRequest> queries
     )

@@ -4,14 +4,16 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Acl.Authorizer;
 
-/// <summary>Whether a token may read or write a configuration entry.</summary>
+/// <summary>Decides whether a token may read or write a config entry.</summary>
 public static class ConfigEntryPermissions
 {
     extension(Authorizer permissions)
     {
         public bool CanRead(ConfigEntry entry) => permissions.RequireEntryRead(entry.Kind, entry.Name) is null;
 
-        /// <summary>The same for an entry that may not exist: a refusal must not tell whether it does.</summary>
+        /// <summary>
+        /// Checks read permission on a config entry that may not exist. A denial must not reveal whether it exists.
+        /// </summary>
         public RpcError? RequireEntryRead(string kind, string name) =>
             kind switch
             {
@@ -27,12 +29,25 @@ public static class ConfigEntryPermissions
                 _ => permissions.Require(AclResource.Mesh, AclAccess.Read),
             };
 
-        public RpcError? RequireWrite(ConfigEntry entry) =>
-            entry.Kind == ConfigEntryKinds.BoundApiGateway ? RpcError.Of(BoundApiGateway.OnlyByController)
-            : entry.Kind == ConfigEntryKinds.ServiceIntentions
-                ? permissions.Require(AclResource.Intention, AclAccess.Write, entry.Name)
-            : IsOfService(entry.Kind) ? permissions.Require(AclResource.Service, AclAccess.Write, entry.Name)
-            : permissions.Require(AclResource.Mesh, AclAccess.Write);
+        public RpcError? RequireWrite(ConfigEntry entry)
+        {
+            if (entry.Kind == ConfigEntryKinds.BoundApiGateway)
+            {
+                return RpcError.Of(BoundApiGateway.OnlyByController);
+            }
+
+            if (entry.Kind == ConfigEntryKinds.ServiceIntentions)
+            {
+                return permissions.Require(AclResource.Intention, AclAccess.Write, entry.Name);
+            }
+
+            if (IsOfService(entry.Kind))
+            {
+                return permissions.Require(AclResource.Service, AclAccess.Write, entry.Name);
+            }
+
+            return permissions.Require(AclResource.Mesh, AclAccess.Write);
+        }
 
         /// <summary>
         /// For settings that <see cref="Model.Proxies.ProxyCode"/> has found, in an entry or in a registration.

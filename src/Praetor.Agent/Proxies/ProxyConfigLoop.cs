@@ -46,7 +46,7 @@ internal sealed partial class ProxyConfigLoop(
     public async Task RunAsync(CancellationToken stopping)
     {
         var responses = new QueryWatches<ProxyQuery, ServiceConfigResponse>(
-            RequestAsync,
+            FetchAsync,
             _wake.Raise,
             LogFailed,
             time,
@@ -160,7 +160,7 @@ internal sealed partial class ProxyConfigLoop(
             );
     }
 
-    private async ValueTask<RpcResult<WatchResult<ServiceConfigResponse>>> RequestAsync(
+    private async ValueTask<RpcResult<WatchResult<ServiceConfigResponse>>> FetchAsync(
         ProxyQuery query,
         ulong index,
         CancellationToken cancellationToken

@@ -6,6 +6,7 @@ using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Acl;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Acl;
 
@@ -23,7 +24,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
 
     private async ValueTask AuthorizeAsync(ApiExchange exchange)
     {
-        if (await QueriesAsync(exchange) is not { } queries)
+        if (await ReadQueriesAsync(exchange) is not { } queries)
         {
             return;
         }
@@ -40,19 +41,25 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
         var result =
             request.Datacenter == agent.Datacenter
                 ? (await agent.Tokens.ResolveAsync(request.Token, exchange.Aborted)).Match(
-                    permissions => permissions.Respond(queries),
+                    permissions => permissions.Authorize(queries),
                     refusal => refusal
                 )
                 : await agent.Server.CallAsync(AclMethods.Authorize, request, exchange.Aborted);
-        await (
-            result.TryGet(out var responses, out var error) ? exchange.RespondWithJsonListAsync(responses)
-            : Authorizer.DenyAll.Respond(queries).Error is { } malformed
-                ? exchange.RespondBadRequestAsync(malformed.Text)
-            : exchange.RespondWithErrorAsync(error)
-        );
+        if (result.TryGet(out var responses, out var error))
+        {
+            await exchange.RespondWithJsonListAsync(responses);
+        }
+        else if (Authorizer.DenyAll.Authorize(queries).Error is { } malformed)
+        {
+            await exchange.RespondBadRequestAsync(malformed.Text);
+        }
+        else
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
     }
 
-    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> QueriesAsync(ApiExchange exchange)
+    private static async ValueTask<IReadOnlyList<AclAuthorizationRequest>?> ReadQueriesAsync(ApiExchange exchange)
     {
         var body = await exchange.ReadBodyAsync(SizeLimits.Requests.LoginBodyBytes);
         if (body.Bytes is null)
@@ -85,12 +92,7 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
             return;
         }
 
-        var accessor = exchange.Query.Get("accessor");
-        var result = await (
-            accessor.Length > 0 ? RemotePermissions.OfAccessorAsync(exchange, agent, accessor)
-            : DatacenterOf(exchange) != agent.Datacenter ? RemotePermissions.OfCallerAsync(exchange, agent)
-            : agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)
-        );
+        var result = await ResolveExplainedTokenAsync(exchange);
         await (
             result.TryGet(out var permissions, out error)
                 ? exchange.RespondWithJsonAsync(
@@ -98,6 +100,22 @@ internal sealed class AuthorizationEndpoints(ApiAgent agent)
                 )
                 : exchange.RespondWithErrorAsync(error)
         );
+    }
+
+    private ValueTask<RpcResult<Authorizer>> ResolveExplainedTokenAsync(ApiExchange exchange)
+    {
+        var accessor = exchange.Query.Get("accessor");
+        if (accessor.Length > 0)
+        {
+            return RemotePermissions.OfAccessorAsync(exchange, agent, accessor);
+        }
+
+        if (DatacenterOf(exchange) != agent.Datacenter)
+        {
+            return RemotePermissions.OfCallerAsync(exchange, agent);
+        }
+
+        return agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted);
     }
 
     private string DatacenterOf(ApiExchange exchange) => ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);

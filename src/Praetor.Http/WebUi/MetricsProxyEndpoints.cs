@@ -12,8 +12,8 @@ using Praetor.Model.Rpc;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Passes a console's queries to the metrics backend of <c>ui_config.metrics_proxy</c>. Only path and parameters are
-/// passed on: no header of the client, so neither its token nor its cookies.
+/// Forwards the web UI's queries to the metrics backend that <c>ui_config.metrics_proxy</c> names. It forwards only the
+/// path and the query parameters. The backend receives none of the client's headers, such as its token or cookies.
 /// </summary>
 internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAgent agent)
 {
@@ -35,22 +35,49 @@ internal sealed partial class MetricsProxyEndpoints(ApiSettings settings, ApiAge
         }
         else if (await _permissions.ResolveAsync(exchange) is { } permissions)
         {
-            await (
-                DenialOf(permissions) is { } denial ? exchange.RespondWithErrorAsync(denial)
-                : UrlOf(exchange, ui) is not { } url ? exchange.RespondBadRequestAsync("Invalid path.")
-                : ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText())
-                    ? ForwardAsync(exchange, url, ui, settings.WebUi.Sources)
-                : exchange.RespondAsync(StatusCodes.Status403Forbidden)
-            );
+            await ForwardIfAllowedAsync(exchange, permissions, ui, settings.WebUi.Sources);
         }
     }
 
-    private static RpcError? DenialOf(Authorizer permissions) =>
-        !permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, [])
-            ? permissions.Denial(AclResource.Node, AclAccess.Read, "all nodes")
-        : !permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, [])
-            ? permissions.Denial(AclResource.Service, AclAccess.Read, "all services")
-        : null;
+    private static ValueTask ForwardIfAllowedAsync(
+        ApiExchange exchange,
+        Authorizer permissions,
+        UiConfig ui,
+        WebUiSources sources
+    )
+    {
+        if (DenialOf(permissions) is { } denial)
+        {
+            return exchange.RespondWithErrorAsync(denial);
+        }
+
+        if (UrlOf(exchange, ui) is not { } url)
+        {
+            return exchange.RespondBadRequestAsync("Invalid path.");
+        }
+
+        if (ui.MetricsProxyPaths is [] || ui.MetricsProxyPaths.Contains("/" + exchange.PathRestText()))
+        {
+            return ForwardAsync(exchange, url, ui, sources);
+        }
+
+        return exchange.RespondAsync(StatusCodes.Status403Forbidden);
+    }
+
+    private static RpcError? DenialOf(Authorizer permissions)
+    {
+        if (!permissions.AllowsPrefix(AclResource.Node, AclAccess.Read, []))
+        {
+            return permissions.Denial(AclResource.Node, AclAccess.Read, "all nodes");
+        }
+
+        if (!permissions.AllowsPrefix(AclResource.Service, AclAccess.Read, []))
+        {
+            return permissions.Denial(AclResource.Service, AclAccess.Read, "all services");
+        }
+
+        return null;
+    }
 
     /// <summary>
     /// Null for a path that a backend could resolve to something outside the base URL, by decoding it again or

@@ -9,7 +9,10 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.WebUi;
 
-/// <summary>The mesh as consoles show it: the neighbours of a service, and the intentions behind a gateway.</summary>
+/// <summary>
+/// Serves the web UI's views of the service mesh: the upstreams and downstreams of a service, and the intentions for
+/// the services behind a gateway.
+/// </summary>
 internal sealed class TopologyEndpoints(ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -18,14 +21,25 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
             new Route("/v1/internal/ui/gateway-intentions/", ["GET"], IntentionsAsync),
         ];
 
-    private ValueTask TopologyAsync(ApiExchange exchange) =>
-        exchange.PathRest.IsEmpty ? exchange.RespondBadRequestAsync("Missing service name")
-        : !exchange.Query.Has("kind") ? exchange.RespondBadRequestAsync("Missing service kind")
-        : exchange.Query.Get("kind")
-            is var kind
-                and not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway)
-            ? exchange.RespondBadRequestAsync($"Unsupported service kind {GoQuote.Quote(kind)}")
-        : Reads.ReadAsync(
+    private ValueTask TopologyAsync(ApiExchange exchange)
+    {
+        if (exchange.PathRest.IsEmpty)
+        {
+            return exchange.RespondBadRequestAsync("Missing service name");
+        }
+
+        if (!exchange.Query.Has("kind"))
+        {
+            return exchange.RespondBadRequestAsync("Missing service kind");
+        }
+
+        var kind = exchange.Query.Get("kind");
+        if (kind is not (ServiceKinds.Typical or ServiceKinds.IngressGateway or ServiceKinds.ApiGateway))
+        {
+            return exchange.RespondBadRequestAsync($"Unsupported service kind {GoQuote.Quote(kind)}");
+        }
+
+        return Reads.ReadAsync(
             exchange,
             agent,
             TopologyMethods.ServiceTopology,
@@ -43,6 +57,7 @@ internal sealed class TopologyEndpoints(ApiAgent agent)
                 ),
             fallsBackToStale: true
         );
+    }
 
     private ValueTask IntentionsAsync(ApiExchange exchange) =>
         exchange.PathRest.IsEmpty

@@ -8,10 +8,11 @@ using Praetor.Http.Exchanges;
 namespace Praetor.Http.WebUi;
 
 /// <summary>
-/// Serves a console for browsers: the one in the executable, or the folder of <c>ui_config.dir</c>. Needs no rights.
+/// Serves the files of the web UI, either from the executable or from the directory <c>ui_config.dir</c>. These
+/// requests need no ACL permissions.
 /// </summary>
-/// <param name="path">Where it is served, with a slash at both ends: <c>/ui/</c>.</param>
-/// <param name="sources">Its files and settings.</param>
+/// <param name="path">The URL path of the web UI, with a slash at both ends, such as <c>/ui/</c>.</param>
+/// <param name="sources">The files and settings of the web UI.</param>
 public sealed partial class WebUiFiles(string path, WebUiSources sources)
 {
     /// <summary>Where Consul's console loads the scripts of metrics providers from.</summary>
@@ -28,19 +29,19 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     internal WebUiSources Sources => sources;
 
     /// <summary>Whether a path is the console's without the last slash.</summary>
-    internal bool LacksSlash(string requested) => requested + "/" == path;
+    internal bool LacksSlash(string requestPath) => requestPath + "/" == path;
 
     /// <summary>Answers a request that no route of the API takes; false if it is not for the console either.</summary>
     internal async ValueTask<bool> TryRespondAsync(ApiExchange exchange)
     {
-        var requested = exchange.Target.Path.ToString();
-        if (requested == "/" && path != "/")
+        var requestPath = exchange.Target.Path.ToString();
+        if (requestPath == "/" && path != "/")
         {
             await exchange.RedirectAsync(path);
             return true;
         }
 
-        if (requested == "/" + Robots || requested == path + Robots)
+        if (requestPath == "/" + Robots || requestPath == path + Robots)
         {
             exchange.Headers.AcceptRanges = "bytes";
             await exchange.RespondWithTextAsync(StatusCodes.Status200OK, NoRobots);
@@ -49,15 +50,15 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
 
         // With the console at the root, a misspelt request to the API must not get a page and status 200.
         if (
-            !requested.StartsWith(path, StringComparison.Ordinal)
-            || (path == "/" && requested.StartsWith("/v1/", StringComparison.Ordinal))
+            !requestPath.StartsWith(path, StringComparison.Ordinal)
+            || (path == "/" && requestPath.StartsWith("/v1/", StringComparison.Ordinal))
         )
         {
             return false;
         }
 
         await (
-            requested[path.Length..] switch
+            requestPath[path.Length..] switch
             {
                 "" => RespondWithPageAsync(exchange),
                 Index => exchange.RedirectAsync("./"),
@@ -72,7 +73,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     {
         if (await sources.ReadFile(Index, exchange.Aborted) is not { } template)
         {
-            await RespondMissingAsync(exchange);
+            await RespondNotFoundAsync(exchange);
             return;
         }
 
@@ -105,7 +106,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
             // asset.
             await (
                 isAsset && IsBrowser(exchange.RequestHeaders)
-                    ? RespondMissingAsync(exchange)
+                    ? RespondNotFoundAsync(exchange)
                     : RespondWithPageAsync(exchange)
             );
             return;
@@ -176,7 +177,7 @@ public sealed partial class WebUiFiles(string path, WebUiSources sources)
     )]
     private static partial void LogScriptUnreadable(ILogger logger, string reason);
 
-    private static ValueTask RespondMissingAsync(ApiExchange exchange) =>
+    private static ValueTask RespondNotFoundAsync(ApiExchange exchange) =>
         exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, "404 page not found\n");
 
     private static string ContentTypeOf(string name) =>

@@ -72,7 +72,7 @@ public sealed partial class RepositoryRules
             from line in Repository.Lines("src", ".cs")
             where DecidesAboutNames().IsMatch(line.Place) && !ReadsKeywords().IsMatch(line.Place)
             where OtherCasing().IsMatch(line.Line)
-            select $"{line.Place}: use NameCase, so that rights, agent and state mean the same record";
+            select $"{line.Place}: use NameCase, so that the ACL check, the agent and the state mean the same record";
 
         Assert.Empty(wrong);
     }
@@ -143,12 +143,12 @@ public sealed partial class RepositoryRules
     private static partial Regex ProjectReference();
 
     [GeneratedRegex(
-        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(WebUi|Exchanges|Routing|Serving)/))/"
+        @"^src/Praetor\.(Acl|Agent|Links|Mesh|Model|Server|State|Http(?!/(Exchanges|Routing|Serving|WebUi)/))/"
     )]
     private static partial Regex DecidesAboutNames();
 
     // These compare the keywords of files and of other protocols, which have rules of their own.
-    [GeneratedRegex(@"Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
+    [GeneratedRegex(@"Links/Archives/|Model/ConfigEntries/|Server/Acl/Login/|/PolicyParser\.cs")]
     private static partial Regex ReadsKeywords();
 
     [GeneratedRegex(@"(?:[a-z]|Options\.)IgnoreCase|\.To(Lower|Upper)")]

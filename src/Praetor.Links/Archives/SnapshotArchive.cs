@@ -2,12 +2,14 @@ using System.Buffers;
 using System.Formats.Tar;
 using System.IO.Compression;
 using System.Security.Cryptography;
+using Praetor.Foundation.Storage;
+using Praetor.Foundation.Text;
 
-namespace Praetor.Foundation.Archives;
+namespace Praetor.Links.Archives;
 
 /// <summary>
-/// Consul's snapshot file: a gzipped tar with exactly meta.json, state.bin and SHA256SUMS. What `consul snapshot save`
-/// writes is read, and what is written here, `consul snapshot restore` and `inspect` read.
+/// Reads and writes Consul's snapshot file, which is a gzip-compressed tar archive of exactly three files: meta.json,
+/// state.bin and SHA256SUMS. The format is compatible with <c>consul snapshot</c> in both directions.
 /// </summary>
 public static class SnapshotArchive
 {
@@ -108,11 +110,12 @@ public static class SnapshotArchive
     {
         var header = new byte[GzipHeaderBytes];
         var read = await input.ReadAtLeastAsync(header, header.Length, throwOnEndOfStream: false, cancellationToken);
-        var fault =
-            read == 0 ? "EOF"
-            : read < header.Length ? "unexpected EOF"
-            : header is not [0x1f, 0x8b, 8, ..] ? "gzip: invalid header"
-            : null;
+        var fault = read switch
+        {
+            0 => "EOF",
+            < GzipHeaderBytes => "unexpected EOF",
+            _ => header is [0x1f, 0x8b, 8, ..] ? null : "gzip: invalid header",
+        };
         return fault is null ? header : throw new SnapshotArchiveException($"failed to decompress snapshot: {fault}");
     }
 
@@ -144,7 +147,7 @@ public static class SnapshotArchive
                     break;
                 default:
                     throw new SnapshotArchiveException(
-                        $"failed to read snapshot file: unexpected file {Text.GoQuote.Quote(member.Name)} in snapshot"
+                        $"failed to read snapshot file: unexpected file {GoQuote.Quote(member.Name)} in snapshot"
                     );
             }
         }
@@ -196,18 +199,18 @@ public static class SnapshotArchive
             var parts = line.Split(' ', 2, StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
             if (parts.Length != 2)
             {
-                throw Integrity($"malformed line {Text.GoQuote.Quote(line)}");
+                throw Integrity($"malformed line {GoQuote.Quote(line)}");
             }
 
             var name = parts[1];
             if (!found.TryGetValue(name, out var sum) && name is not (MetaName or StateName))
             {
-                throw Integrity($"list missing hash for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"list missing hash for {GoQuote.Quote(name)}");
             }
 
             if (sum is not null && !sum.Equals(parts[0], StringComparison.OrdinalIgnoreCase))
             {
-                throw Integrity($"hash check failed for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"hash check failed for {GoQuote.Quote(name)}");
             }
 
             seen.Add(name);
@@ -217,7 +220,7 @@ public static class SnapshotArchive
         {
             if (!seen.Contains(name) || !found.ContainsKey(name))
             {
-                throw Integrity($"file missing for {Text.GoQuote.Quote(name)}");
+                throw Integrity($"file missing for {GoQuote.Quote(name)}");
             }
         }
     }
