@@ -33,11 +33,12 @@ internal static class ClusterFindings
     {
         var agents = status.Agents ?? [];
         List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
+        var hasLeader = agents.Any(static it => it.Leader);
         IEnumerable<Finding?> all =
         [
             .. OfSplitBrain(reports),
             OfQuorum(status, agents),
-            .. agents.Where(static it => it.Server).Select(OfServer),
+            .. agents.Where(static it => it.Server).Select(it => OfServer(it, hasLeader)),
             isOwnTokenUnknown ? OfUnknownToken() : null,
             .. OfPorts(reports),
             .. reports.Select(OfDisk),
@@ -126,15 +127,18 @@ internal static class ClusterFindings
         return null;
     }
 
-    private static Finding? OfServer(AgentStatus server)
+    private static Finding? OfServer(AgentStatus server, bool hasLeader)
     {
         if (server.Failure.Length > 0)
         {
+            // Only a leader can remove a Raft peer.
+            var ifLost = hasLeader
+                ? $"run: praetor operator raft remove-peer -address={server.Address}"
+                : "follow docs/howto/recover-a-cluster.md";
             return Critical(
                 "server-down",
                 $"The server {server.Node} does not respond: {server.Failure}",
-                "Start the server, or read its log. If it is permanently lost, run: "
-                    + $"praetor operator raft remove-peer -address={server.Address}"
+                $"Start the server, or read its log. If it is permanently lost, {ifLost}"
             );
         }
 

@@ -33,6 +33,21 @@ public sealed class ClusterFindingsTests
     }
 
     [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Removing_a_dead_server_is_recommended_only_while_there_is_a_leader(bool hasLeader)
+    {
+        var status = Cluster(
+            3,
+            (it, place) => it with { Leader = hasLeader && place == 0, Failure = place == 2 ? "refused" : "" }
+        );
+
+        var down = Assert.Single(ClusterFindings.Of(status), static it => it.Kind == "server-down");
+
+        Assert.Equal(hasLeader, down.Remedy.Contains("remove-peer", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(255, 1000, "critical disk")]
     [InlineData(999, 10_000, "warning disk")]
     [InlineData(1000, 10_000, "")]
