@@ -43,11 +43,11 @@ internal abstract class Query(string name, ServerKind server)
 
     /// <summary>Sends the next request, and says when the one after it is due.</summary>
     /// <param name="index">That of the last reading; 0 at first and after a failure.</param>
-    /// <exception cref="Client.ApiException">The request has failed.</exception>
+    /// <exception cref="RestClient.ApiException">The request has failed.</exception>
     public abstract Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken);
 
     /// <summary>The value that templates get. It is built once for each answer, and used by every pass.</summary>
-    /// <exception cref="Client.ApiException">The body is not what the query expects.</exception>
+    /// <exception cref="RestClient.ApiException">The body is not what the query expects.</exception>
     public abstract object? Decode(byte[] body);
 
     public override string ToString() => name;

@@ -68,7 +68,7 @@ internal sealed class AgentCommandHandlers(
         {
             if (lan.View.Find(command.Node) is not null)
             {
-                await journal.OrderedAsync(command, caller.Author);
+                await journal.RecordAgentCommandAsync(command, caller.Author);
                 await lan.ForceLeaveAsync(command.Node, prune: false, cancellationToken);
             }
 
@@ -88,7 +88,7 @@ internal sealed class AgentCommandHandlers(
         {
             if (!NamesInstanceOfOtherService(command))
             {
-                await journal.OrderedAsync(command, caller.Author);
+                await journal.RecordAgentCommandAsync(command, caller.Author);
             }
 
             var agentError = await WakeUntilAsync(command.Node, result.Task, cancellationToken);

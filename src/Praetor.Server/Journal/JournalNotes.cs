@@ -32,7 +32,7 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
     }
 
     /// <summary>Names the caller of an order: the agent writes its effects with another token.</summary>
-    public async ValueTask OrderedAsync(AgentCommand command, CommandAuthor author)
+    public async ValueTask RecordAgentCommandAsync(AgentCommand command, CommandAuthor author)
     {
         if (settings.Journal.IsOn)
         {

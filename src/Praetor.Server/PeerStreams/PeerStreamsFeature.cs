@@ -1,4 +1,3 @@
-using Praetor.Server.Commands;
 
 namespace Praetor.Server.PeerStreams;
 

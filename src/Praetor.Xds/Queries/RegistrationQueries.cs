@@ -2,7 +2,6 @@ using Praetor.Acl.Authorizer;
 using Praetor.Agent.Local;
 using Praetor.Configuration;
 using Praetor.Foundation.Text;
-using Praetor.Mesh.Entries;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Praetor.Acl.Authorizer;
 using Praetor.Consensus;
 using Praetor.Consensus.Log;
 using Praetor.Foundation.Wire;

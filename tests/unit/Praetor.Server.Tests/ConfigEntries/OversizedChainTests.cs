@@ -1,4 +1,3 @@
-using Praetor.Acl.Authorizer;
 using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;

@@ -5,7 +5,6 @@ using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
-using Praetor.Xds.Queries;
 using Praetor.Xds.Resources;
 using Xunit;
 

@@ -163,7 +163,7 @@ operations:
       `service:write` and `node:read` to change an instance. `register` also needs `node:write`. Node maintenance
       needs only `node:write`, and `force-leave` needs `operator:write`.
     uses: [dc]
-    body: Order
+    body: AgentCommand
     exampleBody: >-
       {"Action": "set-weights", "Node": "node-1", "ServiceID": "web-1", "ServiceName": "web", "Weights": {"Passing":
       5, "Warning": 1}}
