@@ -61,14 +61,14 @@ public sealed partial class PraetorServer : IAsyncDisposable
             _leaving.Token
         );
         Link = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Internal);
-        RemoteLink = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Remote);
+        LinkForRemoteCallers = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Remote);
     }
 
     /// <summary>Sends requests of the agent in the same process to this server.</summary>
     public IServerLink Link { get; }
 
     /// <summary>Sends requests of other agents and servers to this server.</summary>
-    public IServerLink RemoteLink { get; }
+    public IServerLink LinkForRemoteCallers { get; }
 
     /// <summary>Resolves tokens from this server's state, also for the agent in the same process.</summary>
     public TokenResolver Tokens => _core.Tokens;

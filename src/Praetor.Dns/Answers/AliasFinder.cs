@@ -144,7 +144,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     )
     {
-        var question = QuestionMessage.Of(host, RecordType.A);
+        var question = OutgoingQuery.Of(host, RecordType.A);
         var reply = await recursors.AskAsync(question, Transport.Udp, zones.Settings, cancellationToken);
         return reply is null
             ? []

@@ -28,7 +28,7 @@ public static class MulticastLookup
     )
     {
         var name = DnsName.FromText(service) ?? throw new FormatException($"{service} is not a valid DNS name");
-        var question = QuestionMessage.Of(name, RecordType.Ptr);
+        var question = OutgoingQuery.Of(name, RecordType.Ptr);
         // From any other port than 5353, the question is answered to this socket alone.
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         await socket.SendToAsync(question, group, cancellationToken);

@@ -52,7 +52,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private AccessLogs? _access;
     private AgentPools? _pools;
     private IAgentRole? _role;
-    private ReadPath? _readPath;
+    private ServerLinkChain? _links;
     private LocalAgent? _agent;
     private ConfigReload? _reload;
     private NodeInterfaces? _interfaces;
@@ -113,19 +113,19 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 3. The role: a server reads its log and state, then its loops start.
         var report = ReportOf(_pools, certificates);
         var role = await StartRoleAsync(_data.Disk, _pools, certificates, _access, report);
-        _readPath = new ReadPath(_config, role, _loggers, _telemetry.Metrics);
-        _readPath.Run(_background, _stopping.Token);
+        _links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
+        _links.Run(_background, _stopping.Token);
 
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _stopping.Token);
         machine.Run(_pools, _background, _stopping.Token);
 
         // 5. The local agent. It loads its services before it receives events, which may be addressed to one of them.
-        var agent = await StartAgentAsync(AgentSeams(_data, role, _readPath, _pools, certificates));
+        var agent = await StartAgentAsync(AgentSeams(_data, role, _links, _pools, certificates));
         pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
         agent.Run(_background, _stopping.Token);
         RunRenewal(role, agent);
-        _interfaces = new NodeInterfaces(agent, role, _readPath.DnsLinkOf(agent), certificates, _access, _loggers);
+        _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
         RunProcessLoops(role, _interfaces);
 
@@ -175,7 +175,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
         // 6. The interfaces take no new requests; blocking queries are answered, and requests in progress finish.
         LogStopping(_logger);
-        _readPath?.EndWaits();
+        _links?.EndWaits();
         _role?.EndWaits();
         _agent?.EndWaits();
         _telemetry.Metrics.EndWaits();
@@ -207,7 +207,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
             await _role.DisposeAsync();
         }
 
-        _readPath?.Dispose();
+        _links?.Dispose();
         if (_pools is not null)
         {
             await _pools.DisposeAsync();
@@ -451,13 +451,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private AgentSeams AgentSeams(
         DataDirectory data,
         IAgentRole role,
-        ReadPath readPath,
+        ServerLinkChain links,
         AgentPools pools,
         AgentCertificates certificates
     ) =>
         new()
         {
-            Server = readPath.AgentLink,
+            Server = links.AgentLink,
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,

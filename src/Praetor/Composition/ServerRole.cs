@@ -104,7 +104,7 @@ internal sealed class ServerRole : IAgentRole
             ? StreamedHealth.OfServer(_server.Link)
             : _server.Link;
         var calls = new AuditedCalls(
-            _server.RemoteLink,
+            _server.LinkForRemoteCallers,
             _server.Snapshots,
             Tokens,
             access.Denials,

@@ -3,7 +3,7 @@ using System.Buffers.Binary;
 namespace Praetor.Dns.Messages;
 
 /// <summary>Questions of our own to other DNS servers.</summary>
-internal static class QuestionMessage
+internal static class OutgoingQuery
 {
     private const ushort RecursionDesired = 0x0100;
     private const ushort ClassInternet = 1;

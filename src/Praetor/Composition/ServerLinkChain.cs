@@ -16,14 +16,14 @@ namespace Praetor.Composition;
 /// The chain of links between an agent's interfaces and a server. Each link serves the calls that it can, and passes
 /// all other calls, including writes, to the next link. docs/architecture.md has a diagram of the chain.
 /// </summary>
-internal sealed class ReadPath : IDisposable
+internal sealed class ServerLinkChain : IDisposable
 {
     private readonly SharingMetrics? _sharing;
     private readonly ServiceViews? _views;
     private readonly StaleReads? _stale;
 
     /// <summary>Builds the whole chain, from the server back to the interfaces.</summary>
-    public ReadPath(AgentConfig config, IAgentRole role, ILoggerFactory loggers, IMeterFactory meters)
+    public ServerLinkChain(AgentConfig config, IAgentRole role, ILoggerFactory loggers, IMeterFactory meters)
     {
         var time = TimeProvider.System;
         var waits = config.Http.QueryWaits;
