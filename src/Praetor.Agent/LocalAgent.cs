@@ -109,7 +109,7 @@ public sealed class LocalAgent
     /// <summary>The node's ID in the catalog, a UUID.</summary>
     public string NodeId { get; }
 
-    /// <summary>The way to a server.</summary>
+    /// <summary>Sends reads and writes to a server, through the executable's <c>ServerLinkChain</c>.</summary>
     public IServerLink Server => _seams.Server;
 
     /// <summary>Finds what the bearer of a token may do.</summary>

@@ -61,7 +61,13 @@ public sealed partial class PraetorServer : IAsyncDisposable
             _leaving.Token
         );
         Link = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Internal);
-        LinkForRemoteCallers = new IncomingLink(path, _core.Limiter, _raft, _core.Metrics.Requests, IncomingLink.Remote);
+        LinkForRemoteCallers = new IncomingLink(
+            path,
+            _core.Limiter,
+            _raft,
+            _core.Metrics.Requests,
+            IncomingLink.Remote
+        );
     }
 
     /// <summary>Sends requests of the agent in the same process to this server.</summary>

@@ -2,7 +2,11 @@ using Praetor.Model.Services;
 
 namespace Praetor.Agent.Checks;
 
-/// <summary>The types of checks.</summary>
+/// <summary>The types of health checks.</summary>
+/// <remarks>
+/// A new type also needs cases in <c>CheckRules</c>, <c>CheckProbes</c> and <c>CheckTypeNames</c>, and fields in
+/// <c>CheckType</c>, <c>HealthCheckDefinition</c> and <c>AgentHealthCheckDefinition</c>.
+/// </remarks>
 public enum CheckKind
 {
     /// <summary>The service reports by itself, and is critical when it stops doing so.</summary>

@@ -9,7 +9,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Agent.Diagnosis;
 
 /// <summary>Makes this agent's <see cref="AgentReport"/>. The caller has checked the rights. From any thread.</summary>
-/// <param name="readMachine">Gives a report with the disk, the certificates and the settings.</param>
+/// <param name="readMachine">
+/// Reports the disk, the certificates and the settings. The executable passes <c>HostReport.Read</c>.
+/// </param>
 public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, TimeProvider time)
 {
     /// <summary>

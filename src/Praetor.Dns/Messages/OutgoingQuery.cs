@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 
 namespace Praetor.Dns.Messages;
 
-/// <summary>Questions of our own to other DNS servers.</summary>
+/// <summary>Builds the queries that the agent sends to other DNS servers.</summary>
 internal static class OutgoingQuery
 {
     private const ushort RecursionDesired = 0x0100;

@@ -28,7 +28,7 @@ public sealed record ApiAgent(LocalAgent Agent, ProcessControl Control, ProcessV
     /// <summary>Finds what the bearer of a token may do.</summary>
     public TokenResolver Tokens => Agent.TokenResolver;
 
-    /// <summary>The way to a server.</summary>
+    /// <inheritdoc cref="LocalAgent.Server"/>
     public IServerLink Server => Agent.Server;
 
     /// <summary>The agent's own name.</summary>

@@ -10,6 +10,9 @@ namespace Praetor.Model.Catalog;
 [JsonRecord(DecodesItself = true, IgnoresUnknown = true)]
 public sealed partial record HealthCheckDefinition
 {
+    // These places copy the fields by hand: CheckMessage with service.proto, TxnEndpoints.DefinitionOf, WatchedHealth
+    // and the renderer's ConsulTypes.
+
     /// <inheritdoc cref="Services.CheckType.Interval"/>
     [JsonField(Duration = DurationForm.Text, OmitEmpty = true)]
     public GoDuration Interval { get; init; }

@@ -5,7 +5,12 @@ using Praetor.Model.ConfigEntries.Routing;
 
 namespace Praetor.Model.ConfigEntries;
 
-/// <summary>The kinds of configuration entries.</summary>
+/// <summary>The kinds of config entries.</summary>
+/// <remarks>
+/// A new kind also needs a case in <see cref="NewerFields"/> and in <c>ConfigEntryPermissions</c>. It needs one in
+/// <c>ChangeEvents</c> if it contains secrets, and in <c>SubscriptionRules</c> if it has a topic. See
+/// docs/contribute/add-a-config-entry-kind.md.
+/// </remarks>
 public static class ConfigEntryKinds
 {
     public const string ServiceDefaults = "service-defaults";

@@ -1,4 +1,3 @@
-
 namespace Praetor.Server.PeerStreams;
 
 /// <summary>

@@ -16,7 +16,8 @@ using Tracing = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpCo
 namespace Praetor.Xds.Resources;
 
 /// <summary>
-/// What a proxy's settings say about all its listeners, and the listeners and filters that are made with it.
+/// Holds the settings that apply to all listeners of a proxy, and creates listeners and filters with them. When you set
+/// another field of Envoy, also add it to <c>SupportedFields</c> in Praetor.Proxy, or the built-in proxy rejects it.
 /// </summary>
 /// <param name="Logs">Its access logs.</param>
 /// <param name="TracingJson">The setting <c>envoy_listener_tracing_json</c>; empty for none.</param>

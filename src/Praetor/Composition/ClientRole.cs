@@ -68,7 +68,9 @@ internal sealed class ClientRole : IAgentRole
 
     public IServerLink Link => RemoteLink;
 
-    /// <summary>Chooses a server and sends calls to it. It is the last link of the <see cref="ServerLinkChain"/>.</summary>
+    /// <summary>
+    /// Chooses a server and sends calls to it. It is the last link of the <see cref="ServerLinkChain"/>.
+    /// </summary>
     public RemoteServerLink RemoteLink { get; }
 
     public IRemoteSubscriptions Subscriptions => _outgoing.Grpc;

@@ -20,7 +20,9 @@ internal interface IAgentRole : IAsyncDisposable
     /// <summary>The queue in front of all HTTP, RPC and gRPC handlers of the agent.</summary>
     FairQueue Queue { get; }
 
-    /// <summary>Calls a server. The agent and its interfaces use it through the <see cref="ServerLinkChain"/>.</summary>
+    /// <summary>
+    /// Calls a server. The agent and its interfaces use it through the <see cref="ServerLinkChain"/>.
+    /// </summary>
     IServerLink Link { get; }
 
     /// <summary>The way to a particular server.</summary>
