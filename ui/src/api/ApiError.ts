@@ -14,7 +14,7 @@ export class ApiError extends Error {
 export class ProxyError extends ApiError {}
 
 /** Throws for an error page or a sign-in page of a proxy, which must not be taken for a missing key or for success. */
-export function refuseProxyAnswer(status: number, header: (name: string) => string | null) {
+export function rejectProxyResponse(status: number, header: (name: string) => string | null) {
   if (header('X-Consul-Default-Acl-Policy') !== null) return;
   if ([404, 502, 503, 504].includes(status) || header('Content-Type')?.startsWith('text/html'))
     throw new ProxyError(status, `HTTP ${status}`);

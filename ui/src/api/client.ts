@@ -1,4 +1,4 @@
-import { ApiError, messageOf, ProxyError, refuseProxyAnswer } from './ApiError';
+import { ApiError, messageOf, ProxyError, rejectProxyResponse } from './ApiError';
 import { fetchBlocking, fetchPromptly } from './connections';
 import { apiRoot } from './settings';
 import { token } from './token';
@@ -38,7 +38,7 @@ export async function request(method: string, target: string, options: RequestOp
     throw new ApiError(0, messageOf(error));
   });
   if (response.type === 'opaqueredirect') throw new ProxyError(302, 'The request was redirected.');
-  refuseProxyAnswer(response.status, (name) => response.headers.get(name));
+  rejectProxyResponse(response.status, (name) => response.headers.get(name));
   if (response.ok || options.accept?.includes(response.status)) return response;
   throw new ApiError(response.status, (await response.text()).trim() || `HTTP ${response.status}`);
 }

@@ -6,7 +6,7 @@ export function dnsName(dc: string, kind: 'service' | 'node', labels: string[]):
   return [...labels, kind, dc, settings.DnsDomain.replace(/\.$/, '')].join('.');
 }
 
-export function dnsQuestion(dc: string, kind: 'service' | 'node', subject: string) {
+export function dnsQuery(dc: string, kind: 'service' | 'node', subject: string) {
   // The name of a node may have dots; in the name of a service a dot would separate a tag.
   const name = dnsName(dc, kind, kind === 'node' ? subject.split('.') : [subject]);
   return name ? { name, type: kind === 'node' ? 'ANY' : 'SRV' } : undefined;

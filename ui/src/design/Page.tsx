@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect } from 'react';
-import { SameQuestion } from '../question/SameQuestion';
-import type { Question } from '../question/snippets';
 import { Link } from '../routing/Link';
+import { QuerySnippets } from '../snippets/QuerySnippets';
+import type { ShownQuery } from '../snippets/snippets';
 import { useText } from './messages';
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
   crumbs?: { label: string; to: string }[];
   actions?: ReactNode;
   /** The request that gives what the page shows. */
-  question?: Question;
+  question?: ShownQuery;
   children: ReactNode;
 }
 
@@ -44,7 +44,7 @@ export function Page({ title, badges, summary, crumbs, actions, question, childr
       {children}
       {question && (
         <div>
-          <SameQuestion question={question} />
+          <QuerySnippets query={question} />
         </div>
       )}
     </div>

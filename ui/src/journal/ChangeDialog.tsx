@@ -4,7 +4,7 @@ import { Dialog } from '../design/Dialog';
 import { Diff } from '../kv/editor/Diff';
 import type { Content } from '../kv/store/entry';
 import { Loaded } from '../live/Loaded';
-import { useAnswer } from '../live/useAnswer';
+import { useResponse } from '../live/useResponse';
 import { Author, subjectOf } from './EventRow';
 import { isOfEntry, type JournalEvent, readVersions } from './journal';
 import { Moment } from './Moment';
@@ -14,7 +14,7 @@ import { RestoreEntry, RestoreKey } from './Restore';
 /** What one event changed. Of a key or a configuration entry, the version before it can be restored. */
 export default function ChangeDialog({ dc, event, onClose }: { dc: string; event: JournalEvent; onClose: () => void }) {
   const t = useText();
-  const versions = useAnswer(useCallback(() => readVersions(dc, event), [dc, event]));
+  const versions = useResponse(useCallback(() => readVersions(dc, event), [dc, event]));
   const [content, setContent] = useState<Content>();
   const Restore = event.Kind === 'key' ? RestoreKey : isOfEntry(event) ? RestoreEntry : undefined;
   if (Restore && content) return <Restore dc={dc} name={event.Name} content={content} onClose={onClose} />;

@@ -4,7 +4,7 @@ import { request, requestJson } from '../api/client';
 import { Confirm } from '../design/Confirm';
 import { Loaded } from '../live/Loaded';
 import { refresh } from '../live/queries';
-import { useAnswer } from '../live/useAnswer';
+import { useResponse } from '../live/useResponse';
 import { journalPath } from './journal';
 import { useText } from './messages';
 
@@ -43,7 +43,7 @@ const linesOf = (text = '') =>
 
 function PrefixesDialog({ dc, onClose }: { dc: string; onClose: () => void }) {
   const t = useText();
-  const stored = useAnswer(useCallback(() => readForm(dc), [dc]));
+  const stored = useResponse(useCallback(() => readForm(dc), [dc]));
   const [draft, setDraft] = useState(stored.data);
   function save() {
     const json = { Keep: [...(draft?.keepsAll ? [''] : []), ...linesOf(draft?.keep)], Except: linesOf(draft?.except) };

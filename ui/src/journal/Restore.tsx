@@ -11,7 +11,7 @@ import { encodeName } from '../kv/store/names';
 import { readKey } from '../kv/store/requests';
 import { Failed, Loaded, Loading } from '../live/Loaded';
 import { refresh } from '../live/queries';
-import { useAnswer } from '../live/useAnswer';
+import { useResponse } from '../live/useResponse';
 import { contentOfEntry } from './journal';
 import { useText } from './messages';
 
@@ -26,7 +26,7 @@ interface Props {
 export function RestoreKey(props: Props) {
   const t = useText();
   const { dc, name, onClose } = props;
-  const { data, error } = useAnswer(useCallback(() => readKey(dc, name), [dc, name]));
+  const { data, error } = useResponse(useCallback(() => readKey(dc, name), [dc, name]));
   if (data !== undefined) return <SaveDialog {...props} base={data} problem="" onDone={onClose} />;
   return (
     <Dialog title={t.restoreTitle(name)} isWide onClose={onClose}>
@@ -38,7 +38,7 @@ export function RestoreKey(props: Props) {
 /** Like a key, an entry is replaced only if it is still the one that is shown. */
 export function RestoreEntry({ dc, name, content, onClose }: Props) {
   const t = useText();
-  const present = useAnswer(useCallback(() => readEntry(dc, name), [dc, name]));
+  const present = useResponse(useCallback(() => readEntry(dc, name), [dc, name]));
   async function restore() {
     const options = { query: { dc, cas: present.data?.index }, body: decodeText(content.value) };
     if (!(await requestJson<boolean>('PUT', '/v1/config', options))) throw new Interruption(t.changedMeanwhile);

@@ -11,14 +11,14 @@ export const useLeader = (dc: string) => useLive<string>('/v1/status/leader', { 
 
 function useConnection(dc: string) {
   const leader = useLeader(dc);
-  const hasOldAnswers = useStore(isOutdated);
+  const hasOldResponses = useStore(isOutdated);
   if (leader.error) {
     const failure = failureOf(leader.error);
     return failure === 'other' || failure === 'denied' ? 'outdated' : failure;
   }
   if (leader.data === undefined) return 'connecting';
   if (leader.data === '') return 'noLeader';
-  return hasOldAnswers ? 'outdated' : 'live';
+  return hasOldResponses ? 'outdated' : 'live';
 }
 
 export function ConnectionState({ dc }: { dc: string }) {
@@ -38,10 +38,10 @@ export function ConnectionState({ dc }: { dc: string }) {
 export function ConnectionBanner({ dc }: { dc: string }) {
   const t = useText();
   const state = useConnection(dc);
-  const hasOldAnswers = useStore(isOutdated);
+  const hasOldResponses = useStore(isOutdated);
   const isWell = state === 'live' || state === 'connecting';
   const since = useMemo(() => (isWell ? 0 : Date.now()), [isWell]);
-  if (isWell || state === 'noLeader' || !hasOldAnswers) return null;
+  if (isWell || state === 'noLeader' || !hasOldResponses) return null;
   return (
     <p className="notice warning connection-banner" role="alert">
       <strong>{t.outdatedSince(formatTime(since))}</strong> {t[`${state}Advice`]}

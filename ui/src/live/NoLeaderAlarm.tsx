@@ -5,7 +5,7 @@ import { summaryPath } from '../catalog/summary';
 import { formatDate, formatTime } from '../i18n/format';
 import { useLeader } from './Connection';
 import { useText } from './messages';
-import { useAnswer } from './useAnswer';
+import { useResponse } from './useResponse';
 
 export function NoLeaderAlarm({ dc }: { dc: string }) {
   return useLeader(dc).data === '' && <Alarm key={dc} dc={dc} />;
@@ -13,7 +13,7 @@ export function NoLeaderAlarm({ dc }: { dc: string }) {
 
 function Alarm({ dc }: { dc: string }) {
   const t = useText();
-  const since = useAnswer(useCallback(() => readLastContact(dc), [dc])).data;
+  const since = useResponse(useCallback(() => readLastContact(dc), [dc])).data;
   return (
     <div className="finding headline card critical access-notice" role="alert">
       <CircleX />

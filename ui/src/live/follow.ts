@@ -1,7 +1,7 @@
 import { failureOf, ProxyError } from '../api/ApiError';
 import { request } from '../api/client';
 import type { Store } from '../state/store';
-import { nextIndex, pauseAfterAnswer, pauseAfterFailures } from './pacing';
+import { nextIndex, pauseAfterFailures, pauseAfterResponse } from './pacing';
 
 export interface Live<T> {
   /** The last answer, which stays through errors. Undefined before the first answer, null after a 404. */
@@ -34,7 +34,7 @@ export async function follow(url: string, pollSeconds: number, state: Store<Live
       // The end of an election does not wake a blocking query, so a stale answer is polled.
       const seconds = pollSeconds || (isStale || !answer.index ? pollSecondsWithoutIndex : 0);
       index = seconds ? 0 : nextIndex(index, answer.index);
-      await pause(Math.max(seconds * 1000, pauseAfterAnswer(text.length)));
+      await pause(Math.max(seconds * 1000, pauseAfterResponse(text.length)));
     } catch (error) {
       if (stop.aborted) return;
       // When a proxy ends a blocking query, the retry, which does not block, shows whether anything is wrong.

@@ -4,7 +4,7 @@ export function nextIndex(previous: number, answered: number): number {
 }
 
 /** Milliseconds before the next request: a busy catalog costs at most four answers or 2 MB a second. */
-export const pauseAfterAnswer = (bytes: number) => Math.max(250, bytes / 2000);
+export const pauseAfterResponse = (bytes: number) => Math.max(250, bytes / 2000);
 
 /** Milliseconds before a retry. */
 export const pauseAfterFailures = (failures: number) => Math.min(5000, 250 * 2 ** failures);

@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { requestJson } from '../api/client';
 import type { Live } from './follow';
-import { useAnswer } from './useAnswer';
+import { useResponse } from './useResponse';
 
 /** For a GET that makes many agents work: it is sent once for each token, and not repeated after a failure. */
 export function useOnce<T>(target: string): Live<T> {
@@ -13,5 +13,5 @@ export function useOnce<T>(target: string): Live<T> {
       ),
     [target],
   );
-  return useAnswer(ask).data ?? {};
+  return useResponse(ask).data ?? {};
 }

@@ -1,14 +1,14 @@
 import { SearchX } from 'lucide-react';
 import { path, withQuery } from '../api/url';
-import { dnsName, dnsQuestion } from '../catalog/dns';
+import { dnsName, dnsQuery } from '../catalog/dns';
 import { hasLiveAgent, instancesOf, nodeChecksOf } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
 import type { NodeDump } from '../catalog/types';
 import { NodeRoundTrips } from '../coordinates/NodeRoundTrips';
 import { Card } from '../design/Card';
 import { Empty } from '../design/Empty';
-import { Facts } from '../design/Facts';
 import { Page } from '../design/Page';
+import { Properties } from '../design/Properties';
 import { Checks } from '../health/Checks';
 import { stateOf, stateOfCheck } from '../health/health';
 import { StateBadge } from '../health/StateBadge';
@@ -55,7 +55,7 @@ export function NodePage({ dc, name, segment }: { dc: string; name: string; segm
           .join(' · ')
       }
       actions={node && <Actions dc={dc} node={node} />}
-      question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuestion(dc, 'node', name) }}
+      question={{ http: withQuery(open.api + path`${name}`, { dc }), dns: dnsQuery(dc, 'node', name) }}
     >
       <Loaded
         live={live}
@@ -139,10 +139,10 @@ function Metadata({ dc, node }: TabProps) {
   return (
     <div className="columns">
       <Card title={t.metadata}>
-        <Facts facts={node.Meta} empty={t.noMetadata} />
+        <Properties properties={node.Meta} empty={t.noMetadata} />
       </Card>
       <Card title={t.identity}>
-        <Facts facts={identity} />
+        <Properties properties={identity} />
       </Card>
     </div>
   );

@@ -4,9 +4,9 @@ import { path } from '../api/url';
 import { addressOf } from '../catalog/instances';
 import type { Instance } from '../catalog/types';
 import { Dialog } from '../design/Dialog';
-import { Facts } from '../design/Facts';
 import { Items } from '../design/Items';
 import { Page } from '../design/Page';
+import { Properties } from '../design/Properties';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
 import { useText } from './messages';
@@ -66,7 +66,9 @@ function Result({ dc, query, onClose }: { dc: string; query: PreparedQuery; onCl
     <Dialog isLight title={`${query.Name || query.ID}.query.${dc}.${settings.DnsDomain}`} onClose={onClose}>
       <Loaded live={live}>
         {({ Datacenter, Nodes }) => (
-          <Facts facts={{ [t.answeredBy]: Datacenter, [t.instances]: Nodes?.map(addressOf).sort().join(', ') }} />
+          <Properties
+            properties={{ [t.answeredBy]: Datacenter, [t.instances]: Nodes?.map(addressOf).sort().join(', ') }}
+          />
         )}
       </Loaded>
     </Dialog>

@@ -3,7 +3,7 @@ import { hasFailedAgent } from '../catalog/instances';
 import { Confirm } from '../design/Confirm';
 import { Copyable } from '../design/Copyable';
 import { Dialog } from '../design/Dialog';
-import { quote } from '../question/snippets';
+import { quote } from '../snippets/snippets';
 import { isUnsupported, type Subject } from './changes';
 import { useText } from './messages';
 

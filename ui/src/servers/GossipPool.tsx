@@ -1,7 +1,7 @@
 import { settings } from '../api/settings';
 import { Card } from '../design/Card';
-import { Facts } from '../design/Facts';
 import { Items } from '../design/Items';
+import { Properties } from '../design/Properties';
 import { StateBadge } from '../health/StateBadge';
 import { formatNumber } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
@@ -33,8 +33,8 @@ export function GossipPool({ dc }: { dc: string }) {
       <Loaded live={gossip}>
         {({ HealthScore }) => (
           <>
-            <Facts
-              facts={{
+            <Properties
+              properties={{
                 [t.alive]: alive && formatNumber(alive.length),
                 [t.probes]: HealthScore ? t.probesLate(HealthScore) : t.probesInTime,
               }}

@@ -1,5 +1,5 @@
 import { Card } from '../design/Card';
-import { Facts } from '../design/Facts';
+import { Properties } from '../design/Properties';
 import { StateBadge } from '../health/StateBadge';
 import { useLeader } from '../live/Connection';
 import { Loaded } from '../live/Loaded';
@@ -55,7 +55,7 @@ function WithoutLeader({ dc }: { dc: string }) {
             <>
               <p className="padded name">{voters.length > 0 ? t.quorum(needed) : t.notBootstrapped}</p>
               {voters.length > 0 && (
-                <Facts facts={Object.fromEntries(voters.map(({ Node, Address }) => [Address, Node]))} />
+                <Properties properties={Object.fromEntries(voters.map(({ Node, Address }) => [Address, Node]))} />
               )}
             </>
           );

@@ -1,6 +1,6 @@
 import { settings } from '../api/settings';
 import { path } from '../api/url';
-import { dnsQuestion } from '../catalog/dns';
+import { dnsQuery } from '../catalog/dns';
 import { serversService } from '../catalog/instances';
 import { RoundTripMap } from '../coordinates/RoundTripMap';
 import { Card } from '../design/Card';
@@ -20,7 +20,7 @@ export function ServersPage({ dc }: { dc: string }) {
     <Page
       title={t.servers}
       summary={leader ? t.leads(leader.Name, dc, leader.LastTerm) : dc}
-      question={{ http: path`/v1/operator/autopilot/state?dc=${dc}`, dns: dnsQuestion(dc, 'service', serversService) }}
+      question={{ http: path`/v1/operator/autopilot/state?dc=${dc}`, dns: dnsQuery(dc, 'service', serversService) }}
     >
       <RaftGroup dc={dc} />
       <div className="columns">

@@ -1,7 +1,7 @@
 import { Boxes } from 'lucide-react';
 import { Copyable } from '../design/Copyable';
 import { Empty } from '../design/Empty';
-import { quote } from '../question/snippets';
+import { quote } from '../snippets/snippets';
 import { useText } from './messages';
 
 export function HowToRegister({ title, name }: { title: string; name: string }) {

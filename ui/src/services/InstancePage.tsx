@@ -1,13 +1,13 @@
 import { SearchX } from 'lucide-react';
 import { path } from '../api/url';
-import { dnsQuestion } from '../catalog/dns';
+import { dnsQuery } from '../catalog/dns';
 import { addressOf, instancesOf, serversService } from '../catalog/instances';
 import { useNode } from '../catalog/queries';
 import type { Instance } from '../catalog/types';
 import { Card } from '../design/Card';
 import { Empty } from '../design/Empty';
-import { Facts } from '../design/Facts';
 import { Page } from '../design/Page';
+import { Properties } from '../design/Properties';
 import { Tags } from '../design/Tags';
 import { Checks } from '../health/Checks';
 import { maintenanceCheckId, stateOf } from '../health/health';
@@ -57,7 +57,7 @@ export function InstancePage({ dc, name, node, id }: Props) {
       actions={instance && name !== serversService && <Actions dc={dc} instance={instance} />}
       question={{
         http: path`/v1/health/service/${name}?dc=${dc}&filter=${filter}`,
-        dns: dnsQuestion(dc, 'service', name),
+        dns: dnsQuery(dc, 'service', name),
       }}
     >
       <WithHistory dc={dc} of={{ service: name, node }}>
@@ -105,10 +105,10 @@ function Details({ dc, instance }: { dc: string; instance: Instance }) {
       <Checks dc={dc} checks={instance.Checks} />
       <div className="columns">
         <Card title={t.registration}>
-          <Facts facts={facts} />
+          <Properties properties={facts} />
         </Card>
         <Card title={t.metadata}>
-          <Facts facts={Service.Meta} empty={t.noMetadata} />
+          <Properties properties={Service.Meta} empty={t.noMetadata} />
         </Card>
       </div>
     </>

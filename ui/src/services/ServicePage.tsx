@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { path } from '../api/url';
-import { dnsName, dnsQuestion } from '../catalog/dns';
+import { dnsName, dnsQuery } from '../catalog/dns';
 import { useInstances } from '../catalog/queries';
 import { distinct } from '../catalog/search';
 import type { Instance } from '../catalog/types';
@@ -39,7 +39,7 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
           <DashboardLink dc={dc} service={name} />
         </>
       }
-      question={{ http: path`/v1/health/service/${name}?dc=${dc}`, dns: dnsQuestion(dc, 'service', name) }}
+      question={{ http: path`/v1/health/service/${name}?dc=${dc}`, dns: dnsQuery(dc, 'service', name) }}
     >
       <WithHistory dc={dc} of={{ service: name }}>
         <Loaded live={live}>

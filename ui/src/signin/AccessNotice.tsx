@@ -1,7 +1,7 @@
 import { isUnknownToken } from '../api/ApiError';
 import { request } from '../api/client';
 import { setToken, token } from '../api/token';
-import { useAnswer } from '../live/useAnswer';
+import { useResponse } from '../live/useResponse';
 import { useStore } from '../state/store';
 import { useText } from './messages';
 import { openTokenDialog, useSelf } from './session';
@@ -33,5 +33,5 @@ const readDefaultPolicy = async () =>
 /** The agent does not tell a request without a token that its answer was filtered. */
 function NoToken() {
   const t = useText();
-  return useAnswer(readDefaultPolicy).data === 'deny' && <p className="notice accent access-notice">{t.anonymous}</p>;
+  return useResponse(readDefaultPolicy).data === 'deny' && <p className="notice accent access-notice">{t.anonymous}</p>;
 }

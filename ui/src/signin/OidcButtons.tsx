@@ -2,7 +2,7 @@ import { LogIn } from 'lucide-react';
 import type { AuthMethod } from '../acl/types';
 import { messageOf } from '../api/ApiError';
 import { requestJson } from '../api/client';
-import { useAnswer } from '../live/useAnswer';
+import { useResponse } from '../live/useResponse';
 import { useStore } from '../state/store';
 import { useText } from './messages';
 import { beginOidcLogin } from './oidc';
@@ -13,7 +13,7 @@ const readMethods = () => requestJson<AuthMethod[]>('GET', '/v1/internal/ui/oidc
 
 export function OidcButtons({ isRemembered }: { isRemembered: boolean }) {
   const t = useText();
-  const methods = useAnswer(readMethods).data;
+  const methods = useResponse(readMethods).data;
   const failure = useStore(tokenDialog)?.error;
   const begin = (name: string) => beginOidcLogin(name, isRemembered).catch((error) => tokenDialog.set({ error }));
   return (

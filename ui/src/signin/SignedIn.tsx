@@ -3,7 +3,7 @@ import { grantNames, tokenName } from '../acl/names';
 import { isUnknownToken, messageOf } from '../api/ApiError';
 import { setToken, token } from '../api/token';
 import { Card } from '../design/Card';
-import { Facts } from '../design/Facts';
+import { Properties } from '../design/Properties';
 import { toast } from '../design/Toasts';
 import { formatDate } from '../i18n/format';
 import { useText } from './messages';
@@ -32,8 +32,8 @@ export function SignedIn() {
       }
     >
       {self ? (
-        <Facts
-          facts={{
+        <Properties
+          properties={{
             [t.token]: tokenName(self),
             [t.accessor]: <code>{self.AccessorID}</code>,
             [t.grants]: grantNames(self).join(', '),

@@ -1,4 +1,4 @@
-import { ApiError, refuseProxyAnswer } from '../api/ApiError';
+import { ApiError, rejectProxyResponse } from '../api/ApiError';
 import { authorization } from '../api/client';
 import { apiRoot } from '../api/settings';
 import { type Query, withQuery } from '../api/url';
@@ -16,7 +16,7 @@ export async function transferSnapshot(query: Query, file?: File, onProgress?: (
     request.onloadend = resolve;
     request.send(file);
   });
-  refuseProxyAnswer(request.status, (name) => request.getResponseHeader(name));
+  rejectProxyResponse(request.status, (name) => request.getResponseHeader(name));
   const answer: Blob = request.response ?? new Blob();
   if (request.status !== 200) throw new ApiError(request.status, await answer.text());
   return answer;

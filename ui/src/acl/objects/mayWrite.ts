@@ -1,7 +1,7 @@
 import { createContext, useCallback } from 'react';
 import { requestJson } from '../../api/client';
 import { settings } from '../../api/settings';
-import { useAnswer } from '../../live/useAnswer';
+import { useResponse } from '../../live/useResponse';
 
 /** Whether the pages offer changes. */
 export const MayWrite = createContext(false);
@@ -18,5 +18,5 @@ export function useWritePermission(dc: string, Resource = 'acl', Segment = ''): 
           }),
     [dc, Resource, Segment],
   );
-  return useAnswer(ask).data?.[0]?.Allow !== false;
+  return useResponse(ask).data?.[0]?.Allow !== false;
 }

@@ -6,7 +6,7 @@ import { useText } from '../messages';
 import { ObjectPage, type Place } from '../objects/ObjectPage';
 import { CloneButton } from './CloneButton';
 import { Explain } from './Explain';
-import { TokenFacts } from './TokenFacts';
+import { TokenProperties } from './TokenProperties';
 
 export function TokenPage({ dc, id }: Place) {
   const t = useText();
@@ -19,7 +19,7 @@ export function TokenPage({ dc, id }: Place) {
       actions={(token) => !token.AuthMethod && <CloneButton dc={dc} token={token} />}
       aside={(token) => (
         <>
-          <TokenFacts dc={dc} token={token} />
+          <TokenProperties dc={dc} token={token} />
           <Explain dc={dc} accessor={token.AccessorID} />
         </>
       )}

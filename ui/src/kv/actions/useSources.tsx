@@ -1,7 +1,7 @@
 import { useCallback } from 'react';
 import { ActionError } from '../../live/ActionError';
 import { Loading } from '../../live/Loaded';
-import { useAnswer } from '../../live/useAnswer';
+import { useResponse } from '../../live/useResponse';
 import type { Entry } from '../store/entry';
 import { isGarbled } from '../store/names';
 import { readAll } from '../store/requests';
@@ -13,7 +13,7 @@ const none: Entry[] = [];
 export function useSources(dc: string, names: string[], failures: number, areRemoved: boolean) {
   const t = useText();
   const read = useCallback(async () => ({ failures, entries: await readAll(dc, names) }), [dc, names, failures]);
-  const { data: answer, error } = useAnswer(read);
+  const { data: answer, error } = useResponse(read);
   const data = answer?.failures === failures && answer.entries;
   if (!data) return { entries: none, notice: error ? <ActionError error={error} /> : <Loading /> };
 

@@ -6,7 +6,7 @@ import { settings } from '../../api/settings';
 import { token } from '../../api/token';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
-import { Facts } from '../../design/Facts';
+import { Properties } from '../../design/Properties';
 import { formatBytes } from '../../i18n/format';
 import { Failed, Loading } from '../../live/Loaded';
 import { Readers } from '../../readers/Readers';
@@ -81,8 +81,8 @@ export default function KeyPanel({ dc, name }: { dc: string; name: string }) {
       {entry?.session && <LockCard key={entry.session} dc={dc} id={entry.session} />}
       {entry && (
         <Card title={t.details}>
-          <Facts
-            facts={{
+          <Properties
+            properties={{
               [t.key]: <code>{name}</code>,
               [t.size]: formatBytes(sizeOf(entry.value)),
               [t.modifyIndex]: entry.index,

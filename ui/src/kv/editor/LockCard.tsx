@@ -3,7 +3,7 @@ import { request } from '../../api/client';
 import { path } from '../../api/url';
 import { Card } from '../../design/Card';
 import { Confirm } from '../../design/Confirm';
-import { Facts } from '../../design/Facts';
+import { Properties } from '../../design/Properties';
 import { refresh } from '../../live/queries';
 import { useLive } from '../../live/useLive';
 import { Link } from '../../routing/Link';
@@ -46,7 +46,7 @@ export function LockCard({ dc, id }: { dc: string; id: string }) {
         )
       }
     >
-      <Facts facts={{ ID: <code>{id}</code>, ...facts }} />
+      <Properties properties={{ ID: <code>{id}</code>, ...facts }} />
       {isAsking && (
         <Confirm
           title={t.invalidateTitle(session?.Name || id)}

@@ -1,8 +1,8 @@
 import { useCallback, useMemo, useState } from 'react';
 import { failureOf } from '../../api/ApiError';
 import type { Live } from '../../live/follow';
-import { useAnswer } from '../../live/useAnswer';
 import { useLive } from '../../live/useLive';
+import { useResponse } from '../../live/useResponse';
 import { useStore } from '../../state/store';
 import { lastChange } from '../actions/lastChange';
 import type { Entry } from '../store/entry';
@@ -18,7 +18,7 @@ export function useEntry(dc: string, key: string): [Live<Entry>, (entry: Entry |
   const watched = useLive(apiPathOf(hasPath ? key : ''), { dc, keys: !hasPath });
   const change = useStore(lastChange);
   const read = watched.isStale && hasPath ? readKeyStale : readKey;
-  const answer = useAnswer(
+  const answer = useResponse(
     useCallback(() => read(dc, key), [read, dc, key]),
     useMemo(() => [watched, change], [watched, change]),
   );

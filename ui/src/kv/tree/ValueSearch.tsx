@@ -4,7 +4,7 @@ import { rowsMax } from '../../catalog/summary';
 import { Dialog } from '../../design/Dialog';
 import { Items } from '../../design/Items';
 import { Loaded } from '../../live/Loaded';
-import { useAnswer } from '../../live/useAnswer';
+import { useResponse } from '../../live/useResponse';
 import { navigate } from '../../routing/location';
 import { paths } from '../../routing/paths';
 import { useText } from '../messages';
@@ -12,7 +12,7 @@ import { useText } from '../messages';
 /** The keys whose values contain a text. The servers search, and send only names. */
 export function ValueSearch({ dc, text, onClose }: { dc: string; text: string; onClose: () => void }) {
   const t = useText();
-  const found = useAnswer(
+  const found = useResponse(
     useCallback(
       () => requestJson<{ Key: string }[]>('GET', '/v1/praetor/keys', { query: { dc, stale: true, contains: text } }),
       [dc, text],

@@ -2,7 +2,7 @@ import { Network } from 'lucide-react';
 import { Card } from '../../design/Card';
 import { Copyable } from '../../design/Copyable';
 import { Empty } from '../../design/Empty';
-import { Facts } from '../../design/Facts';
+import { Properties } from '../../design/Properties';
 import type { State } from '../../health/health';
 import { StateBadge } from '../../health/StateBadge';
 import { formatDate } from '../../i18n/format';
@@ -55,8 +55,8 @@ function PeerCard({ peer }: { peer: Peering }) {
   return (
     <Card title={peer.Name} aside={<StateBadge state={tones[peer.State] ?? 'warning'} label={peer.State} />}>
       {Failure && <p className="notice critical">{Failure}</p>}
-      <Facts
-        facts={{
+      <Properties
+        properties={{
           [t.heartbeat]: LastHeartbeat && formatDate(LastHeartbeat),
           [t.received]: LastReceive && formatDate(LastReceive),
           [t.addresses]: peer.PeerServerAddresses?.join(', '),

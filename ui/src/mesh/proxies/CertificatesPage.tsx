@@ -1,6 +1,6 @@
 import { Card } from '../../design/Card';
-import { Facts } from '../../design/Facts';
 import { Items } from '../../design/Items';
+import { Properties } from '../../design/Properties';
 import { formatDate } from '../../i18n/format';
 import { Loaded } from '../../live/Loaded';
 import { useLive } from '../../live/useLive';
@@ -69,8 +69,8 @@ function RootCard({ root, sidecars }: { root: Root; sidecars: ProxyStatus[] }) {
   const start = Date.parse(root.NotBefore);
   return (
     <Card title={root.Active ? t.active : t.former}>
-      <Facts
-        facts={{
+      <Properties
+        properties={{
           [t.validity]: (
             <label className="stack tight">
               {formatDate(root.NotBefore)} – {formatDate(root.NotAfter)}

@@ -6,14 +6,14 @@ import { Copyable } from '../design/Copyable';
 import { Dialog } from '../design/Dialog';
 import { useStore } from '../state/store';
 import { useText } from './messages';
-import { csharp, curl, dig, type Question } from './snippets';
+import { csharp, curl, dig, type ShownQuery } from './snippets';
 
 /** Shows how a script or a program gets what the page shows. */
-export function SameQuestion({ question }: { question: Question }) {
+export function QuerySnippets({ query }: { query: ShownQuery }) {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   const hasToken = useStore(token) !== '';
-  const url = apiRoot + question.http;
+  const url = apiRoot + query.http;
   return (
     <>
       <button type="button" className="button small quiet" title={t.title} onClick={() => setOpen(true)}>
@@ -28,10 +28,10 @@ export function SameQuestion({ question }: { question: Question }) {
             <h3>C#</h3>
             <Copyable text={csharp(url, hasToken)} />
             <h3>dig</h3>
-            {question.dns && settings.DnsPort > 0 ? (
-              <Copyable text={dig(location.hostname, settings.DnsPort, question.dns)} />
+            {query.dns && settings.DnsPort > 0 ? (
+              <Copyable text={dig(location.hostname, settings.DnsPort, query.dns)} />
             ) : (
-              <p className="muted">{question.dns ? t.dnsOff : t.noDns}</p>
+              <p className="muted">{query.dns ? t.dnsOff : t.noDns}</p>
             )}
           </div>
         </Dialog>

@@ -1,4 +1,4 @@
-export interface Question {
+export interface ShownQuery {
   /** Path and query of the GET request, encoded. */
   http: string;
   /** Absent where DNS has no such answer. The name is complete, with the domain. */
@@ -33,6 +33,6 @@ export function csharp(url: string, hasToken: boolean): string {
   ].join('\n');
 }
 
-export function dig(host: string, port: number, { name, type }: NonNullable<Question['dns']>): string {
+export function dig(host: string, port: number, { name, type }: NonNullable<ShownQuery['dns']>): string {
   return `dig @${host.replace(/[[\]]/g, '')} -p ${port} ${quote(name)} ${type}`;
 }

@@ -3,20 +3,20 @@ import { useState } from 'react';
 import { token as tokenInUse } from '../../api/token';
 import { Card } from '../../design/Card';
 import { Copyable } from '../../design/Copyable';
-import { Facts } from '../../design/Facts';
+import { Properties } from '../../design/Properties';
 import { formatDate } from '../../i18n/format';
 import { Link } from '../../routing/Link';
 import { paths } from '../../routing/paths';
 import { useText } from '../messages';
 import type { Token } from '../types';
 
-export function TokenFacts({ dc, token }: { dc: string; token: Token }) {
+export function TokenProperties({ dc, token }: { dc: string; token: Token }) {
   const t = useText();
   const { AccessorID, SecretID, Local, CreateTime, ExpirationTime, AuthMethod } = token;
   return (
     <Card title={t.details} aside={SecretID === tokenInUse.get() && <span className="badge warning">{t.yours}</span>}>
-      <Facts
-        facts={{
+      <Properties
+        properties={{
           [t.accessor]: <code>{AccessorID}</code>,
           [t.secret]: SecretID === '<hidden>' ? t.secretHidden : <Secret secret={SecretID} />,
           [t.scope]: Local ? t.onlyIn(dc) : t.global,

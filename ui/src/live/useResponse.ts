@@ -8,7 +8,7 @@ import { pauseAfterFailures } from './pacing';
  * Asks again when `ask`, `revision` or the token changes, and after a failure. The last answer stays until the next has
  * arrived, unless it was given to another token.
  */
-export function useAnswer<T>(ask: () => Promise<T | null>, revision?: unknown): Live<T> {
+export function useResponse<T>(ask: () => Promise<T | null>, revision?: unknown): Live<T> {
   const [answer, setAnswer] = useState<Live<T>>({});
   const secret = useStore(token);
   useEffect(() => token.subscribe(() => setAnswer({})), []);
