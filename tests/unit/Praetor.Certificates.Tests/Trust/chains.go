@@ -26,9 +26,9 @@ import (
 )
 
 type chain struct {
-	Authorities, Certificates, Key, Host string
-	IsServer                             bool
-	Error                                string
+	CACertificates, Certificates, Key, Host string
+	IsServer                                bool
+	Error                                   string
 }
 
 // An issuer or a leaf.
@@ -119,7 +119,7 @@ func generate() chain {
 	sent = append([]*holder{peer}, sent...)
 
 	key := pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: must(x509.MarshalPKCS8PrivateKey(peer.key))})
-	made := chain{Authorities: text(trusted), Certificates: text(sent), Key: string(key), IsServer: oneIn(2)}
+	made := chain{CACertificates: text(trusted), Certificates: text(sent), Key: string(key), IsServer: oneIn(2)}
 	if made.IsServer && !oneIn(4) {
 		made.Host = "server.dc1.consul"
 		if oneIn(4) {
@@ -136,7 +136,7 @@ func generate() chain {
 // As crypto/tls verifies a peer.
 func verify(made chain, sent []*holder) error {
 	options := x509.VerifyOptions{Roots: x509.NewCertPool(), Intermediates: x509.NewCertPool(), DNSName: made.Host}
-	options.Roots.AppendCertsFromPEM([]byte(made.Authorities))
+	options.Roots.AppendCertsFromPEM([]byte(made.CACertificates))
 	if !made.IsServer {
 		options.KeyUsages = []x509.ExtKeyUsage{x509.ExtKeyUsageClientAuth}
 	}
