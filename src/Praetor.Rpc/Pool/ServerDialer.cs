@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
+using Praetor.Foundation.Network;
 using Praetor.Model.Membership;
 using Praetor.Rpc.Port;
 
