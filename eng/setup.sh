@@ -80,6 +80,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     ;;
   proxy-partners)
     need h2load nghttp2-client
+    need faketime faketime
     need chromium chromium
     programs+=(consul traefik grpcurl)
     ;;

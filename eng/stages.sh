@@ -50,7 +50,8 @@ stage_traffic() {
   else
     suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
-      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways
+      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways \
+      connections-full-duplex connections-http2-requests connections-last-words
   fi
 }
 

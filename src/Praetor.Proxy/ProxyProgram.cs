@@ -39,7 +39,24 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
     // Enough for a scrape with a few cookies.
     private const int AdminHeadersKiB = 60;
 
+    // A large host can run dozens of sidecars, and eight threads forward more requests than most applications serve.
+    private const string SocketThreadsVariable = "DOTNET_SYSTEM_NET_SOCKETS_THREAD_COUNT";
+    private const int SocketThreadsMax = 8;
+
     private readonly ILogger _logger = loggers.CreateLogger<ProxyProgram>();
+
+    /// <summary>
+    /// Gives the process one socket thread for each core, up to eight, unless the user has set the number. These
+    /// threads carry the traffic, and .NET would start only one. Call this before the process uses its first socket.
+    /// </summary>
+    public static void ConfigureSocketThreads()
+    {
+        if (Environment.GetEnvironmentVariable(SocketThreadsVariable) is null)
+        {
+            var count = Math.Min(Environment.ProcessorCount, SocketThreadsMax);
+            Environment.SetEnvironmentVariable(SocketThreadsVariable, $"{count}");
+        }
+    }
 
     /// <summary>Serves traffic until it has drained. False if a loop has failed, which is logged.</summary>
     /// <param name="draining">Begins the drain.</param>

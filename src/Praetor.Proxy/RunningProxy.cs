@@ -7,6 +7,7 @@ using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Sources;
+using Praetor.Proxy.Upstreams;
 
 namespace Praetor.Proxy;
 

@@ -25,6 +25,8 @@ internal sealed class JwtFilter : IRequestFilter
 
     public async ValueTask<LocalReply?> ApplyAsync(HttpCall call)
     {
+        // Verifying a signature is too slow for the thread that polls the sockets.
+        await Task.Yield();
         foreach (var verifier in _verifiers.Values)
         {
             call.Request.Headers.Remove(verifier.PayloadHeader);

@@ -5,15 +5,22 @@ using Praetor.Proxy.Resources;
 namespace Praetor.Proxy.Clusters;
 
 /// <summary>
-/// Limits what is open at a cluster, with Envoy's defaults. A lease that is acquired is disposed when its traffic ends.
-/// From any thread.
+/// Limits the connections, requests and retries of a cluster. Dispose of a lease when its traffic ends. Any thread may
+/// call it.
 /// </summary>
 // The limiters have no timer and no handle, and traffic uses them after their cluster has been replaced.
 #pragma warning disable CA1001
 internal sealed class CircuitBreaker
 #pragma warning restore CA1001
 {
-    private const int CountDefault = 1024;
+    // Envoy allows 1,024 connections and requests by default, and Consul's own proxy has no limit. File descriptors
+    // already limit connections. One HTTP/2 connection can carry many requests, so requests keep a limit.
+    private const int ConnectionsDefault = int.MaxValue;
+    private const int RequestsDefault = 65_536;
+
+    // These are Envoy's defaults.
+    private const int PendingRequestsDefault = 1024;
+    private const int RetriesDefault = 3;
 
     private readonly ConcurrencyLimiter _connections;
     private readonly ConcurrencyLimiter _requests;
@@ -22,9 +29,12 @@ internal sealed class CircuitBreaker
     public CircuitBreaker(CircuitBreakers? settings)
     {
         var limits = settings?.Thresholds.FirstOrDefault(static it => it.Priority == 0) ?? new();
-        _connections = LimiterOf(limits.MaxConnections.Or(CountDefault), limits.MaxPendingRequests.Or(CountDefault));
-        _requests = LimiterOf(limits.MaxRequests.Or(CountDefault), waitingMax: 0);
-        _retries = LimiterOf(limits.MaxRetries.Or(3), waitingMax: 0);
+        _connections = LimiterOf(
+            limits.MaxConnections.Or(ConnectionsDefault),
+            limits.MaxPendingRequests.Or(PendingRequestsDefault)
+        );
+        _requests = LimiterOf(limits.MaxRequests.Or(RequestsDefault), waitingMax: 0);
+        _retries = LimiterOf(limits.MaxRetries.Or(RetriesDefault), waitingMax: 0);
     }
 
     public RateLimitLease AdmitConnection() => _connections.AttemptAcquire();

@@ -21,7 +21,7 @@ internal sealed class Host(UpstreamCluster cluster, EndPoint address)
     public string Name { get; } = address is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{address}";
 
     /// <summary>
-    /// The beginning of the URLs of its requests, by which the HTTP client keeps its connections apart. No other host
+    /// The beginning of the URLs of its requests, by which the HTTP/2 client keeps its connections apart. No other host
     /// has it, so a connection that was verified for one cluster never serves another at the same address.
     /// </summary>
     public string Origin { get; } = $"http://host-{Interlocked.Increment(ref Count.Value)}";

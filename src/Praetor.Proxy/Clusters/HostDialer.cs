@@ -19,10 +19,6 @@ internal sealed class DialException(string message, bool hasTimedOut) : IOExcept
 /// <param name="tls">Null for plain connections.</param>
 internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvider time)
 {
-    // Linux takes no larger values.
-    private const uint KeepAliveSecondsMax = 32767;
-    private const uint KeepAliveProbesMax = 127;
-
     private readonly TimeSpan _timeout = settings.ConnectTimeout.TimeoutOr(TimeSpan.FromSeconds(5));
 
     public UpstreamTls? Tls => tls;
@@ -45,7 +41,7 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
             if (address is not UnixDomainSocketEndPoint)
             {
                 socket.NoDelay = true;
-                KeepAlive(socket);
+                KeepAlive.Enable(socket, settings.UpstreamConnectionOptions?.TcpKeepalive);
             }
 
             await socket.ConnectAsync(address, timeout.Token);
@@ -53,9 +49,12 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
             owned = connection;
             if (tls is not null)
             {
+                // The caller may be on the thread that polls the sockets, and a handshake computes for milliseconds.
+                await Task.Yield();
                 await tls.ConnectAsync(connection.StartTls(), timeout.Token);
             }
 
+            connection.CompleteInline();
             owned = null;
             return connection;
         }
@@ -72,27 +71,6 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
         finally
         {
             owned?.Dispose();
-        }
-    }
-
-    private void KeepAlive(Socket socket)
-    {
-        if (settings.UpstreamConnectionOptions?.TcpKeepalive is not { } keepAlive)
-        {
-            return;
-        }
-
-        socket.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, true);
-        Set(SocketOptionName.TcpKeepAliveTime, keepAlive.KeepaliveTime, KeepAliveSecondsMax);
-        Set(SocketOptionName.TcpKeepAliveInterval, keepAlive.KeepaliveInterval, KeepAliveSecondsMax);
-        Set(SocketOptionName.TcpKeepAliveRetryCount, keepAlive.KeepaliveProbes, KeepAliveProbesMax);
-
-        void Set(SocketOptionName option, uint? value, uint valueMax)
-        {
-            if (value is > 0 and var given)
-            {
-                socket.SetSocketOption(SocketOptionLevel.Tcp, option, (int)Math.Min(given, valueMax));
-            }
         }
     }
 }

@@ -1,258 +1,112 @@
 using System.Globalization;
-using System.Net;
-using System.Net.Http.Headers;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
 using Microsoft.Extensions.Primitives;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Routes;
-using Yarp.ReverseProxy.Forwarder;
+using Praetor.Proxy.Streams;
+using Praetor.Proxy.Upstreams;
 
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// Sends a request once to one host. YARP copies the messages and their bodies, and calls this class for the heads.
+/// Sends a request to one host, and passes the response on to the client unless the route retries the request.
 /// </summary>
-internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider time) : HttpTransformer
+internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider time)
 {
-    // A unary answer of gRPC for a client of HTTP/1.1, which must be held until its status has come.
-    private const int BridgedLengthMax = 4 << 20;
-
-    // RFC 9113, section 7.
-    private const long RefusedStream = 7;
-
-    // YARP takes these for fields of one hop, and applications need them.
-    private static readonly string[] KeptRequestHeaders = ["Proxy-Authorization", "Upgrade-Insecure-Requests"];
-    private static readonly string[] KeptResponseHeaders =
-    [
-        "Alt-Svc",
-        "Proxy-Authenticate",
-        "Strict-Transport-Security",
-    ];
-
-    // The application gets the path that the intentions have seen, byte for byte.
-    private static readonly UriCreationOptions Unchanged = new()
-    {
-        DangerousDisablePathAndQueryCanonicalization = true,
-    };
-
     private readonly HttpCall _call = forwarding.Call;
     private readonly long _began = time.GetTimestamp();
     private bool _hasResponse;
-    private bool _isComplete;
+
+    private HttpResponse Response => _call.Context.Response;
 
     /// <summary>
-    /// Null if the upstream has answered, or the client has left. <see cref="Forwarding.TryRetry"/> has then been
-    /// asked.
+    /// Returns the proxy's own reply, or null if the upstream has responded or the client has left. Whether a retry
+    /// follows has been decided with <see cref="Forwarding.TryRetry"/>.
     /// </summary>
     public async Task<LocalReply?> RunAsync(UpstreamClient client, bool speaksHttp2)
     {
-        var settings = new ForwarderRequestConfig
+        using var idle = new IdleTimeout(forwarding.Route.IdleTimeout ?? _call.Table.IdleTimeout, time, _call.Aborted);
+        forwarding.Body?.Idle = idle;
+        try
         {
-            ActivityTimeout = forwarding.Route.IdleTimeout ?? _call.Table.IdleTimeout,
-            Version = speaksHttp2 ? HttpVersion.Version20 : HttpVersion.Version11,
-            VersionPolicy = HttpVersionPolicy.RequestVersionExact,
-        };
-        var error = await client.SendAsync(_call, host, settings, this);
+            await using var exchange = client.NewExchange(NewRequest(), host, speaksHttp2, idle.Token);
+            var status = await exchange.SendAsync(Response.Headers);
+            idle.Restart();
+            if (TryAcceptResponse(status))
+            {
+                await ForwardResponseAsync(exchange, idle);
+            }
 
-        // An upstream of HTTP/2 may complete its answer and refuse the rest of the request (RFC 9113, section 8.1).
-        // YARP reports that as an error.
-        if (error == ForwarderError.None || _isComplete)
-        {
             return null;
         }
-
-        var failure = _call.Context.GetForwarderErrorFeature()?.Exception;
-        if (
-            failure is AggregateException { InnerExceptions: [OperationCanceledException copy, var cause] }
-            && (
-                cause.GetBaseException() is HttpIOException
-                || (error == ForwarderError.RequestBodyClient && copy.CancellationToken.IsCancellationRequested)
-            )
-        )
+        catch (Exception failure) when (Connection.HasEnded(failure) || failure is FormatException)
         {
-            // The upstream's failure has cancelled the copy of the request's body, and YARP blames the client or the
-            // time.
-            (error, failure) = (ForwarderError.Request, cause);
+            return Fail(failure, idle);
         }
-
-        var (reply, retriable) = ReplyOf(error, failure);
-        if (
-            !_hasResponse
-            && reply is { Status: >= 500 }
-            && !(retriable == AttemptFailure.Refused && forwarding.TryResend())
-        )
-        {
-            host.Cluster.Report(host, hasFailed: true);
-            forwarding.TryRetry(retriable is { } kind && forwarding.Route.Retries?.Covers(kind) == true);
-        }
-
-        return reply;
     }
 
-    public override async ValueTask TransformRequestAsync(
-        HttpContext httpContext,
-        HttpRequestMessage proxyRequest,
-        string destinationPrefix,
-        CancellationToken cancellationToken
-    )
+    private OutgoingRequest NewRequest()
     {
-        await base.TransformRequestAsync(httpContext, proxyRequest, destinationPrefix, cancellationToken);
-        var (from, to) = (httpContext.Request.Headers, proxyRequest.Headers);
-        foreach (var (name, values) in from)
+        var headers = _call.Context.Request.Headers;
+        if (_call.IsWebSocket)
         {
-            // As the intentions have read them; .NET would put a blank after each comma.
-            var isRepeated =
-                values.Count > 1
-                && !name.Equals("Cookie", StringComparison.OrdinalIgnoreCase)
-                && to.NonValidated.Contains(name)
-                && to.Remove(name);
-            if (isRepeated || KeptRequestHeaders.Contains(name, StringComparer.OrdinalIgnoreCase))
-            {
-                to.TryAddWithoutValidation(name, string.Join<string?>(',', values));
-            }
+            WebSocketTunnel.PrepareRequest(headers);
         }
 
-        // Kestrel has answered it.
-        to.Remove("Expect");
-        if (_call.IsBridged)
+        return new OutgoingRequest
         {
-            to.TryAddWithoutValidation("TE", "trailers");
-        }
-
-        if (forwarding.Route.Rewrite.HostOf(host.Address) is { } authority)
-        {
-            to.Remove("Host");
-            to.TryAddWithoutValidation("Host", authority);
-        }
-
-        if (to.Host is null)
-        {
-            // .NET's client would send the pool's name as a second host.
-            throw new FormatException("The host is malformed.");
-        }
-
-        proxyRequest.RequestUri = new Uri(destinationPrefix + forwarding.Target, Unchanged);
-        proxyRequest.Options.Set(UpstreamClient.HostOption, host);
-    }
-
-    /// <returns>False if the answer is dropped for a retry.</returns>
-    public override async ValueTask<bool> TransformResponseAsync(
-        HttpContext httpContext,
-        HttpResponseMessage? proxyResponse,
-        CancellationToken cancellationToken
-    )
-    {
-        if (proxyResponse is null)
-        {
-            return false;
-        }
-
-        if (!IsPossible(proxyResponse))
-        {
-            throw new HttpRequestException(HttpRequestError.InvalidResponse);
-        }
-
-        _hasResponse = true;
-        var (status, grpcStatus) = ((int)proxyResponse.StatusCode, ValueOf(proxyResponse.Headers, "grpc-status"));
-
-        // The statuses of gRPC that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable,
-        // data loss.
-        host.Cluster.Report(host, hasFailed: status >= 500 || grpcStatus is "2" or "4" or "12" or "13" or "14" or "15");
-        if (
-            forwarding.TryRetry(
-                forwarding.Route.Retries?.Covers(
-                    status,
-                    grpcStatus,
-                    ValueOf(proxyResponse.Headers, "x-envoy-ratelimited") is not null
-                ) == true
-            )
-        )
-        {
-            return false;
-        }
-
-        await base.TransformResponseAsync(httpContext, proxyResponse, cancellationToken);
-        EditFields(proxyResponse, httpContext.Response.Headers);
-        if (_call.IsBridged)
-        {
-            await BridgeAsync(proxyResponse, httpContext.Response, cancellationToken);
-        }
-        else if (httpContext.Response.ContentLength is null && grpcStatus is null && !_call.IsWebSocket)
-        {
-            // The client of a stream may wait for the head before it sends what the body waits for.
-            await httpContext.Response.Body.FlushAsync(cancellationToken);
-        }
-
-        return true;
-    }
-
-    public override ValueTask TransformResponseTrailersAsync(
-        HttpContext httpContext,
-        HttpResponseMessage proxyResponse,
-        CancellationToken cancellationToken
-    )
-    {
-        _isComplete = true;
-        return base.TransformResponseTrailersAsync(httpContext, proxyResponse, cancellationToken);
+            Method = _call.Request.Method,
+            Target = forwarding.Target,
+            Authority = forwarding.Route.Rewrite.HostOf(host.Address) ?? headers.Host.ToString(),
+            Headers = headers,
+            Body = forwarding.Body,
+            IsWebSocket = _call.IsWebSocket,
+            AcceptsTrailers = _call.IsBridged || HopFields.Lists(headers.TE, "trailers"),
+        };
     }
 
     /// <summary>
-    /// .NET's client accepts these answers. Another protocol than WebSocket would carry requests past the intentions.
+    /// Makes the upstream's status and headers the response. Returns false if a retry follows instead.
     /// </summary>
-    private bool IsPossible(HttpResponseMessage result) =>
-        (int)result.StatusCode switch
-        {
-            101 => _call.IsWebSocket
-                && "websocket".Equals(ValueOf(result.Headers, "Upgrade"), StringComparison.OrdinalIgnoreCase),
-            204 or 205 => ValueOf(result.Content.Headers, "Content-Length") is null or "0",
-            var status => status >= 200,
-        };
-
-    private static string? ValueOf(HttpHeaders headers, string name) =>
-        headers.NonValidated.TryGetValues(name, out var values) ? values.ToString() : null;
-
-    private static async Task BridgeAsync(
-        HttpResponseMessage result,
-        HttpResponse response,
-        CancellationToken cancellationToken
-    )
+    private bool TryAcceptResponse(int status)
     {
-        await result.Content.LoadIntoBufferAsync(BridgedLengthMax, cancellationToken);
-        if (ValueOf(result.TrailingHeaders, "grpc-status") is { } status)
+        var headers = Response.Headers;
+        if (status is 204 or 205 && headers.ContentLength > 0)
         {
-            (response.Headers.GrpcStatus, response.Headers.GrpcMessage) = (
-                status,
-                ValueOf(result.TrailingHeaders, "grpc-message")
-            );
+            throw new InvalidResponseException($"status {status} does not allow a body");
         }
 
-        response.ContentLength = result.Content.Headers.ContentLength;
-        response.StatusCode = response.Headers.GrpcStatus is [] or ["0"]
-            ? response.StatusCode
-            : StatusCodes.Status503ServiceUnavailable;
+        WebSocketTunnel.ValidateResponse(_call, status);
+        _hasResponse = true;
+        string? grpcStatus = headers.GrpcStatus;
+
+        // The gRPC statuses that stand for a 5xx: unknown, deadline exceeded, unimplemented, internal, unavailable and
+        // data loss.
+        host.Cluster.Report(host, hasFailed: status >= 500 || grpcStatus is "2" or "4" or "12" or "13" or "14" or "15");
+        var isRetriable = forwarding.Route.Retries?.Covers(
+            status,
+            grpcStatus,
+            headers.ContainsKey("x-envoy-ratelimited")
+        );
+        if (forwarding.TryRetry(isRetriable == true))
+        {
+            return false;
+        }
+
+        Response.StatusCode = status;
+        EditHeaders(headers);
+        return true;
     }
 
-    private void EditFields(HttpResponseMessage result, IHeaderDictionary headers)
+    private void EditHeaders(IHeaderDictionary headers)
     {
-        foreach (var name in KeptResponseHeaders)
-        {
-            if (ValueOf(result.Headers, name) is { } value)
-            {
-                headers[name] = value;
-            }
-        }
-
-        foreach (var name in HopFields.NamedBy(ValueOf(result.Headers, "Connection")))
-        {
-            headers.Remove(name);
-        }
-
-        headers["x-envoy-upstream-service-time"] = ((long)time.GetElapsedTime(_began).TotalMilliseconds).ToString(
-            CultureInfo.InvariantCulture
-        );
+        HopFields.RemoveAll(headers);
+        var milliseconds = (long)time.GetElapsedTime(_began).TotalMilliseconds;
+        headers["x-envoy-upstream-service-time"] = milliseconds.ToString(CultureInfo.InvariantCulture);
         if (!HeaderChanges.TryApply(forwarding.Split.Response, headers, _call))
         {
-            throw new HttpRequestException(HttpRequestError.ConfigurationLimitExceeded);
+            throw new InvalidResponseException("the headers that the route adds are too large");
         }
 
         if (_call.NewCookies is { } cookies)
@@ -260,53 +114,139 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             headers.SetCookie = StringValues.Concat(headers.SetCookie, new StringValues([.. cookies]));
         }
 
-        if (forwarding.ClosesConnection && !_call.IsWebSocket && HttpProtocol.IsHttp11(_call.Context.Request.Protocol))
+        if (forwarding.ClosesConnection && !_call.IsWebSocket && !HttpProtocol.IsHttp2(_call.Context.Request.Protocol))
         {
             headers.Connection = "close";
         }
     }
 
-    private (LocalReply? Reply, AttemptFailure? Retriable) ReplyOf(ForwarderError error, Exception? failure)
+    private async ValueTask ForwardResponseAsync(IExchange exchange, IdleTimeout idle)
+    {
+        if (Response.StatusCode == StatusCodes.Status101SwitchingProtocols)
+        {
+            await new WebSocketTunnel(_call.Context, exchange, idle).RunAsync();
+            return;
+        }
+
+        if (_call.IsBridged)
+        {
+            await GrpcBridge.RespondAsync(Response, exchange, idle);
+            return;
+        }
+
+        await CopyBodyAsync(exchange, idle);
+        if (exchange is Http1Exchange http1)
+        {
+            await FinishUploadAsync(http1);
+        }
+        else if (_call.Context.Features.Get<IHttpResponseTrailersFeature>()?.Trailers is { IsReadOnly: false } trailers)
+        {
+            exchange.CopyTrailersTo(trailers);
+        }
+    }
+
+    private async ValueTask CopyBodyAsync(IExchange exchange, IdleTimeout idle)
+    {
+        // A streaming client may wait for the headers before it sends what the upstream is waiting for. A gRPC
+        // response that has only trailers must stay a single frame.
+        var isStreaming = Response.ContentLength is null || forwarding.Body is { HasEnded: false };
+        var reading = exchange.ReadAsync().Preserve();
+        if (!reading.IsCompleted && isStreaming && Response.Headers.GrpcStatus.Count == 0)
+        {
+            await FlushHeadersAsync(reading, idle);
+        }
+
+        var hasBody = _call.Request.Method != "HEAD" && Response.StatusCode is not (204 or 205 or 304);
+        var lengthLeft = hasBody ? Response.ContentLength : null;
+        for (var piece = await reading; !piece.IsEmpty; piece = await exchange.ReadAsync())
+        {
+            idle.Restart();
+            if ((lengthLeft -= piece.Length) < 0)
+            {
+                break;
+            }
+
+            if (hasBody)
+            {
+                await Response.Body.WriteAsync(piece, idle.Token);
+            }
+        }
+
+        // Only HTTP/2 can end a body independently of its length.
+        if (lengthLeft is not (null or 0))
+        {
+            throw new InvalidResponseException("its body differs from its Content-Length");
+        }
+    }
+
+    private async Task FlushHeadersAsync(ValueTask<ReadOnlyMemory<byte>> reading, IdleTimeout idle)
+    {
+        try
+        {
+            await Response.Body.FlushAsync(idle.Token);
+        }
+        catch (Exception ended) when (Connection.HasEnded(ended))
+        {
+            // The read must have ended before the exchange is disposed of.
+            idle.Cancel();
+            await ((Task)reading.AsTask()).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// An HTTP/1.1 application may accept an upload with a complete response, and read the body afterwards. Any other
+    /// early response means that the application does not want the rest.
+    /// </summary>
+    private async ValueTask FinishUploadAsync(Http1Exchange exchange)
+    {
+        if (Response.StatusCode < 300 && exchange.FinishSendingAsync() is { IsCompleted: false } sending)
+        {
+            await Response.CompleteAsync();
+            await sending;
+        }
+    }
+
+    private LocalReply? Fail(Exception failure, IdleTimeout idle)
+    {
+        if (_call.IsAborted)
+        {
+            return Forwarding.ReasonOfAbort(_call);
+        }
+
+        if (failure is FormatException || forwarding.Body is { HasFailed: true })
+        {
+            return LocalReply.Malformed.Because("a request's body or one of its headers is malformed");
+        }
+
+        var (reply, kind) = ReplyOf(failure, idle);
+        if (!_hasResponse && !(kind == AttemptFailure.Refused && forwarding.TryResend()))
+        {
+            host.Cluster.Report(host, hasFailed: true);
+            forwarding.TryRetry(kind is { } retriable && forwarding.Route.Retries?.Covers(retriable) == true);
+        }
+
+        return reply;
+    }
+
+    private (LocalReply Reply, AttemptFailure? Retriable) ReplyOf(Exception failure, IdleTimeout idle)
     {
         var upstream = $"{host.Cluster.Destination.Description} at {host.Name}";
-        return (error, failure) switch
+        if (idle.IsOver)
         {
-            _ when _call.IsAborted => (Forwarding.ReasonOfAbort(_call), null),
-            (
-                ForwarderError.ResponseBodyClient
-                    or ForwarderError.UpgradeRequestClient
-                    or ForwarderError.UpgradeResponseClient,
-                _
-            ) => (null, null),
-            (ForwarderError.RequestBodyClient or ForwarderError.RequestCreation, _) => (
-                LocalReply.Malformed.Because("a request's body or one of its headers is malformed"),
-                null
-            ),
-            (_, { InnerException: DialException unreachable }) => (
-                LocalReply.Unreachable(host, unreachable),
-                AttemptFailure.Connect
-            ),
-            (
-                ForwarderError.RequestTimedOut
-                    or ForwarderError.UpgradeActivityTimeout
-                    or ForwarderError.RequestBodyCanceled
-                    or ForwarderError.ResponseBodyCanceled,
-                _
-            ) => (LocalReply.Idle.Because($"a request to {upstream} was idle for too long"), null),
-            (ForwarderError.ResponseHeaders, _)
-            or (
-                _,
-                HttpRequestException
-                {
-                    HttpRequestError: HttpRequestError.InvalidResponse or HttpRequestError.ConfigurationLimitExceeded
-                }
-            ) => (
+            return (LocalReply.Idle.Because($"a request to {upstream} was idle for too long"), null);
+        }
+
+        return failure switch
+        {
+            DialException unreachable => (LocalReply.Unreachable(host, unreachable), AttemptFailure.Connect),
+            InvalidResponseException => (
                 LocalReply.NoHttp.Because(
-                    $"the response from {upstream} is not valid HTTP, or is too large. Check the protocol of the service"
+                    $"the response from {upstream} is not valid HTTP: {failure.Message}. Check the protocol of the service"
                 ),
                 AttemptFailure.Reset
             ),
-            _ when IsRefusal(failure?.GetBaseException()) => (
+            RefusedStreamException => (
                 LocalReply.Terminated.Because(
                     $"{upstream} refused an HTTP/2 stream. It may be shutting down or at its stream limit"
                 ),
@@ -314,19 +254,10 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             ),
             _ => (
                 LocalReply.Terminated.Because(
-                    $"{upstream} closed the connection before its response was complete: {failure?.GetBaseException().Message}"
+                    $"{upstream} closed the connection before its response was complete: {failure.GetBaseException().Message}"
                 ),
                 AttemptFailure.Reset
             ),
         };
     }
-
-    /// <summary>
-    /// .NET's client itself sends a refused request again, up to three times. For one with a body that fails in YARP,
-    /// with this text.
-    /// </summary>
-    private static bool IsRefusal(Exception? cause) =>
-        cause
-            is HttpProtocolException { ErrorCode: RefusedStream }
-                or InvalidOperationException { Message: "Stream was already consumed." };
 }

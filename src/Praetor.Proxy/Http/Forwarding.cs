@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Routes;
+using Praetor.Proxy.Upstreams;
 
 namespace Praetor.Proxy.Http;
 
@@ -39,7 +40,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     public string Target { get; } =
         route.Rewrite.TargetOf(call.Request) is var target && target.StartsWith('/') ? target : "/" + target;
 
-    private RequestBody? Body => call.Context.Request.Body as RequestBody;
+    /// <summary>Null if the request has no body.</summary>
+    public RequestBody? Body { get; private set; }
 
     /// <summary>
     /// The reply to a call whose <see cref="HttpCall.Aborted"/> is cancelled; null if its client has left.
@@ -107,6 +109,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         finally
         {
             _retry?.Dispose();
+            await EndBodyAsync();
         }
     }
 
@@ -139,6 +142,21 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         return canResend;
     }
 
+    private async ValueTask EndBodyAsync()
+    {
+        if (Body is not { } body)
+        {
+            return;
+        }
+
+        await body.DisposeAsync();
+        if (body is { HasBegun: true, HasEnded: false } && !HttpProtocol.IsHttp2(call.Context.Request.Protocol))
+        {
+            // A read of the body was cancelled, so Kestrel cannot find the next request.
+            call.Downstream.Retire();
+        }
+    }
+
     private bool TryChangeFields()
     {
         var request = call.Context.Request;
@@ -163,12 +181,10 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
 
         if (call.Context.Features.Get<IHttpRequestBodyDetectionFeature>()?.CanHaveBody == true)
         {
-            request.Body = new RequestBody(
-                request.Body,
-                call,
-                route,
-                cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol))
-            );
+            var mayBeResent =
+                OutgoingRequest.IsIdempotent(request.Method)
+                || cluster.SpeaksHttp2(HttpProtocol.IsHttp2(request.Protocol));
+            Body = new RequestBody(request.Body, call, route, mayBeResent);
         }
 
         call.StartDeadline(route.Timeout);

@@ -8,7 +8,8 @@ namespace Praetor.Proxy.Http;
 /// <summary>An accepted connection as Kestrel sees it. The socket stays its owner's.</summary>
 internal sealed class HandedConnection : DefaultConnectionContext
 {
-    private static readonly StreamPipeWriterOptions Writing = new(leaveOpen: true);
+    // The writer sends each of its buffers separately, so one buffer must hold the largest piece of a response.
+    private static readonly StreamPipeWriterOptions Writing = new(minimumBufferSize: 64 * 1024, leaveOpen: true);
 
     private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
 

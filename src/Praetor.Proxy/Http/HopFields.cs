@@ -1,4 +1,5 @@
 using System.Text;
+using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
 
 namespace Praetor.Proxy.Http;
@@ -16,6 +17,34 @@ internal static class HopFields
         text.AsSpan().ContainsAnyExceptInRange('0', '9') ? "-" : text
     );
 
+    // On a Unix socket, gRPC for Python and C++ sends the socket's escaped path as the host, and gRPC for Java sends
+    // the plain path. Kestrel rejects both. gRPC for Go sends `localhost`.
+    private static readonly Encoding Host = new EditingEncoding(static text =>
+        text.StartsWith('/') || text.Contains("%2F", StringComparison.OrdinalIgnoreCase) ? "localhost" : text
+    );
+
+    /// <summary>The headers that apply to one connection even if <c>Connection</c> does not name them.</summary>
+    public static IReadOnlyList<string> Standard { get; } =
+    ["Connection", "Keep-Alive", "Proxy-Connection", "TE", "Transfer-Encoding", "Upgrade"];
+
+    /// <summary>Whether a header with a comma-separated list has a token, which must be given in lower case.</summary>
+    public static bool Lists(StringValues header, string token) =>
+        header.Count > 0 && TokensOf(header.ToString()).Contains(token);
+
+    /// <summary>Removes all hop-by-hop headers from a response.</summary>
+    public static void RemoveAll(IHeaderDictionary headers)
+    {
+        foreach (var name in NamedBy(headers.Connection))
+        {
+            headers.Remove(name);
+        }
+
+        for (var at = 0; at < Standard.Count; at++)
+        {
+            headers.Remove(Standard[at]);
+        }
+    }
+
     /// <summary>
     /// The fields that the value of <c>Connection</c> names. It cannot remove those that frame or route the message.
     /// </summary>
@@ -29,10 +58,20 @@ internal static class HopFields
     /// How Kestrel reads the value of a request's field: each byte is one character, so that any value arrives as it
     /// was sent.
     /// </summary>
-    public static Encoding EncodingOf(string name) =>
-        name.Equals("Connection", StringComparison.OrdinalIgnoreCase) ? Connection
-        : name.Equals("Content-Length", StringComparison.OrdinalIgnoreCase) ? Length
-        : Encoding.Latin1;
+    public static Encoding EncodingOf(string name)
+    {
+        if (name.Equals("Connection", StringComparison.OrdinalIgnoreCase))
+        {
+            return Connection;
+        }
+
+        if (name.Equals("Content-Length", StringComparison.OrdinalIgnoreCase))
+        {
+            return Length;
+        }
+
+        return name == ":authority" || name.Equals("Host", StringComparison.OrdinalIgnoreCase) ? Host : Encoding.Latin1;
+    }
 
     private static string[] TokensOf(string list) =>
         list.ToLowerInvariant().Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);

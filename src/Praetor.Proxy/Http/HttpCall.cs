@@ -64,8 +64,8 @@ internal sealed class HttpCall(
     public CancellationToken Aborted => Deadline.Token;
 
     /// <summary>
-    /// Also true in the moment in which Kestrel and YARP know that the client has left, and <see cref="Aborted"/> is
-    /// not yet cancelled.
+    /// Also true in the moment in which Kestrel knows that the client has left, and <see cref="Aborted"/> is not yet
+    /// cancelled.
     /// </summary>
     public bool IsAborted => Aborted.IsCancellationRequested || context.RequestAborted.IsCancellationRequested;
 

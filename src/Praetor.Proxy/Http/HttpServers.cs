@@ -76,8 +76,16 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     {
         try
         {
-            while (await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None) is > 0 and var count)
+            while (true)
             {
+                // An empty read completes when bytes have arrived, so an idle connection holds no buffer.
+                _ = await stream.ReadAsync(Memory<byte>.Empty, CancellationToken.None);
+                var count = await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None);
+                if (count == 0)
+                {
+                    break;
+                }
+
                 pipe.Advance(count);
                 if ((await pipe.FlushAsync(CancellationToken.None)).IsCompleted)
                 {
@@ -86,8 +94,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 }
             }
         }
-        catch (Exception ended)
-            when (Connection.HasEnded(ended) || ended is System.Security.Authentication.AuthenticationException)
+        catch (Exception ended) when (Connection.HasEnded(ended))
         {
             // For Kestrel, a broken connection is one that has ended.
         }

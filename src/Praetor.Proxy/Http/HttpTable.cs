@@ -53,4 +53,10 @@ internal sealed class HttpTable
     public int HeadersKiB { get; }
 
     public bool AllowsWebSockets { get; }
+
+    /// <summary>
+    /// Whether any request has met a regular expression, which can take a tenth of a second. Later requests are then
+    /// handled on the thread pool, so that they do not delay other connections. This is the only value that changes.
+    /// </summary>
+    public bool UsesRegex { get; set; }
 }

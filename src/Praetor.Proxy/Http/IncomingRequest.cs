@@ -1,9 +1,8 @@
-using System.Buffers;
 using System.Collections.Frozen;
+using System.Net;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Matching;
-using Praetor.Proxy.Routes;
 using SlashAction = Envoy.Extensions.Filters.Network.HttpConnectionManager.V3.HttpConnectionManager.Types.PathWithEscapedSlashesAction;
 using UnderscoreAction = Envoy.Config.Core.V3.HttpProtocolOptions.Types.HeadersWithUnderscoresAction;
 
@@ -15,21 +14,14 @@ namespace Praetor.Proxy.Http;
 /// </summary>
 internal static class IncomingRequest
 {
-    // These are the methods that Envoy knows. .NET's client would send `get` as GET, which would bypass an intention on
-    // that method.
+    // These are the methods that Envoy knows. An application could take `get` for GET, which would bypass an intention
+    // on that method.
     private static readonly FrozenSet<string> Methods = (
         "ACL BIND CHECKOUT CONNECT COPY DELETE GET HEAD LINK LOCK M-SEARCH MERGE MKACTIVITY MKCALENDAR MKCOL MOVE NOTIFY OPTIONS PATCH POST PROPFIND "
         + "PROPPATCH PURGE PUT REBIND REPORT SEARCH SOURCE SUBSCRIBE TRACE UNBIND UNLINK UNLOCK UNSUBSCRIBE"
     )
         .Split(' ')
         .ToFrozenSet(StringComparer.Ordinal);
-
-    private static readonly char[] Blanks = [' ', '\t'];
-
-    // See RFC 9110, section 5.5. Some applications treat these characters as white space.
-    private static readonly SearchValues<char> Controls = SearchValues.Create([
-        .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
-    ]);
 
     /// <summary>
     /// Sets the call's <see cref="HttpCall.Request"/>. Returns the reply for a rejected request, or null if the request
@@ -45,7 +37,8 @@ internal static class IncomingRequest
             Scheme = call.Chain.Tls is null ? "http" : "https",
         };
         var rejection =
-            RejectionOfHead(request, call.Request)
+            TakeVersion(call)
+            ?? RejectionOfHead(request, call.Request)
             ?? TakeUpgrade(call, tunnel)
             ?? TakeValues(request.Headers)
             ?? TakeHeaders(call)
@@ -65,15 +58,33 @@ internal static class IncomingRequest
         : rest.AsSpan().IndexOfAny('/', '?') is >= 0 and var at ? (rest[at] == '/' ? "" : "/") + rest[at..]
         : "/";
 
-    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes)
+    /// <summary>
+    /// Accepts HTTP/1.0 where applications call their upstreams, because nginx sends it by default. The upstream
+    /// receives HTTP/1.1. Other proxies never send HTTP/1.0, so an inbound listener rejects it as Envoy does.
+    /// </summary>
+    private static LocalReply? TakeVersion(HttpCall call)
     {
-        if (HttpProtocol.IsHttp10(request.Protocol))
+        var request = call.Context.Request;
+        if (!HttpProtocol.IsHttp10(request.Protocol))
+        {
+            return null;
+        }
+
+        if (call.Downstream.IsInbound)
         {
             return new LocalReply(426, "Upgrade Required", "DPE").Because(
-                "a client uses HTTP/1.0, which is not supported"
+                "a client uses HTTP/1.0, which an inbound listener does not support"
             );
         }
 
+        // HTTP/1.0 has no upgrades (RFC 9110, section 7.8), and does not require a host.
+        request.Headers.Remove("Upgrade");
+        request.Headers.TryAdd("Host", call.Downstream.Destination is IPEndPoint dialed ? $"{dialed}" : "localhost");
+        return null;
+    }
+
+    private static LocalReply? RejectionOfHead(HttpRequest request, RequestAttributes attributes)
+    {
         if (!Methods.Contains(attributes.Method))
         {
             return LocalReply.Malformed.Because("a request has an unknown method");
@@ -100,6 +111,12 @@ internal static class IncomingRequest
         if (request.Headers.TransferEncoding is not { Count: > 0 } codings)
         {
             return null;
+        }
+
+        // RFC 9112, section 6.1, and RFC 9113, section 8.2.2.
+        if (!HttpProtocol.IsHttp11(request.Protocol))
+        {
+            return LocalReply.Malformed.Because($"a request has Transfer-Encoding, which {request.Protocol} forbids");
         }
 
         // Kestrel renames Content-Length to X-Content-Length in a chunked request.
@@ -157,14 +174,8 @@ internal static class IncomingRequest
         List<(string Name, string Value)>? changed = null;
         foreach (var (name, values) in headers)
         {
-            var value = values is [{ } only]
-                ? only.Trim(Blanks)
-                : string.Join(
-                        name.Equals("Cookie", StringComparison.OrdinalIgnoreCase) ? "; " : ",",
-                        values.Select(static it => it?.Trim(Blanks))
-                    )
-                    .TrimEnd(' ');
-            if (value.AsSpan().ContainsAny(Controls))
+            var value = HeaderSyntax.Join(name, values);
+            if (!HeaderSyntax.IsValue(value))
             {
                 return LocalReply.Malformed.Because("the value of a request header contains a control character");
             }
@@ -197,7 +208,7 @@ internal static class IncomingRequest
         foreach (var (name, _) in headers)
         {
             var hasUnderscore = underscores != UnderscoreAction.Allow && name.Contains('_', StringComparison.Ordinal);
-            if (!HeaderChanges.IsToken(name) || (hasUnderscore && underscores == UnderscoreAction.RejectRequest))
+            if (!HeaderSyntax.IsName(name) || (hasUnderscore && underscores == UnderscoreAction.RejectRequest))
             {
                 return LocalReply.Malformed.Because(
                     "the name of a request header contains a character that is not allowed"

@@ -5,72 +5,113 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Http;
 
 /// <summary>
-/// The body of a request as the attempts read it. It counts the bytes, keeps them for a retry, and has the route's time
-/// begin anew at their end.
+/// The body of a request as the attempts read it, one attempt at a time. It counts the bytes, and keeps them in case
+/// the request is sent again. The route's timeout does not run while the client is uploading.
 /// </summary>
-/// <param name="body">From Kestrel.</param>
-/// <param name="call">Gets the count and the time.</param>
-/// <param name="route">Says whether there are retries.</param>
-/// <param name="mayBeRefused">
-/// Whether the upstream speaks HTTP/2, in which it can refuse a request that it has not processed.
-/// </param>
-internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, bool mayBeRefused) : AsyncStream
+/// <param name="body">The body from Kestrel.</param>
+/// <param name="mayBeResent">Whether the proxy may resend a small request even if the route has no retries.</param>
+internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, bool mayBeResent) : AsyncStream
 {
-    // As in Envoy. A longer body is not sent again.
+    // As in Envoy, a longer body is not retried.
     private const int RetriedLengthMax = 1 << 20;
 
-    // The first window of a stream of HTTP/2: an upstream that refuses a stream grants no more.
-    private const int RefusedLengthMax = 1 << 16;
+    // This is also the first window of an HTTP/2 stream, and an upstream that refuses a stream grants no more.
+    private const int ResentLengthMax = 1 << 16;
 
     // Most bodies fit. The buffer doubles when it is full.
     private const int KeptLengthFirst = 4 * 1024;
 
-    private readonly int _keptLengthMax = route.Retries is null ? RefusedLengthMax : RetriedLengthMax;
+    private readonly int _keptLengthMax = route.Retries is null ? ResentLengthMax : RetriedLengthMax;
 
     // Null if no attempt can follow, and when the body has become too long.
-    private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeRefused ? null : new(KeptLengthFirst);
+    private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeResent ? null : new(KeptLengthFirst);
     private int _position;
+    private long _lengthRead;
 
-    // An attempt that is dropped cancels its read. Kestrel's reader does not survive that, so the read goes on for the
-    // next attempt.
+    // A failed attempt cancels its read. Kestrel's reader does not survive that, so the read continues for the next
+    // attempt.
     private Task<int>? _reading;
-    private bool _hasBegun;
+    private CancellationTokenSource? _disposed;
+
+    /// <summary>The client's <c>Content-Length</c>; null if the client has sent none.</summary>
+    public long? DeclaredLength { get; } = call.Context.Request.ContentLength;
+
+    /// <summary>The idle timeout of the current attempt, which each read restarts.</summary>
+    public IdleTimeout? Idle { get; set; }
+
+    public bool HasBegun { get; private set; }
 
     public bool HasEnded { get; private set; }
 
-    public bool CanRewind => _kept?.WrittenCount <= _keptLengthMax;
+    /// <summary>Whether the client has sent a malformed body, or has left before its end.</summary>
+    public bool HasFailed { get; private set; }
 
-    /// <summary>Has the next attempt read from the beginning. The last one has ended.</summary>
+    public bool CanRewind => _kept?.WrittenCount <= _keptLengthMax && !HasFailed;
+
+    /// <summary>Whether the body can be rewound and, as far as is known, has at most 64 KiB.</summary>
+    public bool IsSmall => CanRewind && (DeclaredLength ?? _lengthRead) <= ResentLengthMax;
+
+    /// <summary>Makes the next read start at the beginning. No read may be in progress.</summary>
     public void Rewind() => _position = 0;
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        if (!_hasBegun)
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!HasBegun)
         {
-            // The time has so far bounded the wait for a connection.
-            _hasBegun = true;
+            // Until now, the timeout has limited the wait for a connection.
+            HasBegun = true;
             call.StartDeadline(Timeout.InfiniteTimeSpan);
         }
 
-        if (
-            _kept?.WrittenCount > _keptLengthMax
-            && _position == _kept.WrittenCount
-            && _reading is null
-            && !cancellationToken.IsCancellationRequested
-        )
+        if (_kept?.WrittenCount > _keptLengthMax && _position == _kept.WrittenCount && _reading is null)
         {
             _kept = null;
         }
 
-        if (_kept is not { } kept)
+        try
         {
-            var read = await body.ReadAsync(buffer, cancellationToken);
-            return buffer.IsEmpty ? 0 : Counted(read);
+            if (_kept is { } kept)
+            {
+                return await ReadKeptAsync(kept, buffer, cancellationToken);
+            }
+
+            var count = await body.ReadAsync(buffer, cancellationToken);
+            return buffer.IsEmpty ? 0 : Counted(count);
+        }
+        catch (Exception ended) when (Connection.HasEnded(ended) && !cancellationToken.IsCancellationRequested)
+        {
+            HasFailed = true;
+            throw;
+        }
+    }
+
+    /// <summary>
+    /// Ends the read that an attempt has left behind. Kestrel reuses its reader for a later request, and that read
+    /// would then interfere with the later request's body.
+    /// </summary>
+    public override async ValueTask DisposeAsync()
+    {
+        if (_reading is Task pending)
+        {
+            _disposed?.Cancel();
+            await pending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
 
+        _disposed?.Dispose();
+        await base.DisposeAsync();
+    }
+
+    private async ValueTask<int> ReadKeptAsync(
+        ArrayBufferWriter<byte> kept,
+        Memory<byte> buffer,
+        CancellationToken cancellationToken
+    )
+    {
         if (_position == kept.WrittenCount && !HasEnded)
         {
-            _reading ??= body.ReadAsync(kept.GetMemory(), CancellationToken.None).AsTask();
+            _disposed ??= new();
+            _reading ??= body.ReadAsync(kept.GetMemory(), _disposed.Token).AsTask();
             kept.Advance(Counted(await _reading.WaitAsync(cancellationToken)));
             _reading = null;
         }
@@ -83,7 +124,15 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
     private int Counted(int count)
     {
-        call.BytesReceived += count;
+        Idle?.Restart();
+        call.BytesReceived = _lengthRead += count;
+
+        // Kestrel checks this too. Bytes beyond the declared length would be a second request for the upstream.
+        if (_lengthRead > DeclaredLength || (count == 0 && _lengthRead < DeclaredLength))
+        {
+            throw new IOException("the request body differs from its Content-Length");
+        }
+
         if (count == 0 && !HasEnded)
         {
             HasEnded = true;

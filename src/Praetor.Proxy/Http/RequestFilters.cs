@@ -3,7 +3,6 @@ using Envoy.Extensions.Filters.Http.JwtAuthn.V3;
 using Envoy.Extensions.Filters.Http.LocalRatelimit.V3;
 using Envoy.Extensions.Filters.Http.Rbac.V3;
 using Google.Protobuf.WellKnownTypes;
-using Microsoft.AspNetCore.Http;
 using Praetor.Proxy.Authorization;
 using Praetor.Proxy.Resources;
 using Filters = Envoy.Extensions.Filters.Http;
@@ -46,13 +45,4 @@ internal static class RequestFilters
             LocalRateLimit limit => new RateLimitFilter(limit, context.Services.Time),
             var other => throw RefusedResourceException.Unsupported($"{other.Descriptor.FullName} on a route"),
         };
-
-    private sealed class GrpcBridge : IRequestFilter
-    {
-        public ValueTask<LocalReply?> ApplyAsync(HttpCall call)
-        {
-            call.IsBridged = call.IsGrpc && HttpProtocol.IsHttp11(call.Context.Request.Protocol);
-            return default;
-        }
-    }
 }

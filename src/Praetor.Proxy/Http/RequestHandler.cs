@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Upstreams;
 
 namespace Praetor.Proxy.Http;
 
@@ -72,7 +73,13 @@ internal sealed class RequestHandler(
     {
         try
         {
-            if ((IncomingRequest.Prepare(call) ?? await FilterAsync(call)) is { } refusal)
+            var refusal = IncomingRequest.Prepare(call) ?? await FilterAsync(call);
+            if (call.Request.HasUsedRegex)
+            {
+                call.Table.UsesRegex = true;
+            }
+
+            if (refusal is not null)
             {
                 return refusal;
             }
@@ -102,6 +109,11 @@ internal sealed class RequestHandler(
     private async ValueTask<LocalReply?> FilterAsync(HttpCall call)
     {
         var table = call.Table;
+        if (table.UsesRegex)
+        {
+            await Task.Yield();
+        }
+
         call.Route = (
             table.RoutesName is { } named ? await tables.FindRoutesAsync(named, call.Aborted) : table.Routes
         )?.Find(call.Request);

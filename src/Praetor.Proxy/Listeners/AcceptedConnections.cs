@@ -28,6 +28,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
                 if (listener is IPEndPoint)
                 {
                     socket.NoDelay = true;
+                    KeepAlive.Enable(socket, settings: null);
                 }
 
                 var downstream = new Downstream(new Connection(socket), listener);

@@ -148,6 +148,7 @@ internal sealed class ConnectionHandler(
     private async Task ServeAsync(FilterChainTable chain, Traffic traffic)
     {
         var downstream = traffic.Downstream;
+        downstream.Connection.CompleteInline();
         if (chain.Http is { } http)
         {
             await servers.ServeAsync(downstream, http.HeadersKiB, context => requests.ServeAsync(context, downstream));

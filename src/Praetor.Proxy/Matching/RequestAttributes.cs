@@ -33,6 +33,9 @@ internal sealed record RequestAttributes(string Method, string Target, IHeaderDi
     /// <summary>What regular expressions may still spend on it.</summary>
     public StepBudget Steps => _steps ??= new(StepsMax, CancellationToken.None);
 
+    /// <summary>Whether a route or an intention has matched the request against a regular expression.</summary>
+    public bool HasUsedRegex => _steps is not null;
+
     /// <summary>Whether a regular expression was cut short. What has matched means nothing then.</summary>
     public bool IsTooCostly => _steps?.IsExhausted == true;
 

@@ -1,8 +1,8 @@
-using System.Buffers;
 using System.Text;
 using Envoy.Config.Core.V3;
 using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Text;
+using Praetor.Proxy.Http;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using AppendAction = Envoy.Config.Core.V3.HeaderValueOption.Types.HeaderAppendAction;
@@ -19,11 +19,6 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     // Each may read a field of that length, also where it keeps nothing of it.
     private const int OperatorsMax = 100;
 
-    // RFC 9110, section 5.6.2.
-    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
-        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
-    );
-
     private readonly string[] _removed = [.. removed.Select(Checked)];
     private readonly Addition[] _added = Checked([
         .. added.Select(static it => new Addition(
@@ -33,9 +28,6 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
             it.KeepEmptyValue
         )),
     ]);
-
-    /// <summary>Whether a text may be the name of a field.</summary>
-    public static bool IsToken(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
 
     /// <summary>
     /// Applies the levels in their order. False if they add too much; the message must not be sent then.
@@ -91,7 +83,7 @@ internal sealed class HeaderChanges(IEnumerable<HeaderValueOption> added, IEnume
     /// Envoy refuses the host too. A change of the framing would let the two sides disagree about where a message ends.
     /// </summary>
     private static string Checked(string name) =>
-        IsToken(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
+        HeaderSyntax.IsName(name) && name.ToLowerInvariant() is not ("host" or "content-length" or "transfer-encoding")
             ? name
             : throw new RefusedResourceException($"a route may not change the header {GoQuote.Quote(name)}");
 

@@ -245,16 +245,11 @@ internal sealed class ApiResources
         $"{upstream.DestinationName}.default.{(upstream.Datacenter is "" ? _own.Datacenter : upstream.Datacenter)}.{(upstream.DestinationType == "prepared_query" ? "query" : "internal")}.{_own.Host}"
         + upstream.DestinationPeer;
 
-    /// <summary>Consul's own proxy has no limit on connections.</summary>
     private static Cluster ClusterOf(string name, IEnumerable<Address> addresses, Duration connectTimeout) =>
         new()
         {
             Name = name,
             ConnectTimeout = connectTimeout,
-            CircuitBreakers = new()
-            {
-                Thresholds = { new CircuitBreakers.Types.Thresholds { MaxConnections = int.MaxValue } },
-            },
             LoadAssignment = new()
             {
                 Endpoints =

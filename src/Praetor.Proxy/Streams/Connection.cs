@@ -1,5 +1,7 @@
 using System.Net.Security;
 using System.Net.Sockets;
+using System.Security.Authentication;
+using Praetor.Foundation.Network;
 
 namespace Praetor.Proxy.Streams;
 
@@ -23,7 +25,12 @@ internal sealed class Connection : IDisposable
 
     /// <summary>Whether an exception of a read or a write only says that a connection has ended.</summary>
     public static bool HasEnded(Exception failure) =>
-        failure is IOException or SocketException or ObjectDisposedException or OperationCanceledException;
+        failure
+            is IOException
+                or SocketException
+                or ObjectDisposedException
+                or OperationCanceledException
+                or AuthenticationException;
 
     /// <summary>Has the next reads return bytes that were read already. Only before TLS.</summary>
     public void Unread(ReadOnlyMemory<byte> bytes) => _plain.Unread = bytes;
@@ -35,6 +42,13 @@ internal sealed class Connection : IDisposable
         Stream = secured;
         return secured;
     }
+
+    /// <summary>
+    /// Continues all later reads and writes on the thread that polls the socket, which saves two context switches for
+    /// each. That thread serves many connections. Call this after the handshake, and move other slow work to the thread
+    /// pool with <see cref="Task.Yield"/>.
+    /// </summary>
+    public void CompleteInline() => InlineCompletions.Enable(Socket);
 
     /// <summary>Tells the other side that nothing more is sent. Reading goes on.</summary>
     public async Task EndSendingAsync()
@@ -58,19 +72,47 @@ internal sealed class Connection : IDisposable
 
     private sealed class SocketStream(Socket socket) : NetworkStream(socket, ownsSocket: true)
     {
+        // A peer that always has more to send would otherwise keep the polling thread for itself.
+        private const int ReadsWithoutWaitingMax = 16;
+
+        private int _readsWithoutWaiting;
+
         public ReadOnlyMemory<byte> Unread { get; set; }
 
         public override ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            if (Unread.IsEmpty)
+            if (!Unread.IsEmpty)
             {
-                return base.ReadAsync(buffer, cancellationToken);
+                return ValueTask.FromResult(TakeUnread(buffer));
             }
 
+            if (++_readsWithoutWaiting > ReadsWithoutWaitingMax)
+            {
+                return ReadOnPoolAsync(buffer, cancellationToken);
+            }
+
+            var reading = base.ReadAsync(buffer, cancellationToken);
+            if (!reading.IsCompleted)
+            {
+                _readsWithoutWaiting = 0;
+            }
+
+            return reading;
+        }
+
+        private async ValueTask<int> ReadOnPoolAsync(Memory<byte> buffer, CancellationToken cancellationToken)
+        {
+            _readsWithoutWaiting = 0;
+            await Task.Yield();
+            return await base.ReadAsync(buffer, cancellationToken);
+        }
+
+        private int TakeUnread(Memory<byte> buffer)
+        {
             var count = Math.Min(buffer.Length, Unread.Length);
             Unread[..count].CopyTo(buffer);
             Unread = count == Unread.Length ? default : Unread[count..];
-            return ValueTask.FromResult(count);
+            return count;
         }
     }
 }

@@ -1,6 +1,4 @@
-using System.Buffers;
 using System.Net.Sockets;
-using Praetor.Foundation.Loops;
 using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Reporting;
@@ -10,16 +8,18 @@ using Praetor.Proxy.Streams;
 namespace Praetor.Proxy.Tcp;
 
 /// <summary>
-/// Joins one accepted connection to a host. A direction reads again only when it has written, so a slow reader stops
-/// the sender.
+/// Relays one accepted connection to a host. Each direction reads again only after it has written, so a slow reader
+/// stops the sender.
 /// </summary>
+/// <remarks>
+/// A half-close is passed on as a half-close, and a failure as a reset. Before that reset, the other side receives
+/// everything that the failed side has sent. For example, a server may send an error and close during an upload.
+/// </remarks>
 internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports reports, TimeProvider time)
 {
-    // A direction has the large buffer while its reads would fill the small one, and never waits for bytes with it.
-    private const int SmallLength = 2 * 1024;
-    private const int LargeLength = 64 * 1024;
-
-    private volatile bool _wasReset;
+    // A reset discards the bytes that the kernel has not yet delivered, so it waits for them at most this long.
+    private static readonly TimeSpan DeliveryTimeMax = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan DeliveryPollInterval = TimeSpan.FromMilliseconds(10);
 
     /// <summary>
     /// Runs until both directions have ended. Returns why no host was reached or the connection has failed, or null.
@@ -67,78 +67,127 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
 
     private async Task<LocalReply?> RelayAsync(Connection downstream, Connection upstream, Host host)
     {
-        using var idle = new ResettableTimeout(table.IdleTimeout, time, traffic.Downstream.Closed);
-        await using var abort = idle.Token.Register(Abort);
-        var sending = CopyAsync((upstream, downstream), idle, Abort);
-        (traffic.BytesReceived, traffic.BytesSent) = (
-            await CopyAsync((downstream, upstream), idle, Abort),
-            await sending
-        );
-        var description = host.Cluster.Destination.Description;
-        return _wasReset ? LocalReply.Terminated.Because($"{description} at {host.Name} has reset the connection")
-            : idle.IsOver ? LocalReply.Idle.Because($"a connection to {description} was idle for too long")
-            : null;
-
-        void Abort()
+        using var idle = new IdleTimeout(table.IdleTimeout, time, traffic.Downstream.Closed);
+        await using var abort = idle.Token.Register(() =>
         {
             downstream.Abort();
             upstream.Abort();
+        });
+        var (client, server) = (new Side(downstream), new Side(upstream));
+        await Task.WhenAll(CopyAsync(server, client, idle), CopyAsync(client, server, idle));
+        (traffic.BytesReceived, traffic.BytesSent) = (client.BytesRead, server.BytesRead);
+
+        // A client may reset its connection as it likes.
+        var description = host.Cluster.Destination.Description;
+        if (server.WasReset)
+        {
+            return LocalReply.Terminated.Because($"{description} at {host.Name} has reset the connection");
+        }
+
+        return idle.IsOver ? LocalReply.Idle.Because($"a connection to {description} was idle for too long") : null;
+    }
+
+    private async Task CopyAsync(Side from, Side to, IdleTimeout idle)
+    {
+        try
+        {
+            await StreamCopy.RunAsync(from.Connection.Stream, WriteAsync, flush: null, CancellationToken.None);
+        }
+        catch (Exception ended) when (Connection.HasEnded(ended))
+        {
+            from.Fail(ended);
+            await ResetAfterDeliveryAsync(to, idle);
+            return;
+        }
+
+        // The kernel reports a reset only once. If a write has seen it, the read sees an ordinary end.
+        if (!from.WasReset)
+        {
+            await SendAsync(static (connection, _) => new(connection.EndSendingAsync()), default);
+        }
+
+        if (from.EndOneDirection())
+        {
+            await ResetAfterDeliveryAsync(to, idle);
+        }
+
+        ValueTask WriteAsync(ReadOnlyMemory<byte> bytes)
+        {
+            idle.Restart();
+            from.BytesRead += bytes.Length;
+            return SendAsync(
+                static (connection, it) => connection.Stream.WriteAsync(it, CancellationToken.None),
+                bytes
+            );
+        }
+
+        // After a failure it discards the bytes, because their sender may read its response only once it has sent all.
+        async ValueTask SendAsync(Func<Connection, ReadOnlyMemory<byte>, ValueTask> send, ReadOnlyMemory<byte> bytes)
+        {
+            try
+            {
+                if (!to.HasFailed)
+                {
+                    await send(to.Connection, bytes);
+                }
+            }
+            catch (Exception ended) when (Connection.HasEnded(ended))
+            {
+                to.Fail(ended);
+                if (to.EndOneDirection())
+                {
+                    await ResetAfterDeliveryAsync(from, idle);
+                }
+            }
         }
     }
 
     /// <summary>
-    /// Passes the end of the source on as a half-close, and a failure of either side as the end of both. Returns the
-    /// count of bytes.
+    /// Closes both connections, once the side that is still alive has received what was written to it.
     /// </summary>
-    private async Task<long> CopyAsync((Connection From, Connection To) way, ResettableTimeout idle, Action abort)
+    private async Task ResetAfterDeliveryAsync(Side alive, IdleTimeout idle)
     {
-        var (buffer, total, inUse) = (ArrayPool<byte>.Shared.Rent(SmallLength), 0L, way.From);
-        try
+        var began = time.GetTimestamp();
+        while (TcpState.Of(alive.Connection.Socket).HasUndeliveredBytes && time.GetElapsedTime(began) < DeliveryTimeMax)
         {
-            while (await way.From.Stream.ReadAsync(buffer, CancellationToken.None) is > 0 and var count)
-            {
-                inUse = way.To;
-                await way.To.Stream.WriteAsync(buffer.AsMemory(0, count), CancellationToken.None);
-                inUse = way.From;
-                idle.Restart(table.IdleTimeout);
-                total += count;
-                var isLarge = count >= SmallLength;
-                if (isLarge || buffer.Length > SmallLength)
-                {
-                    ArrayPool<byte>.Shared.Return(buffer);
-                    buffer = [];
-                    if (isLarge)
-                    {
-                        // An empty read completes when there are bytes, or the end.
-                        _ = await way.From.Stream.ReadAsync(Memory<byte>.Empty, CancellationToken.None);
-                    }
-
-                    buffer = ArrayPool<byte>.Shared.Rent(isLarge ? LargeLength : SmallLength);
-                }
-            }
-
-            inUse = way.To;
-            await way.To.EndSendingAsync();
+            // A cancellation also closes the socket, which ends this loop.
+            await Task.Delay(DeliveryPollInterval, time, idle.Token)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
         }
-        catch (Exception ended)
-            when (Connection.HasEnded(ended) || ended is System.Security.Authentication.AuthenticationException)
+
+        idle.Cancel();
+    }
+
+    /// <summary>
+    /// One of the two connections. One direction of the relay reads from it, and the other writes to it.
+    /// </summary>
+    private sealed class Side(Connection connection)
+    {
+        private volatile bool _hasFailed;
+        private volatile bool _wasReset;
+        private int _directionsEnded;
+
+        public Connection Connection => connection;
+
+        public long BytesRead { get; set; }
+
+        public bool HasFailed => _hasFailed;
+
+        public bool WasReset => _wasReset;
+
+        public void Fail(Exception failure)
         {
-            // A client may leave as it likes.
-            if (
-                inUse != traffic.Downstream.Connection
-                && ended.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionReset }
-            )
+            if (failure.GetBaseException() is SocketException { SocketErrorCode: SocketError.ConnectionReset })
             {
                 _wasReset = true;
             }
 
-            abort();
-        }
-        finally
-        {
-            ArrayPool<byte>.Shared.Return(buffer);
+            _hasFailed = true;
         }
 
-        return total;
+        /// <summary>
+        /// Records that reading has reached the end, or that writing has failed. Returns true once both have happened.
+        /// </summary>
+        public bool EndOneDirection() => Interlocked.Increment(ref _directionsEnded) == 2;
     }
 }

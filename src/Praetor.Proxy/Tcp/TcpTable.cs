@@ -10,8 +10,11 @@ internal sealed class TcpTable(TcpProxy settings, bool dialsServerName)
 {
     public bool DialsServerName => dialsServerName;
 
-    /// <summary>After so long without a byte in either direction, a connection is closed.</summary>
-    public TimeSpan IdleTimeout { get; } = settings.IdleTimeout.TimeoutOr(TimeSpan.FromHours(1));
+    /// <summary>
+    /// A connection is closed after this long without a byte in either direction. Unlike Envoy, which closes it after
+    /// an hour, the proxy has no timeout by default. TCP keep-alive detects a peer that has vanished.
+    /// </summary>
+    public TimeSpan IdleTimeout { get; } = settings.IdleTimeout.TimeoutOr(Timeout.InfiniteTimeSpan);
 
     public IReadOnlyList<AccessLogFormat> Logs { get; } = AccessLogFormat.AllOf(settings.AccessLog);
 

@@ -105,6 +105,7 @@ internal sealed class ProxyCommand : ApiCommand
             );
         }
 
+        ProxyProgram.ConfigureSocketThreads();
         return RequestAsync(
             context,
             "Error querying the agent",

@@ -12,7 +12,7 @@ def http_odd_requests(t):
     t.reaches(port, "api")
     upgrade = lambda protocol: request_bytes("/", {"connection": "upgrade", "upgrade": protocol})
     for what, data, outcome in [
-            ("HTTP/1.0", b"GET / HTTP/1.0\r\nhost: a\r\n\r\n", 426), ("no host", b"GET / HTTP/1.1\r\n\r\n", 400), ("a fragment", request_bytes("/a#b"), 400),
+            ("HTTP/1.0", b"GET / HTTP/1.0\r\nhost: a\r\n\r\n", "api"), ("no host", b"GET / HTTP/1.1\r\n\r\n", 400), ("a fragment", request_bytes("/a#b"), 400),
             ("a method in lower case", request_bytes(method="get"), 400), ("CONNECT", b"CONNECT a:1 HTTP/1.1\r\nhost: a:1\r\n\r\n", 404),
             ("an unknown coding", b"POST / HTTP/1.1\r\nhost: a\r\ntransfer-encoding: gzip, chunked\r\n\r\n0\r\n\r\n", 501),
             ("a folded field", b"GET / HTTP/1.1\r\nhost: a\r\nx-a: 1\r\n 2\r\n\r\n", 400), ("two hosts", request_bytes("/", {"host": "b"}), 400),

@@ -185,7 +185,8 @@ def hostile_attack_field_values(t):
     for value, status in {" admin": 403, "admin\t": 403, "admin\x0b": 400}.items():
         t.equal(web.get2("/bad", {"x-role": value}).status, status, f"HTTP/2 with {value!r}")
     t.table(web, [(400, "/bad", {"x-role": "\x0cadmin"}), (403, "/bad", [("cookie", "a=1"), ("cookie", "b=2")]), (403, "/bad", [("content-type", "a"), ("content-type", "b")])])
-    t.equal(web.who("/bad", host="inner:99999999999"), 400, "a host that would be sent as two")
+    web.get("/port", host="inner:99999999999")
+    t.equal([seen.headers.all("host") for seen in api.backend.seen("/port")], [["inner:99999999999"]], "a host that .NET's client would send as two")
     t.equal(api.backend.seen("/bad"), [], "refused requests at the application")
     t.equal({web.who(host=host) for host in ("my_api", "[::1]:80", "api.test.", "10.0.0.1:1", "-a")}, {"api"}, "unusual hosts")
 

@@ -31,6 +31,26 @@ public sealed class IncomingRequestTests
     }
 
     [Theory]
+    [InlineData("GET / HTTP/1.0\r\nHost: web\r\n\r\n", 200)]
+    [InlineData("OPTIONS / HTTP/1.0\r\n\r\n", 200)]
+    [InlineData("GET / HTTP/1.0\r\nConnection: upgrade\r\nUpgrade: websocket\r\n\r\n", 200)]
+    [InlineData("POST / HTTP/1.0\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n", 400)]
+    public async Task Outbound_listener_forwards_HTTP_1_0_as_HTTP_1_1(string request, int expected)
+    {
+        await using var proxy = await TestProxy.StartAsync(
+            ProxyConfig.HttpSidecar().With("Listener", "'trafficDirection':'OUTBOUND'")
+        );
+        var client = await proxy.ConnectAsAsync("api");
+
+        await proxy.AssertOutcomeAsync(expected, await client.SendAsync(request));
+        foreach (var forwarded in (await proxy.StopAsync()).Requests)
+        {
+            Assert.Contains(" / HTTP/1.1\r\nHost: ", forwarded, StringComparison.Ordinal);
+            Assert.DoesNotContain("upgrade", forwarded, StringComparison.OrdinalIgnoreCase);
+        }
+    }
+
+    [Theory]
     [InlineData("ALLOW", "x_role: admin", 200, true)]
     [InlineData("DROP_HEADER", "x_role: admin", 200, false)]
     [InlineData("REJECT_REQUEST", "x-role: admin", 200, true)]

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Text;
 
 namespace Praetor.Proxy.Tests.Loopback;
@@ -19,5 +20,20 @@ internal static class HttpHead
         }
 
         return false;
+    }
+
+    /// <summary>Reads as many bytes as the <c>Content-Length</c> of a head announces.</summary>
+    public static async Task<string> ReadBodyAsync(Stream stream, string head)
+    {
+        const string Header = "Content-Length: ";
+        var line = Array.Find(head.Split("\r\n"), static it => it.StartsWith(Header, StringComparison.Ordinal));
+        if (line?[Header.Length..] is not { } length || length == "0")
+        {
+            return "";
+        }
+
+        var body = new byte[int.Parse(length, CultureInfo.InvariantCulture)];
+        await stream.ReadExactlyAsync(body);
+        return Encoding.Latin1.GetString(body);
     }
 }

@@ -38,6 +38,12 @@ internal sealed class TestApplication : IDisposable
 
     public IPEndPoint Address { get; }
 
+    /// <summary>Returns the bytes that respond to a request, or null to close the connection.</summary>
+    public Func<string, string?> Respond { get; set; } = static _ => "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
+
+    /// <summary>Whether a request includes the body that its <c>Content-Length</c> announces.</summary>
+    public bool ReadsBodies { get; set; }
+
     /// <summary>Completes when a request for <see cref="HeldPath"/> has arrived.</summary>
     public Task HoldsRequestAsync() => _held.Task.WithinDeadline("a request to reach the application");
 
@@ -89,6 +95,7 @@ internal sealed class TestApplication : IDisposable
             {
                 var request = head.ToString();
                 head.Clear();
+                request += ReadsBodies ? await HttpHead.ReadBodyAsync(stream, request) : "";
                 _requests.Enqueue(request);
                 if (request.StartsWith($"GET {HeldPath} ", StringComparison.Ordinal))
                 {
@@ -96,7 +103,12 @@ internal sealed class TestApplication : IDisposable
                     continue;
                 }
 
-                await stream.WriteAsync("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n"u8.ToArray());
+                if (Respond(request) is not { } response)
+                {
+                    break;
+                }
+
+                await stream.WriteAsync(Encoding.Latin1.GetBytes(response));
             }
         }
         catch (Exception closed) when (closed is IOException or AuthenticationException)

@@ -17,8 +17,6 @@ internal sealed class TestClient : IDisposable
     /// <summary>The proxy has refused the connection, failed the handshake, or closed without a response.</summary>
     public const int Closed = 0;
 
-    private const string LengthHeader = "Content-Length: ";
-
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
     // After a failed connect or handshake it stays the empty stream, from which every request reads Closed.
@@ -105,13 +103,7 @@ internal sealed class TestClient : IDisposable
             return Closed;
         }
 
-        var lines = head.ToString().Split("\r\n");
-        if (Array.Find(lines, static it => it.StartsWith(LengthHeader, StringComparison.Ordinal)) is { } length)
-        {
-            var body = new byte[int.Parse(length[LengthHeader.Length..], CultureInfo.InvariantCulture)];
-            await _stream.ReadExactlyAsync(body);
-        }
-
-        return int.Parse(lines[0].Split(' ')[1], CultureInfo.InvariantCulture);
+        await HttpHead.ReadBodyAsync(_stream, head.ToString());
+        return int.Parse(head.ToString().Split(' ')[1], CultureInfo.InvariantCulture);
     }
 }

@@ -1,0 +1,39 @@
+using System.Buffers;
+using Microsoft.Extensions.Primitives;
+
+namespace Praetor.Proxy.Http;
+
+/// <summary>The syntax of HTTP headers, for both requests and responses. Each character stands for one byte.</summary>
+internal static class HeaderSyntax
+{
+    private static readonly char[] Blanks = [' ', '\t'];
+
+    private static readonly SearchValues<char> NameCharacters = SearchValues.Create(
+        "!#$%&'*+-.^_`|~0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz"
+    );
+
+    // Some applications treat these characters as white space, or as the end of a line.
+    private static readonly SearchValues<char> Controls = SearchValues.Create([
+        .. Enumerable.Range(0, ' ').Append(0x7f).Where(static it => it != '\t').Select(static it => (char)it),
+    ]);
+
+    /// <summary>Whether a text is a token (RFC 9110, section 5.6.2).</summary>
+    public static bool IsName(string name) => name.Length > 0 && !name.AsSpan().ContainsAnyExcept(NameCharacters);
+
+    /// <summary>Whether a text has no control character other than a tab (RFC 9110, section 5.5).</summary>
+    public static bool IsValue(string value) => !value.AsSpan().ContainsAny(Controls);
+
+    /// <summary>
+    /// Combines the values of a repeated request header into one value, without the white space around each of them.
+    /// </summary>
+    public static string Join(string name, StringValues values)
+    {
+        if (values is [{ } only])
+        {
+            return only.Trim(Blanks);
+        }
+
+        var separator = name.Equals("Cookie", StringComparison.OrdinalIgnoreCase) ? "; " : ",";
+        return string.Join(separator, values.Select(static it => it?.Trim(Blanks))).TrimEnd(' ');
+    }
+}

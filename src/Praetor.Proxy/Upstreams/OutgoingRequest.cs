@@ -1,0 +1,78 @@
+using System.Collections.Frozen;
+using Microsoft.AspNetCore.Http;
+using Praetor.Proxy.Http;
+
+namespace Praetor.Proxy.Upstreams;
+
+/// <summary>A request as an upstream receives it, with either version of HTTP.</summary>
+internal sealed class OutgoingRequest
+{
+    // An exchange writes the host and the framing itself, so that they always agree with the bytes that it sends.
+    // Kestrel has already responded to Expect. The other headers apply to one connection (RFC 9110, section 7.6.1).
+    private static readonly FrozenSet<string> NotForwarded = FrozenSet.Create(
+        StringComparer.OrdinalIgnoreCase,
+        [.. HopFields.Standard, "Host", "Content-Length", "Expect", "HTTP2-Settings"]
+    );
+
+    public required string Method { get; init; }
+
+    /// <summary>The path and the query, in visible ASCII characters.</summary>
+    public required string Target { get; init; }
+
+    public required string Authority { get; init; }
+
+    /// <summary>The client's headers, after filters and routes have changed them.</summary>
+    public required IHeaderDictionary Headers { get; init; }
+
+    /// <summary>Null if the request has no body.</summary>
+    public RequestBody? Body { get; init; }
+
+    public bool IsWebSocket { get; init; }
+
+    /// <summary>Whether the request has <c>TE: trailers</c>, which gRPC servers require.</summary>
+    public bool AcceptsTrailers { get; init; }
+
+    /// <summary>
+    /// The value of <c>Content-Length</c>, or null if the request has none. A request without a body has the length 0
+    /// if the client has said so, or if its method normally has a body (RFC 9110, section 8.6).
+    /// </summary>
+    public long? Length
+    {
+        get
+        {
+            if (Body is not null)
+            {
+                return Body.DeclaredLength;
+            }
+
+            return Headers.ContentLength is not null || Method is "POST" or "PUT" or "PATCH" ? 0 : null;
+        }
+    }
+
+    /// <summary>Whether sending a request twice has the effect of sending it once (RFC 9110, section 9.2.2).</summary>
+    public static bool IsIdempotent(string method) =>
+        method is "GET" or "HEAD" or "OPTIONS" or "TRACE" or "PUT" or "DELETE";
+
+    /// <summary>
+    /// The headers that the upstream receives. Repeated headers are joined in the way that intentions read them.
+    /// </summary>
+    /// <exception cref="FormatException">A filter has added a header that could begin another header.</exception>
+    public IEnumerable<(string Name, string Value)> ForwardedHeaders()
+    {
+        foreach (var (name, values) in Headers)
+        {
+            if (!NotForwarded.Contains(name))
+            {
+                var value = HeaderSyntax.Join(name, values);
+                yield return HeaderSyntax.IsName(name) && HeaderSyntax.IsValue(value)
+                    ? (name, value)
+                    : throw new FormatException("A header contains a character that is not allowed.");
+            }
+        }
+
+        if (AcceptsTrailers)
+        {
+            yield return ("TE", "trailers");
+        }
+    }
+}
