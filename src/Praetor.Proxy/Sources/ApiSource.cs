@@ -23,6 +23,10 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
     /// <summary>Whether a proxy that is not registered registers itself while it runs.</summary>
     public bool Registers { get; init; }
 
+    /// <summary>Completes the warning that the proxy cannot use xDS, with the cause and the remedy.</summary>
+    public string XdsAdvice { get; init; } =
+        "it runs with -service. Register a sidecar, and run that sidecar with -sidecar-for";
+
     internal override Task RunAsync(ProxyTables tables, ProxyLog log, TimeProvider time, CancellationToken stopping) =>
         Registers
             ? UntilFirstEndsAsync(
@@ -59,8 +63,8 @@ public sealed class ApiSource(ApiClient client, AgentService sidecar, bool isReg
         log.Note(
             "without xDS the proxy forwards TCP connections directly to healthy instances. It ignores routers, "
                 + "splitters, resolvers, gateways and transparent mode, "
-                + "and denies sources whose intentions have permissions or a JWT. To use these features, "
-                + "register the proxy and set ports.grpc"
+                + "and denies sources whose intentions have permissions or a JWT. "
+                + $"The proxy cannot use xDS, because {XdsAdvice}"
         );
         for (var current = sidecar; ; )
         {

@@ -32,6 +32,9 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     /// <summary>Null for a port without TLS.</summary>
     public required TlsClient? Tls { get; init; }
 
+    /// <summary>The name that the agent's certificate must have; empty for the IP address of the port.</summary>
+    public string ServerName { get; init; } = "";
+
     /// <summary>The secret of a token with <c>service:write</c> for the proxy; empty for none.</summary>
     public required string Token { get; init; }
 
@@ -214,7 +217,8 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
             }
 
             var connection = new Connection(socket);
-            if (Tls?.Options((Agent as IPEndPoint)?.Address.ToString() ?? "") is { } options)
+            var host = ServerName.Length > 0 ? ServerName : (Agent as IPEndPoint)?.Address.ToString();
+            if (Tls?.Options(host ?? "") is { } options)
             {
                 options.ApplicationProtocols = [SslApplicationProtocol.Http2];
                 await connection.StartTls().AuthenticateAsClientAsync(options, cancellationToken);

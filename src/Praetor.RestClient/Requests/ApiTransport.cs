@@ -33,6 +33,12 @@ public sealed class ApiTransport : IDisposable
     /// <summary>The token of the requests, from the settings or their file; empty for none.</summary>
     public string Secret => _token;
 
+    /// <summary>The agent's host, with its port if the address has one; <c>localhost</c> for a Unix socket.</summary>
+    public string Authority => _address.Authority;
+
+    /// <summary>Whether requests use TLS.</summary>
+    public bool UsesTls => _address.Scheme == "https";
+
     /// <summary>Gets each answer, and null when no connection can be made. It is called from any thread.</summary>
     public Action<ApiResponse?>? Observer { get; set; }
 

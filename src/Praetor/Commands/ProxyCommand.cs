@@ -138,7 +138,7 @@ internal sealed class ProxyCommand : ApiCommand
     )
     {
         // Before a gateway is registered, so that a wrong flag leaves nothing behind.
-        var plan = await PlanWithoutSourcesAsync(cancellationToken);
+        var plan = await PlanWithoutSourcesAsync(context, cancellationToken);
         if (_profiler.Value.Length > 0)
         {
             context.Error.WriteLine("-pprof-addr has no effect");
@@ -186,7 +186,10 @@ internal sealed class ProxyCommand : ApiCommand
             : plan;
     }
 
-    private async Task<ProxyOptions> PlanWithoutSourcesAsync(CancellationToken cancellationToken)
+    private async Task<ProxyOptions> PlanWithoutSourcesAsync(
+        CommandContext context,
+        CancellationToken cancellationToken
+    )
     {
         var plan = new ProxyOptions
         {
@@ -226,34 +229,105 @@ internal sealed class ProxyCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        const string NoPort =
-            "Gateways and proxies that use -node-name need the agent's gRPC port: set ports.grpc or "
-            + "ports.grpc_tls on the agent, or pass -grpc-addr";
-        var agent = await _xds.HasPortAsync(context, client, cancellationToken)
-            ? await _xds.FindAsync(context, client, cancellationToken)
-            : null;
+        var (agent, advice) = await _xds.SearchAsync(context, client, cancellationToken);
+        if (agent is not null && await NameWithoutHttpAsync(context, client, choice, cancellationToken) is { } name)
+        {
+            return XdsSourceOf(agent, client, choice, name);
+        }
+
+        var noPort = $"Gateways and proxies that use -node-name need the agent's gRPC port, but {advice}";
+        if (agent is null && choice.GatewayKind.Length + choice.Node.Length > 0)
+        {
+            throw new CommandException(noPort);
+        }
+
         var id =
-            agent is null && choice.GatewayKind.Length + choice.Node.Length > 0
-                ? throw new CommandException(NoPort)
-                : await _gateway.RegisterAsync(context, client, choice, cancellationToken)
-                    ?? await choice.FindIdAsync(client, cancellationToken);
+            await _gateway.RegisterAsync(context, client, choice, cancellationToken)
+            ?? await choice.FindIdAsync(client, cancellationToken);
         var proxy = await choice.FetchAsync(client, id, cancellationToken);
+        if (proxy.Proxy?.Config?.Keys.Contains("envoy_tracing_json", StringComparer.OrdinalIgnoreCase) == true)
+        {
+            context.Error.WriteLine(
+                "envoy_tracing_json has no effect on the built-in proxy. The proxy exports spans if its environment "
+                    + "has OTEL_EXPORTER_OTLP_ENDPOINT"
+            );
+        }
+
         if (agent is null)
         {
             return proxy.Kind == ServiceKinds.ConnectProxy
-                ? new ApiSource(client, proxy, isRegistered: true)
-                : throw new CommandException(NoPort);
+                ? new ApiSource(client, proxy, isRegistered: true) { XdsAdvice = advice }
+                : throw new CommandException(noPort);
         }
 
+        var service = proxy.Proxy is { DestinationServiceName: { Length: > 0 } destination }
+            ? destination
+            : proxy.Service;
+        return XdsSourceOf(agent, client, choice with { Id = id }, service);
+    }
+
+    /// <summary>
+    /// Returns the service name for a proxy that runs with only the gRPC address, as in Nomad's bridge mode. Returns
+    /// null for a proxy that reads its registration from the HTTP API. xDS itself needs only the proxy's ID.
+    /// </summary>
+    private async Task<string?> NameWithoutHttpAsync(
+        CommandContext context,
+        ApiClient client,
+        ProxyChoice choice,
+        CancellationToken cancellationToken
+    )
+    {
+        var address = _xds.GivenAddress(context);
+        if (choice.Id.Length == 0 || address.Length == 0 || _gateway.Registers)
+        {
+            return null;
+        }
+
+        if (choice is { GatewayKind: "", GatewayName: { Length: > 0 } service })
+        {
+            return service;
+        }
+
+        // With a TCP address, a missing HTTP API more likely means that the agent is down, which must be an error.
+        var isSocket = address.StartsWith("unix://", StringComparison.OrdinalIgnoreCase);
+        if (!isSocket || await RespondsAsync(client, choice.Id, cancellationToken))
+        {
+            return null;
+        }
+
+        context.Error.WriteLine(
+            "The agent's HTTP API is unreachable, so the proxy uses only the gRPC socket. Metrics and spans show the "
+                + "proxy's ID instead of its service. To name the service, pass -service without -gateway"
+        );
+        return choice.Id;
+    }
+
+    private static async Task<bool> RespondsAsync(ApiClient client, string id, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.Agent.ServiceAsync(id, "", cancellationToken);
+            return true;
+        }
+        catch (ApiException failure)
+        {
+            return failure.Status is not null;
+        }
+    }
+
+    private static XdsSource XdsSourceOf(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
+    {
         // Without authorities, a port of this machine is trusted as its HTTP port is, and any other by the authorities
         // of the machine.
         EndPoint address = agent.Port is { } port
             ? IPEndPoint.Parse($"{port}")
             : new UnixDomainSocketEndPoint(agent.SocketPath);
         var isRemote = agent.CACertificates is "" && address is IPEndPoint ip && !IPAddress.IsLoopback(ip.Address);
-        return new XdsSource(id, proxy.Proxy is { DestinationServiceName: { Length: > 0 } name } ? name : proxy.Service)
+        var serverName = client.Tls.ServerName.Length > 0 ? client.Tls.ServerName : agent.HostName;
+        return new XdsSource(choice.Id, service)
         {
             Agent = address,
+            ServerName = isRemote ? serverName : "",
             Token = client.Transport.Secret,
             Node = choice.Node,
             Tls = agent.CACertificates is not { } caCertificates

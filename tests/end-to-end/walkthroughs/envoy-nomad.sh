@@ -1,29 +1,11 @@
 #!/usr/bin/env bash
 # A real Nomad places a job with a sidecar and two gateways, and makes their bootstraps with our command. envoy.py stands in for Envoy's container.
 source "$(dirname "$0")/guides.bash"
-PATH=$PATH:$root/artifacts/programs/nomad/bin
-# Nomad does not start where this is set.
-unset AWS_CA_BUNDLE
+source "$(dirname "$0")/nomad.bash"
 machines laptop=10.0.0.11
-at laptop export TMPDIR=/run
 start laptop -dev -hcl 'ports { grpc_tls = -1 }'
 eventually "the agent runs" at laptop consul kv put ready 1
 
-# Debian's plugins do not know their version, by which Nomad decides whether a node can have a bridge.
-mkdir "$work/cni"
-for name in bridge firewall host-local loopback portmap; do
-  install /dev/stdin "$work/cni/$name" <<END
-#!/bin/sh
-[ "\$1" = --version ] || exec /usr/lib/cni/$name
-echo "CNI $name plugin v1.1.1"
-END
-done
-cat >"$work/files/nomad.hcl" <<END
-client {
-  cni_path          = "$work/cni"
-  network_interface = "eth0"
-}
-END
 envoy="sidecar_task {
   driver = \"raw_exec\"
   config {
@@ -65,8 +47,7 @@ $(group exit 'gateway {
 }
 END
 
-at laptop eval "nomad agent -dev -config nomad.hcl >$work/nomad.log 2>&1 &"
-eventually "Nomad has a node" output ready at laptop nomad node status
+start_nomad laptop
 at laptop nomad job run -detach mesh.nomad.hcl
 eventually "Nomad wrote the ingress gateway's entry" output '"web"' at laptop consul config read -kind ingress-gateway -name edge
 eventually "and the terminating gateway's" output '"db"' at laptop consul config read -kind terminating-gateway -name exit

@@ -43,7 +43,8 @@ public sealed class ProxyFlags(GoFlagSet flags)
         "",
         "The service name of the gateway. With -register, the default is the gateway's kind, such as "
             + "mesh-gateway. Without -gateway, \"connect proxy\" runs with the identity of this service and needs no "
-            + "registration."
+            + "registration. With -proxy-id and -grpc-addr, this flag names the sidecar's service, so that "
+            + "\"connect proxy\" does not need the HTTP API."
     );
 
     /// <summary>The value of <c>-service</c> if no other flag names a proxy; else empty.</summary>

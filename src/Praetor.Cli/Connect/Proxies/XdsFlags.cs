@@ -1,4 +1,3 @@
-using System.Net.Sockets;
 using Praetor.Certificates.Pem;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
@@ -11,8 +10,7 @@ namespace Praetor.Cli.Connect.Proxies;
 /// </summary>
 public sealed class XdsFlags(GoFlagSet flags)
 {
-    private const int DefaultPort = 8502;
-    private static readonly string DefaultAddress = $"localhost:{DefaultPort}";
+    private const string DefaultAddress = "localhost:8502";
 
     private readonly GoFlag<string> _address = flags.AddString(
         "grpc-addr",
@@ -39,43 +37,10 @@ public sealed class XdsFlags(GoFlagSet flags)
     /// </summary>
     public bool PrefersPlainPortWithoutCA { get; init; }
 
-    /// <summary>
-    /// Whether there is a gRPC port: one that is given, one that the agent reports, or else the default if that takes a
-    /// connection.
-    /// </summary>
-    public async Task<bool> HasPortAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
-    {
-        if (_address.Value.Length > 0 || context.Environment("CONSUL_GRPC_ADDR") is { Length: > 0 })
-        {
-            return true;
-        }
+    /// <summary>The address that the flag or the variable gives; empty if neither is set.</summary>
+    public string GivenAddress(CommandContext context) => TextOf(_address, "CONSUL_GRPC_ADDR", context);
 
-        try
-        {
-            // An agent without a gRPC port omits the whole member. Older Consul agents omit only the ports.
-            var xds = (await client.Agent.SelfAsync(cancellationToken)).Xds;
-            if (xds is not { Ports: null })
-            {
-                return xds?.Ports is { Tls: > 0 } or { Plaintext: > 0 };
-            }
-        }
-        catch (ApiException)
-        {
-            // The token of a service usually lacks agent:read.
-        }
-
-        try
-        {
-            using var probe = new TcpClient(AddressFamily.InterNetwork);
-            await probe.ConnectAsync(HostAndPort.Loopback, DefaultPort, cancellationToken);
-            return true;
-        }
-        catch (SocketException)
-        {
-            return false;
-        }
-    }
-
+    /// <summary>Finds the address for Envoy. As in Consul, a port that the agent reports is on localhost.</summary>
     /// <exception cref="CommandException">The address or a file cannot be read.</exception>
     public async Task<XdsAddress> FindAsync(
         CommandContext context,
@@ -83,20 +48,57 @@ public sealed class XdsFlags(GoFlagSet flags)
         CancellationToken cancellationToken
     )
     {
-        string Text(GoFlag<string> flag, string variable) =>
-            flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
-
-        var (file, folder) = (Text(_caFile, "CONSUL_GRPC_CACERT"), Text(_caDirectory, "CONSUL_GRPC_CAPATH"));
-        var hasOwnCACertificates = file.Length + folder.Length > 0;
-        if (!hasOwnCACertificates)
-        {
-            (file, folder) = (client.Tls.CAFile, client.Tls.CADirectory);
-        }
-
-        var prefersPlainPort = PrefersPlainPortWithoutCA && file.Length + folder.Length == 0;
-        var address = Text(_address, "CONSUL_GRPC_ADDR") is { Length: > 0 } given
+        var prefersPlainPort = PrefersPlainPortWithoutCA && CAPathsOf(context, client) is ("", "", _);
+        var address = GivenAddress(context) is { Length: > 0 } given
             ? given
             : await DiscoverAsync(context, client, prefersPlainPort, cancellationToken);
+        return await ResolveAsync(address, context, client, cancellationToken);
+    }
+
+    /// <summary>
+    /// Finds the address for the built-in proxy, which can also run without one. The result has either the address, or
+    /// the <see cref="GrpcPortResult.Advice"/> that says why there is none.
+    /// </summary>
+    /// <exception cref="CommandException">The address or a file cannot be read.</exception>
+    public async Task<(XdsAddress? Address, string Advice)> SearchAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var authority = client.Transport.Authority;
+        var search = new GrpcPortSearch(HostAndPort.Of(authority)?.Host ?? authority.Trim('[', ']'))
+        {
+            IsHttps = client.Transport.UsesTls,
+            HasCACertificates = CAPathsOf(context, client) is not ("", "", _),
+        };
+        var (address, advice) = GivenAddress(context) is { Length: > 0 } given
+            ? new GrpcPortResult(given, "")
+            : await search.RunAsync(client, context.Clock, cancellationToken);
+        return (address.Length > 0 ? await ResolveAsync(address, context, client, cancellationToken) : null, advice);
+    }
+
+    private static string TextOf(GoFlag<string> flag, string variable, CommandContext context) =>
+        flag.Value.Length > 0 ? flag.Value : context.Environment(variable) ?? "";
+
+    /// <summary>The CA certificates that are given for gRPC, or else those for HTTP.</summary>
+    private (string File, string Folder, bool AreForGrpc) CAPathsOf(CommandContext context, ApiClient client)
+    {
+        var file = TextOf(_caFile, "CONSUL_GRPC_CACERT", context);
+        var folder = TextOf(_caDirectory, "CONSUL_GRPC_CAPATH", context);
+        return file.Length + folder.Length > 0
+            ? (file, folder, true)
+            : (client.Tls.CAFile, client.Tls.CADirectory, false);
+    }
+
+    private async Task<XdsAddress> ResolveAsync(
+        string address,
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        var (file, folder, hasOwnCACertificates) = CAPathsOf(context, client);
         var (scheme, rest) = address.Split("://", 2) is [var before, var after]
             ? (before.ToLowerInvariant(), after)
             : ("http", address);
@@ -106,11 +108,12 @@ public sealed class XdsFlags(GoFlagSet flags)
             return new XdsAddress(null, rest, hasOwnCACertificates ? CACertificatesOf(file, folder) : null);
         }
 
-        var port = await HostAndPort.Require(rest, "gRPC address").ResolveAsync("gRPC address", cancellationToken);
+        var named = HostAndPort.Require(rest, "gRPC address");
+        var port = await named.ResolveAsync("gRPC address", cancellationToken);
         return scheme switch
         {
             "http" => new XdsAddress(port, "", null),
-            "https" => new XdsAddress(port, "", CACertificatesOf(file, folder)),
+            "https" => new XdsAddress(port, "", CACertificatesOf(file, folder)) { HostName = named.Host },
             _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
         };
     }
@@ -179,4 +182,8 @@ public sealed class XdsFlags(GoFlagSet flags)
 /// <param name="CACertificates">
 /// What to trust, in PEM. Null without TLS; empty for TLS without a check of the agent.
 /// </param>
-public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates);
+public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates)
+{
+    /// <summary>The host of a TLS port as the user has written it, before it was resolved; otherwise empty.</summary>
+    public string HostName { get; init; } = "";
+}
