@@ -82,6 +82,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need h2load nghttp2-client
     need chromium chromium
     programs+=(consul traefik grpcurl)
+    dashboard=artifacts/programs/aspire-dashboard
     ;;
   consul) programs+=(consul) ;;
   clocks) need faketime faketime ;;
@@ -138,3 +139,11 @@ for name in "${programs[@]}"; do
   echo "Installing $name of conda-forge into artifacts/programs, with micromamba"
   micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "$name" >/dev/null
 done
+
+if [ -n "${dashboard:-}" ] && [ ! -d "$dashboard/bin" ]; then
+  echo "Installing the Aspire dashboard of NuGet into $dashboard"
+  package=aspire.dashboard.sdk.linux-x64 version=13.6.5
+  dotnet package download "$package@$version" --output "$dashboard" >/dev/null
+  chmod +x "$dashboard/$package/$version/tools/Aspire.Dashboard"
+  ln -s "$package/$version/tools" "$dashboard/bin"
+fi

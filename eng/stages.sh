@@ -45,12 +45,13 @@ stage_traffic() {
   use_executable
   if is_full; then
     eng/setup.sh proxy-partners
-    for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
+    for program in consul traefik grpcurl aspire-dashboard; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
     suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3
   else
     suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
-      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways
+      normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways \
+      agent-on-another-address agent-through-a-grpc-socket authorizers
   fi
 }
 

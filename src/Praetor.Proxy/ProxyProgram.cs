@@ -9,6 +9,7 @@ using Praetor.Proxy.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Sources;
+using Praetor.Proxy.Tracing;
 
 namespace Praetor.Proxy;
 
@@ -29,6 +30,9 @@ public sealed record ProxyOptions
 
     /// <summary>The address of <c>/ready</c> alone; null for none.</summary>
     public IPEndPoint? Readiness { get; init; }
+
+    /// <summary>Where the proxies send their spans; null turns tracing off.</summary>
+    public SpanCollector? Collector { get; init; }
 }
 
 /// <summary>Runs the built-in proxy; docs/internals/proxy.md has its parts.</summary>
@@ -61,9 +65,12 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         var services = new ProxyServices(time, _logger, new SocketWebClient(time), new AccessLogWriter(log));
         var descriptors = new DescriptorLimit(OpenFileLimit.Current, time, loggers.CreateLogger<DescriptorLimit>());
         using var servers = new HttpServers(log, time);
+
+        // It is disposed after the last connection has closed, and then sends the remaining spans.
+        using var tracing = plan.Collector is { } collector ? new ProxyTracing(collector, services) : null;
         List<RunningProxy> proxies =
         [
-            .. plan.Sources.Select(it => new RunningProxy(it, services, servers, descriptors)),
+            .. plan.Sources.Select(it => new RunningProxy(it, services, servers, descriptors, tracing?.Start(it))),
         ];
         var (visitors, pages) = (new AcceptedConnections(descriptors, log), new AdminPages(proxies, services.Metrics));
 

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Network;
+using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Reporting;
 
 namespace Praetor.Proxy;
@@ -8,4 +9,6 @@ namespace Praetor.Proxy;
 internal sealed record ProxyServices(TimeProvider Time, ILogger Logger, IWebClient Web, AccessLogWriter AccessLogs)
 {
     public TrafficMetrics Metrics { get; } = new();
+
+    public AuthorizerConnections Authorizers { get; } = new();
 }

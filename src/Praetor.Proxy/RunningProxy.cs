@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics;
 using System.Net;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
@@ -27,13 +28,20 @@ internal sealed class RunningProxy : IDisposable
     private readonly ConcurrentDictionary<EndPoint, ListeningPort> _ports = [];
     private volatile bool _isDraining;
 
-    public RunningProxy(ProxySource source, ProxyServices services, HttpServers servers, DescriptorLimit descriptors)
+    /// <param name="spans">Creates the spans of requests; null if tracing is off.</param>
+    public RunningProxy(
+        ProxySource source,
+        ProxyServices services,
+        HttpServers servers,
+        DescriptorLimit descriptors,
+        ActivitySource? spans = null
+    )
     {
         (_source, _services, _log) = (source, services, new ProxyLog(source.Id, services.Logger, services.Time));
         (Tables, Connections) = (new ProxyTables(services, _log), new AcceptedConnections(descriptors, _log));
         var reports = new TrafficReports(source.Service, source.Calls, services, _log);
         _client = new UpstreamClient(services.Time);
-        _requests = new RequestHandler(Tables, reports, _client, services.Time);
+        _requests = new RequestHandler(Tables, reports, _client, services.Time) { Spans = spans };
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
     }
 

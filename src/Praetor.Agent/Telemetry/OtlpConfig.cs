@@ -13,10 +13,14 @@ public sealed record OtlpConfig(Uri? Metrics, Uri? Traces)
     public static OtlpConfig Read(Func<string, string?> variable) =>
         new(AddressOf(variable, "METRICS", "/v1/metrics"), AddressOf(variable, "TRACES", "/v1/traces"));
 
+    /// <summary>Whether a variable turns off the export of a signal, <c>METRICS</c> or <c>TRACES</c>.</summary>
+    public static bool IsTurnedOff(Func<string, string?> variable, string signal) =>
+        variable($"OTEL_{signal}_EXPORTER") == "none" || variable("OTEL_SDK_DISABLED") == "true";
+
     /// <summary>The address for a signal, or else the one for everything with the standard path.</summary>
     private static Uri? AddressOf(Func<string, string?> variable, string signal, string path)
     {
-        if (variable($"OTEL_{signal}_EXPORTER") == "none" || variable("OTEL_SDK_DISABLED") == "true")
+        if (IsTurnedOff(variable, signal))
         {
             return null;
         }

@@ -8,9 +8,25 @@ using Praetor.Foundation.Diagnostics;
 
 namespace Praetor.Platform.Network;
 
+/// <summary>The settings in which the users of <see cref="SpanExport"/> differ. The defaults are an agent's.</summary>
+public sealed record SpanExportOptions
+{
+    /// <summary>The name of the source whose spans are exported.</summary>
+    public string SourceName { get; init; } = Spans.SourceName;
+
+    /// <summary>
+    /// How long disposal waits for the last spans to be sent. The SDK would delay the exit by five seconds if the
+    /// collector does not respond.
+    /// </summary>
+    public TimeSpan FlushTimeMax { get; init; } = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>Whether <c>OTEL_SERVICE_NAME</c> and <c>OTEL_RESOURCE_ATTRIBUTES</c> override the resource.</summary>
+    public bool ReadsResourceVariables { get; init; }
+}
+
 /// <summary>
-/// Records <see cref="Spans"/> and sends them to a collector with OpenTelemetry's SDK, which has a thread for it, until
-/// disposed. A request that fails is not repeated. One instance in a process.
+/// Records the spans of one source and sends them to a collector with OpenTelemetry's SDK, which has a thread for it,
+/// until disposed. A request that fails is not repeated.
 /// </summary>
 public sealed class SpanExport : IDisposable
 {
@@ -20,70 +36,70 @@ public sealed class SpanExport : IDisposable
     // Traces are looked at while one debugs.
     private const int IntervalMilliseconds = 1000;
 
-    // Enough to send the last spans to a collector that works. The SDK would delay the agent's stop by five seconds for
-    // one that does not.
-    private const int StopMillisecondsMax = 250;
-
-    private readonly Meter _meter;
+    private readonly TimeSpan _flushTimeMax;
+    private readonly Meter? _meter;
     private readonly MeterListener _drops;
     private readonly HttpClient _http;
     private readonly TracerProvider _provider;
 
-    /// <param name="address">Where the collector takes traces, in protobuf over HTTP.</param>
     /// <param name="resource">What the spans are of: attributes by name.</param>
-    /// <param name="meters">Where dropped spans are counted.</param>
+    /// <param name="meters">Where dropped spans are counted; null to report them as a failure.</param>
     /// <param name="failed">Gets the reason of each request that fails, on the SDK's thread.</param>
     /// <exception cref="NotSupportedException">
     /// A variable <c>OTEL_DOTNET_...</c> asks for what the SDK cannot do.
     /// </exception>
     public SpanExport(
-        Uri address,
+        SpanCollector collector,
         IReadOnlyDictionary<string, string> resource,
-        IMeterFactory meters,
-        Action<string> failed
+        IMeterFactory? meters,
+        Action<string> failed,
+        SpanExportOptions? options = null
     )
     {
-        _meter = meters.Create("praetor.traces");
-        _drops = CountDrops(
-            _meter.CreateCounter<long>(
-                "praetor.traces.dropped",
-                "{span}",
-                "Spans that were dropped because the OpenTelemetry collector is too slow or unreachable"
-            )
+        options ??= new();
+        _flushTimeMax = options.FlushTimeMax;
+        _meter = meters?.Create("praetor.traces");
+        var dropped = _meter?.CreateCounter<long>(
+            "praetor.traces.dropped",
+            "{span}",
+            "Spans that were dropped because the OpenTelemetry collector is too slow or unreachable"
         );
+        _drops = CountDrops(dropped is null ? _ => failed("the queue of unsent spans is full") : dropped.Add);
+
         // The timeout is that of OpenTelemetry's own client.
         _http = new HttpClient(new ReportingHandler(failed)) { Timeout = TimeSpan.FromSeconds(10) };
         var exporter = new OtlpTraceExporter(
             new OtlpExporterOptions
             {
-                Endpoint = address,
+                Endpoint = collector.UsesGrpc ? new Uri(collector.Address, "/") : collector.Address,
                 HttpClientFactory = () => _http,
                 // The SDK would read these from variables, which metrics do not follow.
-                Protocol = OtlpExportProtocol.HttpProtobuf,
+                Protocol = collector.UsesGrpc ? OtlpExportProtocol.Grpc : OtlpExportProtocol.HttpProtobuf,
                 Compression = OtlpExportCompression.None,
-                Headers = null,
+                Headers = collector.Headers,
             }
         );
         var attributes = resource.Select(static it => KeyValuePair.Create<string, object>(it.Key, it.Value));
+        var described = ResourceBuilder.CreateEmpty().AddAttributes(attributes);
         var builder = Sdk.CreateTracerProviderBuilder();
         _provider = (TraceRatioSampler.FromEnvironment() is { } sampler ? builder.SetSampler(sampler) : builder)
-            .SetResourceBuilder(ResourceBuilder.CreateEmpty().AddAttributes(attributes))
-            .AddSource(Spans.SourceName)
+            .SetResourceBuilder(options.ReadsResourceVariables ? described.AddEnvironmentVariableDetector() : described)
+            .AddSource(options.SourceName)
             .AddProcessor(new BatchActivityExportProcessor(exporter, SpansMax, IntervalMilliseconds))
             .Build();
     }
 
     public void Dispose()
     {
-        _provider.Shutdown(StopMillisecondsMax);
+        _provider.Shutdown((int)_flushTimeMax.TotalMilliseconds);
         _provider.Dispose();
         _http.Dispose();
         _drops.Dispose();
-        _meter.Dispose();
+        _meter?.Dispose();
     }
 
     /// <summary>The SDK reports a full queue only in a metric of its own.</summary>
-    private static MeterListener CountDrops(Counter<long> dropped)
+    private static MeterListener CountDrops(Action<long> dropped)
     {
         var drops = new MeterListener
         {
@@ -102,7 +118,7 @@ public sealed class SpanExport : IDisposable
                 {
                     if (tag is { Key: "error.type", Value: "queue_full" })
                     {
-                        dropped.Add(count);
+                        dropped(count);
                     }
                 }
             }
@@ -120,23 +136,51 @@ public sealed class SpanExport : IDisposable
         {
             try
             {
-                var response = base.Send(request, cancellationToken);
-                if (!response.IsSuccessStatusCode)
-                {
-                    failed($"POST {request.RequestUri}: status {(int)response.StatusCode}");
-                }
-
-                return response;
+                return Checked(request, base.Send(request, cancellationToken));
             }
             catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
             {
-                failed(
-                    cancellationToken.IsCancellationRequested
-                        ? "the collector did not respond in time"
-                        : $"POST {request.RequestUri}: {failure.Message}"
-                );
+                Report(request, failure, cancellationToken);
                 throw;
             }
         }
+
+        /// <summary>The SDK uses this method for HTTP/2.</summary>
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            try
+            {
+                return Checked(request, await base.SendAsync(request, cancellationToken));
+            }
+            catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
+            {
+                Report(request, failure, cancellationToken);
+                throw;
+            }
+        }
+
+        private HttpResponseMessage Checked(HttpRequestMessage request, HttpResponseMessage response)
+        {
+            if (!response.IsSuccessStatusCode)
+            {
+                failed($"POST {request.RequestUri}: status {(int)response.StatusCode}");
+            }
+            else if (response.Headers.NonValidated.TryGetValues("grpc-status", out var code) && $"{code}" != "0")
+            {
+                failed($"POST {request.RequestUri}: gRPC status {code}");
+            }
+
+            return response;
+        }
+
+        private void Report(HttpRequestMessage request, Exception failure, CancellationToken cancellationToken) =>
+            failed(
+                cancellationToken.IsCancellationRequested
+                    ? "the collector did not respond in time"
+                    : $"POST {request.RequestUri}: {failure.Message}"
+            );
     }
 }

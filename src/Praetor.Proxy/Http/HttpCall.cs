@@ -4,6 +4,7 @@ using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Routes;
+using Praetor.Proxy.Tracing;
 
 namespace Praetor.Proxy.Http;
 
@@ -36,6 +37,12 @@ internal sealed class HttpCall(
 
     /// <summary>Null if none matches.</summary>
     public RouteEntry? Route { get; set; }
+
+    /// <summary>Whether the last filter has changed the request, and asks to match the routes again.</summary>
+    public bool NeedsNewRoute { get; set; }
+
+    /// <summary>Null unless the request is traced.</summary>
+    public RequestTrace? Trace { get; set; }
 
     public bool IsGrpc { get; } =
         context.Request.ContentType is "application/grpc"

@@ -25,6 +25,12 @@ internal sealed class HttpTable
             where compiled is not null
             select (filter.Name, compiled),
         ];
+        if (settings.Tracing?.RandomSampling?.Value > 0)
+        {
+            // Every listener has this field, with the value zero unless a user has set it.
+            context.Log.Ignored("Tracing.random_sampling");
+        }
+
         Logs = AccessLogFormat.AllOf(settings.AccessLog);
         IdleTimeout = settings.StreamIdleTimeout.TimeoutOr(TimeSpan.FromMinutes(5));
         HeadersKiB = Math.Clamp(settings.MaxRequestHeadersKb.Or(HeadersKiBDefault), 1, HeadersKiBMax);

@@ -45,6 +45,9 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
     /// <summary>For a gRPC call; null for the one that the status maps to.</summary>
     public uint? GrpcStatus { get; init; }
 
+    /// <summary>The bytes to send instead of <see cref="Body"/>, which a gRPC call still gets; null for none.</summary>
+    public ReadOnlyMemory<byte>? Content { get; init; }
+
     /// <summary>Where a redirect leads; null for another reply.</summary>
     public string? Location { get; init; }
 
@@ -83,12 +86,12 @@ internal sealed record LocalReply(int Status, string Body, string Flag)
         }
 
         (response.StatusCode, response.Headers.Location) = (Status, Location);
-        if (Body.Length == 0 || Status is 204 or 205 or 304)
+        var body = Content ?? Encoding.UTF8.GetBytes(Body);
+        if (body.Length == 0 || Status is 204 or 205 or 304)
         {
             return Task.CompletedTask;
         }
 
-        var body = Encoding.UTF8.GetBytes(Body);
         (response.ContentType, response.ContentLength) = ("text/plain", body.Length);
         return response.Body.WriteAsync(body, CancellationToken.None).AsTask();
     }

@@ -5,6 +5,7 @@ using Envoy.Extensions.Filters.Http.Rbac.V3;
 using Google.Protobuf.WellKnownTypes;
 using Microsoft.AspNetCore.Http;
 using Praetor.Proxy.Authorization;
+using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Resources;
 using Filters = Envoy.Extensions.Filters.Http;
 
@@ -32,6 +33,7 @@ internal static class RequestFilters
             Filters.Router.V3.Router or Filters.GrpcStats.V3.FilterConfig or Filters.HeaderToMetadata.V3.Config => null,
             Filters.GrpcHttp1Bridge.V3.Config => new GrpcBridge(),
             RBAC rbac => new RbacFilter(rbac),
+            Filters.ExtAuthz.V3.ExtAuthz external => new ExtAuthzFilter(external, context),
             JwtAuthentication jwt => new JwtFilter(jwt, context),
             LocalRateLimit limit => new RateLimitFilter(limit, context.Services.Time),
             HTTPFault fault => new FaultFilter(fault, context.Services.Time),

@@ -1,7 +1,10 @@
+using System.Diagnostics;
 using Microsoft.AspNetCore.Http;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Routes;
+using Praetor.Proxy.Tracing;
 
 namespace Praetor.Proxy.Http;
 
@@ -18,6 +21,9 @@ internal sealed class RequestHandler(
 )
 {
     private volatile bool _isDraining;
+
+    /// <summary>Creates the spans of requests; null if tracing is off.</summary>
+    public ActivitySource? Spans { get; init; }
 
     /// <summary>Has each later answer of HTTP/1.1 tell its client to use a new connection.</summary>
     public void Drain() => _isDraining = true;
@@ -47,6 +53,7 @@ internal sealed class RequestHandler(
         {
             downstream.Forget(call);
             reports.Ended(call, table.Logs);
+            call.Trace?.End();
             DropFields(call);
         }
 
@@ -72,7 +79,9 @@ internal sealed class RequestHandler(
     {
         try
         {
-            if ((IncomingRequest.Prepare(call) ?? await FilterAsync(call)) is { } refusal)
+            var malformed = IncomingRequest.Prepare(call);
+            call.Trace = Spans is null ? null : RequestTrace.Begin(Spans, call);
+            if ((malformed ?? await FilterAsync(call)) is { } refusal)
             {
                 return refusal;
             }
@@ -91,6 +100,7 @@ internal sealed class RequestHandler(
             }
 
             call.Downstream.Watch(call, call.Chain);
+            call.Trace?.BeginForwarding();
             return await new Forwarding(call, route, client, time) { ClosesConnection = _isDraining }.RunAsync(tables);
         }
         catch (OperationCanceledException) when (call.Aborted.IsCancellationRequested)
@@ -102,23 +112,28 @@ internal sealed class RequestHandler(
     private async ValueTask<LocalReply?> FilterAsync(HttpCall call)
     {
         var table = call.Table;
-        call.Route = (
-            table.RoutesName is { } named ? await tables.FindRoutesAsync(named, call.Aborted) : table.Routes
-        )?.Find(call.Request);
-        if (call.Request.IsTooCostly)
+        var routes = table.RoutesName is { } named ? await tables.FindRoutesAsync(named, call.Aborted) : table.Routes;
+        var reply = FindRoute(call, routes);
+        for (var at = 0; reply is null && at < table.Filters.Length; at++)
         {
-            return LocalReply.Malformed.Because("the regular expressions of the routes take too long for a request");
-        }
-
-        foreach (var (name, filter) in table.Filters)
-        {
-            if (await (call.Route?.Filters.GetValueOrDefault(name) ?? filter).ApplyAsync(call) is { } reply)
+            var (name, filter) = table.Filters[at];
+            reply = await (call.Route?.Filters.GetValueOrDefault(name) ?? filter).ApplyAsync(call);
+            if (call.NeedsNewRoute)
             {
-                return reply;
+                reply ??= FindRoute(call, routes);
             }
         }
 
-        return null;
+        return reply;
+    }
+
+    private static LocalReply? FindRoute(HttpCall call, RouteTable? routes)
+    {
+        call.NeedsNewRoute = false;
+        call.Route = routes?.Find(call.Request);
+        return call.Request.IsTooCostly
+            ? LocalReply.Malformed.Because("the regular expressions of the routes take too long for a request")
+            : null;
     }
 
     private static Task RespondAsync(HttpCall call, LocalReply reply)

@@ -12,8 +12,8 @@ using Praetor.Proxy.Tcp;
 namespace Praetor.Proxy.Listeners;
 
 /// <summary>
-/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions and
-/// the limit; 4. hands the connection to TCP or HTTP. Nothing is dialled before step 4.
+/// Serves the connections of one proxy: 1. finds the filter chain; 2. does the handshake; 3. applies the intentions,
+/// the limit and external authorization; 4. hands the connection to TCP or HTTP. No upstream is dialled before step 4.
 /// </summary>
 internal sealed class ConnectionHandler(
     ProxyTables tables,
@@ -148,6 +148,15 @@ internal sealed class ConnectionHandler(
     private async Task ServeAsync(FilterChainTable chain, Traffic traffic)
     {
         var downstream = traffic.Downstream;
+        foreach (var authorizer in chain.Authorizers)
+        {
+            if ((traffic.Failure = await authorizer.DenialOfAsync(traffic)) is not null)
+            {
+                reports.Ended(traffic, chain.Logs);
+                return;
+            }
+        }
+
         if (chain.Http is { } http)
         {
             await servers.ServeAsync(downstream, http.HeadersKiB, context => requests.ServeAsync(context, downstream));

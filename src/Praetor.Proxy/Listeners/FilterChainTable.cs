@@ -2,11 +2,13 @@ using System.Net;
 using Envoy.Config.Core.V3;
 using Envoy.Config.Listener.V3;
 using Envoy.Extensions.Filters.Network.ConnectionLimit.V3;
+using Envoy.Extensions.Filters.Network.ExtAuthz.V3;
 using Envoy.Extensions.Filters.Network.HttpConnectionManager.V3;
 using Envoy.Extensions.Filters.Network.Rbac.V3;
 using Envoy.Extensions.Filters.Network.SniCluster.V3;
 using Envoy.Extensions.Filters.Network.TcpProxy.V3;
 using Praetor.Proxy.Authorization;
+using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Reporting;
@@ -23,6 +25,7 @@ namespace Praetor.Proxy.Listeners;
 internal sealed class FilterChainTable
 {
     private readonly List<AccessRules> _rules = [];
+    private readonly List<ConnectionAuthorizer> _authorizers = [];
 
     /// <exception cref="RefusedResourceException">The configuration cannot be used.</exception>
     public FilterChainTable(FilterChain chain, TableContext context)
@@ -44,6 +47,9 @@ internal sealed class FilterChainTable
                     );
                 case RBAC { Rules: var rules }:
                     _rules.AddRange(rules is null ? [] : [new AccessRules(rules)]);
+                    break;
+                case ExtAuthz external:
+                    _authorizers.Add(new ConnectionAuthorizer(external, context));
                     break;
                 case ConnectionLimit limit:
                     ConnectionsMax = limit.MaxConnections;
@@ -84,6 +90,9 @@ internal sealed class FilterChainTable
     /// <summary>How many connections it serves at once; null for any number.</summary>
     public ulong? ConnectionsMax { get; }
 
+    /// <summary>The external services that must all allow a connection, after the intentions have.</summary>
+    public IReadOnlyList<ConnectionAuthorizer> Authorizers => _authorizers;
+
     public TcpTable? Tcp { get; }
 
     public HttpTable? Http { get; }
@@ -93,7 +102,7 @@ internal sealed class FilterChainTable
     public IReadOnlyList<AccessLogFormat> Logs => Tcp?.Logs ?? Http?.Logs ?? [];
 
     /// <summary>Whether it lets only some clients in.</summary>
-    public bool IsGuarded => Tls?.RequiresCertificate == true || _rules.Count + Sources.Count > 0;
+    public bool IsGuarded => Tls?.RequiresCertificate == true || _rules.Count + _authorizers.Count + Sources.Count > 0;
 
     /// <summary>The service that callers reach through it, for logs.</summary>
     public string Service => Tls?.OwnService ?? "";

@@ -43,7 +43,19 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
             $"{cluster} at {host} had too many consecutive failures, and gets no traffic for {duration.TotalSeconds:0.#} s"
         );
 
-    public void Ignored(string field) => Note($"the built-in proxy ignores the setting {field}");
+    /// <param name="field">The name of an Envoy message and of its field, such as <c>Tracing.provider</c>.</param>
+    public void Ignored(string field)
+    {
+        var advice = field.Split('.') switch
+        {
+            ["Tracing", _] => " of envoy_listener_tracing_json. The proxy exports spans if its environment has "
+                + "OTEL_EXPORTER_OTLP_ENDPOINT, and samples them as OTEL_TRACES_SAMPLER says",
+            ["ExtAuthz", "failure_mode_allow"] => ", and denies traffic while the authorization service fails. To "
+                + "get the same behavior from Envoy and remove this warning, set Required = true on the extension",
+            _ => "",
+        };
+        Note($"the built-in proxy ignores the setting {field}{advice}");
+    }
 
     /// <summary>Warns once of something that the proxy does not do.</summary>
     public void Note(string limitation)

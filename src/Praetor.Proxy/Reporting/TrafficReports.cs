@@ -1,4 +1,5 @@
 using Praetor.Model.Proxies;
+using Praetor.Proxy.ExternalAuthorization;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Tls;
 
@@ -78,7 +79,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         traffic.Failure switch
         {
             null or { Cause: "" } => CallCount.Passed,
-            { Status: 401 or 403 } => CallCount.Denied,
+            { Status: 401 or 403 } or { Flag: Authorizer.DenialFlag } => CallCount.Denied,
             _ => CallCount.Failed,
         };
 }

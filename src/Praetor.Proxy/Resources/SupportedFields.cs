@@ -24,6 +24,8 @@ internal static class SupportedFields
         filters.listener.original_dst.OriginalDst
         filters.listener.tls_inspector.TlsInspector
         filters.network.connection_limit.ConnectionLimit stat_prefix max_connections
+        filters.network.ext_authz.ExtAuthz stat_prefix grpc_service transport_api_version include_peer_certificate
+            ~failure_mode_allow ~bootstrap_metadata_labels_key
         filters.network.rbac.RBAC rules stat_prefix
         filters.network.sni_cluster.SniCluster
         filters.network.tcp_proxy.TcpProxy stat_prefix cluster idle_timeout access_log
@@ -44,6 +46,14 @@ internal static class SupportedFields
         filters.http.header_to_metadata.Config.KeyValuePair *
         filters.http.rbac.RBAC rules
         filters.http.rbac.RBACPerRoute rbac
+        filters.http.ext_authz.ExtAuthz stat_prefix grpc_service http_service transport_api_version with_request_body
+            clear_route_cache status_on_error metadata_context_namespaces include_peer_certificate ~failure_mode_allow
+            ~bootstrap_metadata_labels_key
+        filters.http.ext_authz.BufferSettings max_request_bytes allow_partial_message pack_as_bytes
+        filters.http.ext_authz.HttpService server_uri path_prefix authorization_request authorization_response
+        filters.http.ext_authz.AuthorizationRequest allowed_headers headers_to_add
+        filters.http.ext_authz.AuthorizationResponse allowed_upstream_headers allowed_upstream_headers_to_append
+            allowed_client_headers allowed_client_headers_on_success ~dynamic_metadata_from_headers
         filters.http.local_ratelimit.LocalRateLimit stat_prefix token_bucket filter_enabled filter_enforced
         filters.http.fault.HTTPFault delay abort response_rate_limit
         filters.http.fault.FaultAbort http_status grpc_status percentage
@@ -134,6 +144,8 @@ internal static class SupportedFields
         core.ConfigSource ads resource_api_version initial_fetch_timeout
         core.AggregatedConfigSource
         core.DataSource filename inline_bytes inline_string environment_variable
+        core.GrpcService envoy_grpc timeout initial_metadata
+        core.GrpcService.EnvoyGrpc cluster_name authority
         core.HeaderValue key value
         core.HeaderValueOption header append append_action keep_empty_value
         core.Http1ProtocolOptions
@@ -146,8 +158,10 @@ internal static class SupportedFields
         core.TransportSocket name typed_config
         core.TypedExtensionConfig name typed_config
         type.FractionalPercent *
+        type.HttpStatus code
         type.Percent *
         type.TokenBucket *
+        type.matcher.ListStringMatcher patterns
         type.matcher.MetadataMatcher filter path value invert
         type.matcher.MetadataMatcher.PathSegment key
         type.matcher.PathMatcher path

@@ -11,6 +11,7 @@ using Google.Protobuf;
 using Google.Protobuf.WellKnownTypes;
 using Praetor.Mesh.Spiffe;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Extensions;
 using Praetor.Model.Services;
 using Praetor.Proxy.Reporting;
 using Filter = Envoy.Config.Listener.V3.Filter;
@@ -64,6 +65,14 @@ internal sealed class ApiResources
             );
         }
 
+        if (NeedsExternalAuthorization(sidecar))
+        {
+            log.Note(
+                "the proxy opens no listeners, because the service has the extension builtin/ext-authz, which the "
+                    + "proxy cannot enforce without xDS. Give the proxy the agent's gRPC port, or remove the extension"
+            );
+        }
+
         var tls = new CommonTlsContext
         {
             TlsCertificates =
@@ -105,6 +114,11 @@ internal sealed class ApiResources
     public Dictionary<string, IMessage?> Listeners()
     {
         var all = new Dictionary<string, IMessage?>();
+        if (NeedsExternalAuthorization(_sidecar))
+        {
+            return all;
+        }
+
         if (_watches.Verdicts is { } verdicts)
         {
             all[PublicListenerName] = verdicts.Value is { } known ? PublicListener(known) : null;
@@ -138,6 +152,9 @@ internal sealed class ApiResources
 
         return all;
     }
+
+    private static bool NeedsExternalAuthorization(AgentService sidecar) =>
+        sidecar.Proxy?.EnvoyExtensions?.Any(static it => it.Name == EnvoyExtensionRules.ExtAuthz) == true;
 
     private Listener PublicListener(CallerVerdicts verdicts)
     {

@@ -199,6 +199,7 @@ internal sealed class ProxyCommand : ApiCommand
             ),
             Admin = await AddressOfAsync(_admin.Value, "-admin-bind", HostAndPort.Loopback, cancellationToken),
             Metrics = await AddressOfAsync(_metrics.Value, "-metrics-bind", "0.0.0.0", cancellationToken),
+            Collector = ProxyTraceVariables.CollectorOf(context.Environment, context.Error.WriteLine),
         };
         if (plan.Admin is { } admin && !IPAddress.IsLoopback(admin.Address))
         {

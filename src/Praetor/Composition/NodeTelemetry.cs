@@ -126,7 +126,7 @@ internal sealed class NodeTelemetry : IDisposable
             var failures = NewFailures();
             try
             {
-                _spans = new SpanExport(_tracesAddress, _resource, Metrics, failures.Report);
+                _spans = new SpanExport(new SpanCollector(_tracesAddress), _resource, Metrics, failures.Report);
             }
             catch (NotSupportedException refused)
             {

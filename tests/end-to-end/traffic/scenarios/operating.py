@@ -204,6 +204,10 @@ def without_grpc_port(t):
     t.reaches(web.to("api"), 0)
     t.reaches(api.called_by("shop"), "a")
     t.check("without xDS" in t.text("web-sidecar-dc1.log"), "the log says what is missing")
+    check = {"Config": {"GrpcService": {"Target": {"URI": "127.0.0.1:9191"}}}}
+    agent.config("service-defaults", "api", EnvoyExtensions=[{"Name": "builtin/ext-authz", "Required": True, "Arguments": check}])
+    t.reaches(api.called_by("shop"), 0, what="a service whose external authorization cannot be enforced gets no traffic")
+    t.until(lambda: "builtin/ext-authz" in t.text("a-sidecar-dc1.log"), "the log says why")
 
 
 @scenario

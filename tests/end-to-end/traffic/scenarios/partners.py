@@ -64,3 +64,48 @@ def partner_clients(t):
         t.check("2000 succeeded" in (report := t.sh("h2load", "-n", "2000", "-c", "10", *options, f"http://{console}/v1/status/leader")), f"h2load {options}", report[-300:])
     page = t.sh("chromium", "--headless", "--no-sandbox", "--disable-gpu", "--disable-background-networking", f"--user-data-dir={t.path('profile')}", "--timeout=15000", "--dump-dom", f"http://{console}/ui/")
     t.check("<nav" in page, "the browser shows the console", page[-200:])
+
+
+@scenario(needs=["Aspire.Dashboard"], seconds=240)
+def partner_aspire_dashboard(t):
+    "A trace through two sidecars arrives at a real OTLP receiver, from one sidecar over HTTP and from the other over gRPC. A sidecar sends its last spans when it exits."
+    t.spawn("dashboard", ["env", f"HOME={t.folder}", "ASPNETCORE_URLS=http://127.0.0.1:18888", "ASPIRE_DASHBOARD_OTLP_ENDPOINT_URL=http://127.0.0.1:4317",
+                          "ASPIRE_DASHBOARD_OTLP_HTTP_ENDPOINT_URL=http://127.0.0.1:4318", "DASHBOARD__FRONTEND__AUTHMODE=Unsecured",
+                          "DASHBOARD__OTLP__AUTHMODE=ApiKey", "DASHBOARD__OTLP__PRIMARYAPIKEY=secret", "DASHBOARD__API__ENABLED=true", "DASHBOARD__API__AUTHMODE=Unsecured",
+                          "Aspire.Dashboard"])
+    dashboard = Target(("127.0.0.1", 18888), host="localhost")
+    t.until(lambda: dashboard.get("/api/telemetry/traces").status, "the dashboard runs", 200, times=3)
+    agent = t.agent()
+    agent.protocol("http")
+    api, web = agent.service("api", start=False), agent.service("web", ["api"], start=False)
+    for service, port, protocol in ((web, 4318, "http/protobuf"), (api, 4317, "grpc")):
+        service.process = t.spawn(service.name, [
+            "env", f"OTEL_EXPORTER_OTLP_ENDPOINT=http://127.0.0.1:{port}", f"OTEL_EXPORTER_OTLP_PROTOCOL={protocol}", "OTEL_EXPORTER_OTLP_HEADERS=x-otlp-api-key=secret",
+            "OTEL_TRACES_SAMPLER=parentbased_traceidratio", "OTEL_TRACES_SAMPLER_ARG=0", "OTEL_RESOURCE_ATTRIBUTES=team=shop",
+            t.options.binary, "connect", "proxy", "-sidecar-for", service.name, "-http-addr", f"{agent.ip}:8500"])
+    t.reaches(web.to("api"), "api")
+
+    def spans():
+        """All spans by their parent's ID, each with the attributes of its resource."""
+        found = json.loads(dashboard.get("/api/telemetry/traces").body)["data"].get("resourceSpans") or []
+        return {span.get("parentSpanId"): {**span, **{it["key"]: it["value"].get("stringValue") for it in group["resource"]["attributes"]}}
+                for group in found for scope in group["scopeSpans"] for span in scope["spans"]}
+
+    def chain(parent):
+        known = spans()
+        while parent in known:
+            yield known[parent]
+            parent = known[parent]["spanId"]
+
+    SERVER, CLIENT, trace, parent = 2, 3, "ab" * 16, "cd" * 8
+    t.equal(web.to("api").who("/traced", {"traceparent": f"00-{trace}-{parent}-01"}), "api", "a request with a sampled parent")
+    t.until(lambda: [(it["service.name"], it["kind"], it["traceId"], it["team"]) for it in chain(parent)], "each span is the parent of the next",
+            [(name, kind, trace, "shop") for name in ("web", "api") for kind in (SERVER, CLIENT)])
+    t.equal(api.backend.seen("/traced")[0].headers.get("traceparent"), f"00-{trace}-{list(chain(parent))[-1]['spanId']}-01", "the parent that the application gets")
+    t.equal(len(spans()), 4, "spans in all, because the earlier requests were not sampled")
+    web.to("api").get("/last", {"traceparent": f"00-{'12' * 16}-{'34' * 8}-01"})
+    for service in (web, api):
+        del t.processes[service.process]
+        service.process.terminate()
+    t.equal([service.process.wait(t.options.wait) for service in (web, api)], [0, 0], "the exit codes")
+    t.until(lambda: len(list(chain("34" * 8))), "the spans of the last request have arrived", 4)

@@ -202,11 +202,11 @@ def refuses_foreign_parts(t):
     "A foreign filter in a listener of the user's, and a name that no SNI can hold, are refused by name. Other upstreams go on."
     agent, long = t.agent(), "a" * 64
     hatch = {"@type": "type.googleapis.com/envoy.config.listener.v3.Listener", "name": "own", "address": {"socketAddress": {"address": "127.0.0.1", "portValue": 7001}},
-             "filterChains": [{"filters": [{"name": "mine", "typedConfig": {"@type": "type.googleapis.com/envoy.extensions.filters.network.ext_authz.v3.ExtAuthz", "statPrefix": "a"}}]}]}
+             "filterChains": [{"filters": [{"name": "mine", "typedConfig": {"@type": "type.googleapis.com/envoy.extensions.filters.network.wasm.v3.Wasm"}}]}]}
     agent.native("api"), agent.native(long)
     web = agent.service("web", ["api", long, {"DestinationName": "other", "Config": {"envoy_listener_json": json.dumps(hatch)}}])
     t.reaches(web.to("api"), "api")
-    says(t, web, "ext_authz.v3.ExtAuthz is not implemented")
+    says(t, web, "wasm.v3.Wasm is not implemented")
     says(t, web, "a label of the SNI has more than 63 characters")
     t.equal([Target(("127.0.0.1", 7001)).who(), web.to(long).who()], [0, 0], "their ports")
 

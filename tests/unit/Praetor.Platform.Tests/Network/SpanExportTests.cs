@@ -22,7 +22,7 @@ public sealed class SpanExportTests : IDisposable
     {
         _collector.Start();
         _export = new SpanExport(
-            new Uri($"http://{_collector.LocalEndpoint}/in"),
+            new SpanCollector(new Uri($"http://{_collector.LocalEndpoint}/in")),
             new SortedList<string, string> { ["service.name"] = "consul" },
             _measured,
             reason => _failure.TrySetResult(reason)

@@ -37,6 +37,9 @@ internal sealed class ProxyConfig
         ReplaceCertificates();
     }
 
+    /// <summary>The address of the authorization service in the recordings of <c>builtin/ext-authz</c>.</summary>
+    public IPEndPoint? Authorizer { get; init; }
+
     /// <summary>A sidecar for a TCP service, with default allow and no intentions.</summary>
     public static ProxyConfig TcpSidecar() => new("sidecar-no-upstreams");
 
@@ -79,10 +82,11 @@ internal sealed class ProxyConfig
         List<Resource> resources = [];
         foreach (var (name, value) in _resources.Where(it => $"{it.Value["@type"]}" == type))
         {
+            var own = name == "local_ext_authz" ? Authorizer ?? address : address;
             foreach (var socket in Find(value, "socketAddress"))
             {
-                socket["address"] = $"{address.Address}";
-                socket["portValue"] = address.Port;
+                socket["address"] = $"{own.Address}";
+                socket["portValue"] = own.Port;
             }
 
             resources.Add(new Resource { Name = name, Resource_ = TestTables.Json.Parse<Any>(value.ToJsonString()) });

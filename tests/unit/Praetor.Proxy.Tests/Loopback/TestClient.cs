@@ -24,6 +24,9 @@ internal sealed class TestClient : IDisposable
     // After a failed connect or handshake it stays the empty stream, from which every request reads Closed.
     private Stream _stream = Stream.Null;
 
+    /// <summary>The status line, the headers and the body of the last response.</summary>
+    public string Response { get; private set; } = "";
+
     /// <summary>The TLS options of a client that accepts every server.</summary>
     /// <param name="certificate">Null for a client without a certificate.</param>
     public static SslClientAuthenticationOptions TlsWith(OwnCertificate? certificate, string serverName = "") =>
@@ -105,11 +108,13 @@ internal sealed class TestClient : IDisposable
             return Closed;
         }
 
-        var lines = head.ToString().Split("\r\n");
+        Response = head.ToString();
+        var lines = Response.Split("\r\n");
         if (Array.Find(lines, static it => it.StartsWith(LengthHeader, StringComparison.Ordinal)) is { } length)
         {
             var body = new byte[int.Parse(length[LengthHeader.Length..], CultureInfo.InvariantCulture)];
             await _stream.ReadExactlyAsync(body);
+            Response += Encoding.Latin1.GetString(body);
         }
 
         return int.Parse(lines[0].Split(' ')[1], CultureInfo.InvariantCulture);

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
@@ -31,7 +32,7 @@ internal sealed class TestProxy : IAsyncDisposable
     private readonly RunningProxy _proxy;
     private Task<Received>? _stopped;
 
-    private TestProxy(SslServerAuthenticationOptions? applicationTls)
+    private TestProxy(SslServerAuthenticationOptions? applicationTls, ActivitySource? spans)
     {
         Application = new TestApplication(applicationTls);
         _address = ReservePort();
@@ -45,7 +46,8 @@ internal sealed class TestProxy : IAsyncDisposable
             new IdleSource(),
             new ProxyServices(Clock, logger, Web, new AccessLogWriter(log)),
             _servers,
-            new DescriptorLimit(openFilesMax: null, Clock, NullLogger<DescriptorLimit>.Instance)
+            new DescriptorLimit(openFilesMax: null, Clock, NullLogger<DescriptorLimit>.Instance),
+            spans
         );
     }
 
@@ -58,12 +60,14 @@ internal sealed class TestProxy : IAsyncDisposable
 
     /// <summary>Returns when the proxy listens.</summary>
     /// <param name="applicationTls">Null for an application without TLS.</param>
+    /// <param name="spans">Null for a proxy without tracing.</param>
     public static async Task<TestProxy> StartAsync(
         ProxyConfig config,
-        SslServerAuthenticationOptions? applicationTls = null
+        SslServerAuthenticationOptions? applicationTls = null,
+        ActivitySource? spans = null
     )
     {
-        var proxy = new TestProxy(applicationTls);
+        var proxy = new TestProxy(applicationTls, spans);
         Assert.Empty(proxy.Apply(config));
         var listening = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         proxy._log.Logged = () =>

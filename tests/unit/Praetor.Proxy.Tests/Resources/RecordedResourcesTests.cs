@@ -23,7 +23,6 @@ public sealed class RecordedResourcesTests
     [
         ("extension-lua*", "lua.v3.Lua is not implemented"),
         ("extension-envoy-version", "lua.v3.Lua is not implemented"),
-        ("extension-ext-authz-*", "ext_authz.v3.ExtAuthz is not implemented"),
         ("extension-wasm-*", "wasm.v3.Wasm is not implemented"),
         ("ingress-gateway-tls-sds", "tls_certificate_sds_secret_configs is not implemented"),
         ("jwt-cache-duration", "ca_certificate_provider_instance is not implemented"),

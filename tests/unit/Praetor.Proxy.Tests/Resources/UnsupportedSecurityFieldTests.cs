@@ -12,8 +12,7 @@ namespace Praetor.Proxy.Tests.Resources;
 /// </summary>
 public sealed class UnsupportedSecurityFieldTests
 {
-    private const string ExternalAuthorization =
-        "{'@type':'type.googleapis.com/envoy.extensions.filters.http.ext_authz.v3.ExtAuthz'}";
+    private const string Lua = "{'@type':'type.googleapis.com/envoy.extensions.filters.http.lua.v3.Lua'}";
 
     private const string HttpInspector =
         "{'@type':'type.googleapis.com/envoy.extensions.filters.listener.http_inspector.v3.HttpInspector'}";
@@ -38,7 +37,7 @@ public sealed class UnsupportedSecurityFieldTests
     [InlineData("RBAC", "'rules':{'action':'LOG'}", "RBAC action")]
     [InlineData("RBAC", "'rules':{'action':'DENY','policies':{'a':{'principals':[{'remoteIp':{}}]}}}", "remote_ip")]
     [InlineData("RBAC", "'rules':{'action':'DENY','policies':{'a':{'condition':{}}}}", "condition")]
-    [InlineData("HttpConnectionManager", "'httpFilters':[{'typedConfig':" + ExternalAuthorization + "}]", "ExtAuthz")]
+    [InlineData("HttpConnectionManager", "'httpFilters':[{'typedConfig':" + Lua + "}]", "Lua")]
     public async Task Listener_with_an_unsupported_check_passes_no_traffic(string message, string fields, string? fault)
     {
         await using var proxy = await TestProxy.StartAsync(ProxyConfig.HttpSidecar());
