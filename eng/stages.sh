@@ -45,13 +45,13 @@ stage_traffic() {
   use_executable
   if is_full; then
     eng/setup.sh proxy-partners
-    for program in consul traefik grpcurl; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
+    for program in consul traefik grpcurl aspire-dashboard; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
     suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3
   else
     suite tests/end-to-end/traffic/run "$PRAETOR_BINARY" -j 3 beyond intentions caller upstream-wrong-identity tcp-half-close http-messages http-own-answers \
       http-odd-requests grpc websocket router-paths retry-on-status resolver-failover ingress-hosts terminating-tls api-gateway-tls \
       normalization-settings pages-and-causes refuses-what-it-lacks deny-ends-open-traffic without peering-http peering-through-gateways \
-      connections-full-duplex connections-http2-requests connections-last-words
+      connections-full-duplex connections-http2-requests connections-last-words agent-on-another-address agent-through-a-grpc-socket authorizers
   fi
 }
 

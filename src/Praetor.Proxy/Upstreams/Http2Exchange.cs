@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Upstreams;
 internal sealed class Http2Exchange(
     OutgoingRequest request,
     Host host,
-    HttpMessageInvoker client,
+    HostClient client,
     CancellationToken cancelled
 ) : IExchange
 {
@@ -19,12 +19,6 @@ internal sealed class Http2Exchange(
 
     // RFC 9113, section 7.
     private const long RefusedStream = 7;
-
-    // The application gets the path that the intentions have seen, byte for byte.
-    private static readonly UriCreationOptions Unchanged = new()
-    {
-        DangerousDisablePathAndQueryCanonicalization = true,
-    };
 
     private readonly CancellationTokenSource _ended = CancellationTokenSource.CreateLinkedTokenSource(cancelled);
     private readonly HttpRequestMessage _message = new();
@@ -38,7 +32,7 @@ internal sealed class Http2Exchange(
         FillMessage();
         try
         {
-            _response = await client.SendAsync(_message, _ended.Token);
+            _response = await client.SendAsync(host, request.Target, _message, _ended.Token);
             _stream = await _response.Content.ReadAsStreamAsync(_ended.Token);
         }
         catch (HttpRequestException failure)
@@ -112,9 +106,7 @@ internal sealed class Http2Exchange(
     private void FillMessage()
     {
         _message.Method = request.IsWebSocket ? HttpMethod.Connect : HttpMethod.Parse(request.Method);
-        _message.RequestUri = new Uri(host.Origin + request.Target, Unchanged);
-        (_message.Version, _message.VersionPolicy) = (HttpVersion.Version20, HttpVersionPolicy.RequestVersionExact);
-        _message.Options.Set(UpstreamClient.HostOption, host);
+        _message.Version = HttpVersion.Version20;
 
         // For a host that it cannot parse, .NET's client would send the name of its pool. This setter throws instead.
         _message.Headers.Host = request.Authority;

@@ -22,6 +22,9 @@ internal sealed class TestClient : IDisposable
     // After a failed connect or handshake it stays the empty stream, from which every request reads Closed.
     private Stream _stream = Stream.Null;
 
+    /// <summary>The status line, the headers and the body of the last response.</summary>
+    public string Response { get; private set; } = "";
+
     /// <summary>The TLS options of a client that accepts every server.</summary>
     /// <param name="certificate">Null for a client without a certificate.</param>
     public static SslClientAuthenticationOptions TlsWith(OwnCertificate? certificate, string serverName = "") =>
@@ -103,7 +106,7 @@ internal sealed class TestClient : IDisposable
             return Closed;
         }
 
-        await HttpHead.ReadBodyAsync(_stream, head.ToString());
-        return int.Parse(head.ToString().Split(' ')[1], CultureInfo.InvariantCulture);
+        Response = head + await HttpHead.ReadBodyAsync(_stream, head.ToString());
+        return int.Parse(Response.Split(' ')[1], CultureInfo.InvariantCulture);
     }
 }
