@@ -52,8 +52,10 @@ at laptop nomad job run -detach mesh.nomad.hcl
 eventually "Nomad wrote the ingress gateway's entry" output '"web"' at laptop consul config read -kind ingress-gateway -name edge
 eventually "and the terminating gateway's" output '"db"' at laptop consul config read -kind terminating-gateway -name exit
 eventually "the sidecar is in the catalog" output '"DestinationName": ?"db"' at laptop curl -s 127.0.0.1:8500/v1/catalog/connect/web
-for name in web edge exit; do
-  eventually "the proxy of $name has its bootstrap, and reaches the agent" grep -q "^$name reaches its agent" "$work/$name.log"
+# As in Consul, the bootstrap of a gateway that Nomad starts has the name of the gateway's kind.
+for proxy in web=web edge=ingress-gateway exit=terminating-gateway; do
+  name=${proxy%=*}
+  eventually "the proxy of $name has its bootstrap, and reaches the agent" grep -q "^${proxy#*=} reaches its agent" "$work/$name.log"
 done
 eventually "the sidecar's metrics have Nomad's tags" grep -q nomad.alloc_id "$work/web.log"
 at laptop nomad job stop -purge -detach mesh
