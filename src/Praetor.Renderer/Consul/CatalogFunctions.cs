@@ -59,13 +59,19 @@ internal static class CatalogFunctions
                     json.Members()
                         .OrderBy(static it => it.Name, ByteOrder)
                         .Select(static it =>
-                            Record(ConsulTypes.Service, default, ("Name", it.Name), ("Tags", it.Value))
+                            Record(
+                                ConsulTypes.Service,
+                                default,
+                                ("Name", CatalogNames.Mark(it.Name)),
+                                ("Tags", it.Value)
+                            )
                         )
                 )
         )
         {
             Parameters = text.Parameters,
             IsShared = true,
+            Permission = "service:read on every service",
         };
     }
 
@@ -87,6 +93,7 @@ internal static class CatalogFunctions
         {
             Parameters = text.Parameters,
             IsShared = true,
+            Permission = "node:read on every node",
         };
     }
 
@@ -164,7 +171,12 @@ internal static class CatalogFunctions
                 ServerKind.Consul,
                 Prefix + RequestPaths.OfName(text["name"]),
                 NodeOf
-            ) => (_isOwn, Parameters) = (text["name"].Length == 0, text.Parameters);
+            )
+        {
+            _isOwn = text["name"].Length == 0;
+            Parameters = text.Parameters;
+            Permission = "node:read on the node, and service:read on its services";
+        }
 
         public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
         {

@@ -22,18 +22,33 @@ internal static class HealthFunctions
             functions.Add(
                 kind,
                 (string[] parts) =>
-                    parts is [] or ["", ..]
+                    parts is [] or ["", ..] || HasNoPath(parts[0])
                         ? NoInstances
-                        : queries.Fetch(QueryOf(kind, string.Join('|', parts))) ?? NoInstances
+                        : queries.Fetch(QueryOf(kind, parts)) ?? NoInstances
             );
         }
 
         return functions;
     }
 
-    private static BlockingQuery QueryOf(string kind, string argument)
+    /// <summary>
+    /// The catalog accepts names such as <c>../kv</c>, for which the agent would redirect the request to another path.
+    /// Such a service has no instances for a template, so that it cannot stop the renderer.
+    /// </summary>
+    private static bool HasNoPath(string name) =>
+        CatalogNames.Contains(name) && name.Split('/').Any(static it => it is "" or "." or "..");
+
+    private static BlockingQuery QueryOf(string kind, string[] parts)
     {
-        var text = new QueryText("health.service", QueryText.Service, argument);
+        var argument = string.Join('|', parts);
+        var isLiteral =
+            CatalogNames.Contains(parts[0]) && QueryText.Service.Match(parts[0]).Groups["name"].Value != parts[0];
+        var text = new QueryText(
+            "health.service",
+            QueryText.Service,
+            isLiteral ? string.Join('|', ["name", .. parts[1..]]) : argument
+        );
+        var name = isLiteral ? parts[0] : text["name"];
         var states = text["states"]
             .Split(',', StringSplitOptions.RemoveEmptyEntries)
             .DefaultIfEmpty("passing")
@@ -58,11 +73,13 @@ internal static class HealthFunctions
             throw new TemplateException("health.service: cannot specify both peer and sameness-group");
         }
 
-        var tagged = text["tag"].Length > 0 ? $"{text["tag"]}.{text["name"]}" : text["name"];
+        // The quotes keep the query for the name v1.api apart from the query for the tag v1.
+        var tag = text["tag"].Length > 0 ? $"{text["tag"]}." : "";
+        var tagged = isLiteral ? GoQuote.Quote(name) : tag + name;
         return new BlockingQuery(
             $"health.{kind}({tagged}{text.Scope}|{string.Join(',', states)})",
             ServerKind.Consul,
-            $"/v1/health/{kind}/{text["name"]}",
+            $"/v1/health/{kind}/{RequestPaths.OfName(name)}",
             json => InstancesOf(json, states, keepsOrder)
         )
         {
@@ -75,6 +92,7 @@ internal static class HealthFunctions
                 ("sameness-group", group),
             ],
             IsShared = true,
+            Permission = $"service:read on {GoQuote.Quote(name)}, and node:read on the nodes of its instances",
         };
     }
 

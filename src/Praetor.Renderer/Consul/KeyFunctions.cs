@@ -90,6 +90,7 @@ internal static class KeyFunctions
         )
         {
             Parameters = [.. text.Parameters, ("recurse", "true")],
+            Permission = $"key:read on every key below {GoQuote.Quote(prefix)}",
             EmptyStatus = HttpStatusCode.NotFound,
             IsShared = true,
         };

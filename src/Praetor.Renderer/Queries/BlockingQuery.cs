@@ -25,6 +25,9 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
     /// <summary>Replaces <see cref="Servers.Blocking"/>.</summary>
     public (TimeSpan StaleMax, TimeSpan Wait)? Blocking { get; init; }
 
+    /// <summary>What a token needs to see all results; null if ACLs do not filter the results.</summary>
+    public string? Permission { get; init; }
+
     protected string Path { get; set; } = path;
 
     public override async Task<Reading> ReadAsync(Servers servers, ulong index, CancellationToken cancellationToken)
@@ -42,7 +45,30 @@ internal class BlockingQuery(string name, ServerKind server, string path, Func<J
             response = await SendAsync(servers, options with { AllowStale = false }, cancellationToken);
         }
 
-        return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index);
+        return new Reading(response.Status == EmptyStatus ? [] : response.RequireOk().Body, response.Index)
+        {
+            Filtering = FilteringOf(response, hasToken: servers.Consul.Transport.Secret.Length > 0),
+        };
+    }
+
+    /// <summary>The agent does not tell a client without a token that it has removed results.</summary>
+    internal string? FilteringOf(ApiResponse response, bool hasToken)
+    {
+        if (Permission is null)
+        {
+            return null;
+        }
+
+        if (response.IsFiltered)
+        {
+            return $"ACLs have removed results. To see all results, the token needs {Permission}";
+        }
+
+        var isEmpty = response.Body.Length <= 5 && response.Text.Trim() is "" or "[]" or "{}" or "null";
+        return !hasToken && response.DeniesByDefault && isEmpty
+            ? "the result is empty, and ACLs may be the cause: no token is set, and the cluster denies by default. "
+                + $"Set CONSUL_HTTP_TOKEN or consul.token_file to a token with {Permission}"
+            : null;
     }
 
     public override object? Decode(byte[] body) => JsonRecords.Parse(body, decode);

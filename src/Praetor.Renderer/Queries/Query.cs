@@ -16,7 +16,11 @@ internal enum ServerKind
 /// </param>
 /// <param name="Index">What the next blocking query waits for. A query that is polled counts its requests here.</param>
 /// <param name="Pause">The time before the next request.</param>
-internal readonly record struct Reading(byte[]? Body, ulong Index, TimeSpan Pause = default);
+internal readonly record struct Reading(byte[]? Body, ulong Index, TimeSpan Pause = default)
+{
+    /// <summary>Says that ACLs have removed results, and which permission is needed; otherwise null.</summary>
+    public string? Filtering { get; init; }
+}
 
 /// <summary>
 /// Something that templates ask for. Each call of a function makes one; of those with equal names only the first is

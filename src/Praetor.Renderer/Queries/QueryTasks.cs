@@ -101,6 +101,12 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
                 ? ReadInTurnAsync(query, index, progress, cancellationToken)
                 : query.ReadAsync(servers, index, cancellationToken)
         );
+        if (reading.Filtering is { } filtering && filtering != progress.Filtering)
+        {
+            log.LogQueryFiltered(query, filtering);
+        }
+
+        progress.Filtering = reading.Filtering;
         if (
             reading.Body is { } body
             && SHA256.HashData(body) is var digest
@@ -178,6 +184,9 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
         public TimeSpan Pause { get; set; }
 
         public bool HasResponse { get; set; }
+
+        /// <summary>Of the last reading: the warning is logged only when it changes.</summary>
+        public string? Filtering { get; set; }
 
         /// <summary>The only member that the render loop uses.</summary>
         public TaskCompletionSource Resumed { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -54,6 +54,9 @@ internal static partial class RendererEvents
     [LoggerMessage(EventId = 21009, Level = LogLevel.Debug, Message = "(watcher) removing {Query}")]
     public static partial void LogQueryStops(this ILogger logger, Query query);
 
+    [LoggerMessage(EventId = 21030, Level = LogLevel.Warning, Message = "(view) {Query}: {Filtering}")]
+    public static partial void LogQueryFiltered(this ILogger logger, Query query, string filtering);
+
     [LoggerMessage(
         EventId = 21010,
         Level = LogLevel.Warning,

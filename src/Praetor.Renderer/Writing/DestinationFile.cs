@@ -10,8 +10,8 @@ namespace Praetor.Renderer.Writing;
 
 /// <summary>
 /// Replaces the destination of a template. A reader sees the old file or the new one, also after a crash, and the new
-/// one has its mode and owner before it has its name. Every method throws <see cref="RendererException"/> if the file
-/// system refuses.
+/// one has its mode and owner before it has its name. Only a mounted file, which cannot be replaced, is written in
+/// place. Every method throws <see cref="RendererException"/> if the file system refuses.
 /// </summary>
 internal sealed class DestinationFile(TemplateSettings settings)
 {
@@ -21,6 +21,10 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
     // The owner of the folder could otherwise have a set-ID file made for another user, by a link to such a file.
     private const UnixFileMode NotInherited = UnixFileMode.SetUser | UnixFileMode.SetGroup;
+
+    // EBUSY and EROFS, which .NET passes on as the HResult. Linux, macOS and the BSDs use the same numbers.
+    private const int IsMountPoint = 16;
+    private const int IsReadOnlyFileSystem = 30;
 
     private string Target => settings.Destination;
 
@@ -103,7 +107,17 @@ internal sealed class DestinationFile(TemplateSettings settings)
                     FileLinks.LinkOrCopy(Target, Previous);
                 }
 
-                File.Move(temporary, Target, overwrite: true);
+                MoveToTarget(temporary);
+            }
+            catch (IOException failure)
+                when (failure.HResult == IsReadOnlyFileSystem
+                    && exists
+                    && settings is { KeepsBackup: false, Validation: null }
+                )
+            {
+                // A container with a read-only root can have a writable file mounted into it.
+                WriteInPlace(content);
+                return;
             }
             finally
             {
@@ -122,7 +136,7 @@ internal sealed class DestinationFile(TemplateSettings settings)
         {
             if (File.Exists(Previous))
             {
-                File.Move(Previous, Target, overwrite: true);
+                MoveToTarget(Previous);
             }
             else
             {
@@ -131,6 +145,37 @@ internal sealed class DestinationFile(TemplateSettings settings)
 
             DurableWrites.SyncDirectory(Folder);
         });
+
+    private void MoveToTarget(string source)
+    {
+        try
+        {
+            File.Move(source, Target, overwrite: true);
+        }
+        catch (IOException failure) when (failure.HResult == IsMountPoint)
+        {
+            WriteInPlace(File.ReadAllBytes(source));
+            File.Delete(source);
+        }
+    }
+
+    /// <summary>Truncates the file only after the write, so that a reader never finds it empty.</summary>
+    private void WriteInPlace(byte[] content)
+    {
+        using var file = new FileStream(Target, FileMode.Open, FileAccess.Write, FileShare.ReadWrite, bufferSize: 0);
+        if (!OperatingSystem.IsWindows())
+        {
+            WantedOwner().Give(file.SafeFileHandle);
+            if (settings.Mode is { } mode)
+            {
+                File.SetUnixFileMode(file.SafeFileHandle, mode);
+            }
+        }
+
+        file.Write(content);
+        file.SetLength(content.Length);
+        DurableWrites.SyncFile(file.SafeFileHandle);
+    }
 
     private void PrepareFolder()
     {
