@@ -180,6 +180,9 @@ public sealed class LocalAgent
             IsServer = _config.Node.Server,
         };
 
+    /// <inheritdoc cref="AntiEntropyLoop.Rejection"/>
+    internal string? SyncRejection => _antiEntropy.Rejection;
+
     /// <summary>Registers the services and checks of configuration files, then those persisted on disk.</summary>
     /// <returns>Why one of them was refused; null if all are registered.</returns>
     /// <exception cref="Foundation.Storage.StorageException">The disk fails.</exception>

@@ -56,4 +56,8 @@ public sealed record ReadOptions
 /// <param name="Index">
 /// The Raft index of the last change: waiting for more goes from here. 0 where the agent gives none.
 /// </param>
-public readonly record struct ReadResult<T>(T Value, ulong Index);
+public readonly record struct ReadResult<T>(T Value, ulong Index)
+{
+    /// <inheritdoc cref="Requests.ApiResponse.IsFiltered"/>
+    public bool IsFiltered { get; init; }
+}

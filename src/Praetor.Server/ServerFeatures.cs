@@ -68,7 +68,7 @@ internal sealed class ServerFeatures
         GroupLoop = GroupFeature.AddTo(core, _autopilot, progress);
         Gateways = FederationFeature.AddTo(core);
         GatewaysFeature.AddTo(core);
-        MeshFeature.AddTo(core);
+        var proxies = MeshFeature.AddTo(core);
         PreparedQueriesFeature.AddTo(core);
         (_peerStreams, PeerAcceptor) = PeerStreamsFeature.AddTo(core);
         PeeringsFeature.AddTo(core, _peerStreams.Statuses);
@@ -78,7 +78,7 @@ internal sealed class ServerFeatures
         AgentCommandsFeature.AddTo(core, journal);
         AutoConfigError = AutoConfigFeature.AddTo(core, _ca.Leaves, tokens);
         MachinesFeature.AddTo(core, tokens);
-        DiagnosisFeature.AddTo(core);
+        DiagnosisFeature.AddTo(core, proxies);
         Subscriptions = SubscriptionsFeature.AddTo(core);
         Dataplanes = DataplanesFeature.AddTo(core);
     }

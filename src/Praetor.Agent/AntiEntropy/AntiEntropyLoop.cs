@@ -45,6 +45,7 @@ internal sealed partial class AntiEntropyLoop(
     private readonly RateLimitedLog _failed = new(time, FailureLogInterval);
     private readonly long _started = time.GetTimestamp();
     private volatile bool _comparesSoon;
+    private volatile string? _rejection;
     private TimeSpan _fullDue;
     private TimeSpan _retryDue;
     private int _failures;
@@ -60,6 +61,12 @@ internal sealed partial class AntiEntropyLoop(
     private readonly Lock _gate = new();
     private List<TaskCompletionSource> _flushes = [];
     private bool _isEnded;
+
+    /// <summary>
+    /// Why the catalog does not let this agent sync its node at all, for example because another agent has its name;
+    /// otherwise null. From any thread.
+    /// </summary>
+    public string? Rejection => _rejection;
 
     private TimeSpan Now => time.GetElapsedTime(_started);
 
@@ -155,6 +162,7 @@ internal sealed partial class AntiEntropyLoop(
         // After a failure it is unknown which requests were applied, so that everything is compared.
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
+        _rejection = error is { Kind: RpcErrorKind.Invalid or RpcErrorKind.PermissionDenied } ? error.Text : null;
         _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
         // Services have tokens of their own, which may be valid although the agent's is not. And another process on
         // this machine can use up the servers' memory for replies, which must not keep the health of the services from

@@ -133,7 +133,8 @@ internal static class CatalogComparison
         }
 
         var service = WithCatalogValues(entry.Service, known);
-        return entry with { Service = service, IsInSync = Comparable(service).SameContent(Comparable(known)) };
+        var isSame = Comparable(service).SameContent(Comparable(known));
+        return entry with { Service = service, IsInSync = isSame, Rejection = isSame ? "" : entry.Rejection };
     }
 
     /// <summary>The service with the values that the catalog decides; the same object if there are none.</summary>
@@ -181,10 +182,8 @@ internal static class CatalogComparison
             known = known with { ServiceTags = local.ServiceTags };
         }
 
-        return entry with
-        {
-            IsInSync = Comparable(local).SameContent(Comparable(known)),
-        };
+        var isSame = Comparable(local).SameContent(Comparable(known));
+        return entry with { IsInSync = isSame, Rejection = isSame ? "" : entry.Rejection };
     }
 
     /// <summary>The service with empty collections instead of missing ones: the catalog treats both alike.</summary>

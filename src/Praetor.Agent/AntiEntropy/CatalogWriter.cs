@@ -91,7 +91,7 @@ internal sealed partial class CatalogWriter(
         {
             case null:
                 _refused.Note(step, isRefused: false);
-                MarkSynced(step, isRefused: false);
+                MarkSynced(step, rejection: "");
                 break;
             case { Kind: RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited } error:
                 outcome.Unreachable = error;
@@ -100,7 +100,7 @@ internal sealed partial class CatalogWriter(
                 metrics.Denied(step);
                 _refused.Note(step, isRefused: true);
                 LogRefused(logger, Describe(step), error.Text);
-                MarkSynced(step, isRefused: true);
+                MarkSynced(step, error.Text);
                 break;
             case { } error:
                 LogItemFailed(logger, Describe(step), error.Text);
@@ -113,7 +113,7 @@ internal sealed partial class CatalogWriter(
                 // agent's services under whatever node has its name.
                 if (step is not SyncStep.Register { Service: null, Checks: [] })
                 {
-                    MarkSynced(step, isRefused: true);
+                    MarkSynced(step, error.Text);
                 }
 
                 break;
@@ -165,13 +165,13 @@ internal sealed partial class CatalogWriter(
     /// Marks what was sent as in sync, also if the catalog refused it: the same request would be refused again, up to
     /// hundreds of times a second. The next comparison with the catalog finds the difference and tries once more.
     /// </summary>
-    private void MarkSynced(SyncStep step, bool isRefused)
+    private void MarkSynced(SyncStep step, string rejection)
     {
         var wasNodeInSync = local.View.IsNodeInSync;
         switch (step)
         {
             case SyncStep.Register register:
-                local.Change(view => WithSynced(view, register, isRefused));
+                local.Change(view => WithSynced(view, register, rejection));
                 break;
             case SyncStep.RemoveService remove:
                 local.Change(view => view.RemoveDeleted(remove.Service));
@@ -181,7 +181,7 @@ internal sealed partial class CatalogWriter(
                 break;
         }
 
-        if (isRefused)
+        if (rejection.Length > 0)
         {
             return;
         }
@@ -217,12 +217,12 @@ internal sealed partial class CatalogWriter(
         }
     }
 
-    private static LocalView WithSynced(LocalView view, SyncStep.Register register, bool isRefused)
+    private static LocalView WithSynced(LocalView view, SyncStep.Register register, string rejection)
     {
-        var settled = register.Service is { } service ? view.MarkSynced(service) : view;
-        settled = register.Checks.Aggregate(settled, static (rest, check) => rest.MarkSynced(check));
+        var settled = register.Service is { } service ? view.MarkSynced(service, rejection) : view;
+        settled = register.Checks.Aggregate(settled, (rest, check) => rest.MarkSynced(check, rejection));
         // A refused service does not mean that the node was refused too.
-        var isAboutNode = !isRefused || register is { Service: null, Checks: [] };
+        var isAboutNode = rejection.Length == 0 || register is { Service: null, Checks: [] };
         return settled.IsNodeInSync || !isAboutNode ? settled : settled with { IsNodeInSync = true };
     }
 

@@ -52,7 +52,28 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         await ExamineProxiesAsync();
-        return new CallExplanation { Steps = [.. _steps.Distinct()] };
+        await ExamineTrafficAsync([
+            destination,
+            .. resolvers.SelectMany(static it => it).Select(static it => it.Service),
+        ]);
+        return new CallExplanation { Steps = [.. CallSteps.CausesFirst(_steps.Distinct())] };
+    }
+
+    /// <summary>The configuration can be right while a firewall blocks the calls.</summary>
+    private async ValueTask ExamineTrafficAsync(HashSet<string> destinations)
+    {
+        var request = new DCSpecificRequest { Datacenter = source.Datacenter, Token = source.Token };
+        var result = await agent.Server.CallAsync(TopologyMethods.ListTraffic, request, aborted);
+        if (!result.TryGet(out var reply, out var error))
+        {
+            _steps.Add(CallSteps.Unexamined(source.ServiceName, error.Text));
+            return;
+        }
+
+        var edges = (reply.Edges ?? []).Where(it =>
+            it.Source == source.ServiceName && destinations.Contains(it.Destination)
+        );
+        _steps.AddRange(edges.Select(CallSteps.OfTraffic).OfType<CallStep>());
     }
 
     /// <summary>

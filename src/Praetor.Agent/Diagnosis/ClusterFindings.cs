@@ -54,6 +54,41 @@ internal static class ClusterFindings
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
     }
 
+    /// <summary>Adds the findings of <see cref="FindingSurvey"/> to those about the agents, and ranks them all.</summary>
+    public static ClusterStatus With(ClusterStatus status, IReadOnlyList<Finding> surveyed, bool isOwnTokenUnknown)
+    {
+        var sizes = surveyed
+            .Where(static it => it is { Kind: FindingKinds.ServerLost, Severity: not Finding.Note })
+            .Select(static it => it.Total);
+        status = status with { VotersExpected = sizes.Append(status.VotersExpected).Max() };
+
+        // The kinds agent-down and server-down already name these nodes.
+        var failed = (status.Agents ?? [])
+            .Where(static it => it.Failure.Length > 0)
+            .Select(static it => it.Node)
+            .ToList();
+        var others = surveyed.Where(it => it.Kind != FindingKinds.NodeDown || !failed.Contains(it.Node));
+        return status with { Findings = FindingKinds.Ranked(Of(status, isOwnTokenUnknown).Concat(others)) };
+    }
+
+    /// <summary>A green status must not rest on evidence that could not be read.</summary>
+    public static Finding OfUnexaminedServices(string error) =>
+        Warning(
+            "not-examined",
+            $"The services could not be examined: {error}",
+            "Fix the other findings, and run the command again"
+        );
+
+    public static Finding OfHiddenFindings(List<string> missing) =>
+        new()
+        {
+            Severity = Finding.Note,
+            Kind = "partial",
+            Problem =
+                $"Problems may be hidden, because the ACL token lacks {string.Join(", ", missing)} for some names",
+            Remedy = "To see all problems, use a token with the policy builtin/global-read-only",
+        };
+
     /// <summary>
     /// These come first, because the remedies of the findings that accompany them would destroy one of the histories.
     /// </summary>
@@ -352,12 +387,11 @@ internal static class ClusterFindings
             $"Set {open.Key}. See docs/howto/prepare-for-production.md"
         );
 
-    private static string NamesOf(IEnumerable<AgentStatus> agents)
-    {
-        var names = agents.Select(static it => it.Node).ToList();
-        return string.Join(", ", names.Take(NamesMax))
-            + (names.Count > NamesMax ? Invariant($" and {names.Count - NamesMax} more") : "");
-    }
+    private static string NamesOf(IEnumerable<AgentStatus> agents) => ListOf([.. agents.Select(static it => it.Node)]);
+
+    public static string ListOf(List<string> names) =>
+        string.Join(", ", names.Take(NamesMax))
+        + (names.Count > NamesMax ? Invariant($" and {names.Count - NamesMax} more") : "");
 
     private static Finding Critical(string kind, string problem, string remedy) =>
         new()

@@ -20,7 +20,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
     private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(6);
 
     /// <param name="token">The secret with which the servers are asked for their reports.</param>
-    /// <param name="permissions">Its rights, which decide which failed client agents are named.</param>
+    /// <param name="permissions">Its rights, which decide which nodes and services are named.</param>
     public async ValueTask<RpcResult<ClusterStatus>> RunAsync(
         string token,
         Authorizer permissions,
@@ -55,7 +55,42 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             ],
         };
         var isTokenUnknown = await IsOwnTokenUnknownAsync(responses, cancellationToken);
-        return status with { Findings = ClusterFindings.Of(status, isTokenUnknown) };
+        var surveyed = await SurveyServicesAsync(servers, token, permissions, cancellationToken);
+        return ClusterFindings.With(status, surveyed, isTokenUnknown);
+    }
+
+    private async ValueTask<List<Finding>> SurveyServicesAsync(
+        List<AgentStatus> servers,
+        string token,
+        Authorizer permissions,
+        CancellationToken cancellationToken
+    )
+    {
+        if (servers.TrueForAll(static it => it.Failure.Length > 0))
+        {
+            return [];
+        }
+
+        var request = new DCSpecificRequest
+        {
+            Datacenter = agent.Config.Node.Datacenter,
+            Token = token,
+            AllowStale = !servers.Exists(static it => it.Leader),
+        };
+        var result = await CallDeadline.RunAsync(
+            ended => FindingSurvey.RunAsync(agent, request, permissions, ended),
+            ResponseTimeMax,
+            time,
+            cancellationToken
+        );
+        if (!result.TryGet(out var findings, out var error))
+        {
+            return [ClusterFindings.OfUnexaminedServices(error.Text)];
+        }
+
+        return permissions.MissingForFindings() is [_, ..] missing
+            ? [.. findings, ClusterFindings.OfHiddenFindings(missing)]
+            : findings;
     }
 
     /// <summary>

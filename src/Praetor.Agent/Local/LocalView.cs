@@ -204,19 +204,19 @@ public sealed record LocalView
     /// <summary>
     /// The view with a service marked as in sync, unless it changed since it was sent to the catalog.
     /// </summary>
-    public LocalView MarkSynced(ServiceEntry sent) =>
+    public LocalView MarkSynced(ServiceEntry sent, string rejection = "") =>
         Services.TryGetValue(sent.Service.ID, out var entry)
         && !entry.IsDeleted
         && ReferenceEquals(entry.Service, sent.Service)
-            ? With(entry with { IsInSync = true })
+            ? With(entry with { IsInSync = true, Rejection = rejection })
             : this;
 
     /// <summary>The view with a check marked as in sync, unless it changed since it was sent to the catalog.</summary>
-    public LocalView MarkSynced(CheckEntry sent) =>
+    public LocalView MarkSynced(CheckEntry sent, string rejection = "") =>
         Checks.TryGetValue(sent.Check.CheckID, out var entry)
         && !entry.IsDeleted
         && ReferenceEquals(entry.Check, sent.Check)
-            ? With(entry with { IsInSync = true, OutputDue = null })
+            ? With(entry with { IsInSync = true, OutputDue = null, Rejection = rejection })
             : this;
 
     /// <summary>The view with the latest result of a check.</summary>

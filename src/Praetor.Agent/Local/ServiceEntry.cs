@@ -30,6 +30,12 @@ public sealed record ServiceEntry
     /// <summary>Whether the catalog has the same.</summary>
     public bool IsInSync { get; init; }
 
+    /// <summary>
+    /// The error with which the catalog has rejected the last write; empty if there is none. A rejected entry counts as
+    /// in sync until the next anti-entropy sync, so that it is not sent again at once.
+    /// </summary>
+    public string Rejection { get; init; } = "";
+
     /// <summary>Whether it was deregistered, and has to be removed from the catalog.</summary>
     public bool IsDeleted { get; init; }
 }

@@ -70,7 +70,7 @@ internal sealed class CheckRegistrations(
                 Status = previous.Check.Status,
                 Output = previous.Check.Output,
             };
-        var isInSync = previous is { IsInSync: true } && current.SameContent(previous.Check);
+        var isInSync = previous is { IsInSync: true, Rejection: "" } && current.SameContent(previous.Check);
         return new CheckEntry
         {
             Check = current,

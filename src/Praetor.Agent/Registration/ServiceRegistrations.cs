@@ -228,7 +228,8 @@ internal sealed class ServiceRegistrations(
             Token = definition.Token,
             Source = source,
             IsInSync =
-                before.Service(service.ID) is { IsInSync: true } previous && previous.Service.SameContent(service),
+                before.Service(service.ID) is { IsInSync: true, Rejection: "" } previous
+                && previous.Service.SameContent(service),
         };
     }
 

@@ -88,12 +88,18 @@ internal sealed class HealthCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
-        var instances = (
-            await client.Health.ServiceAsync(service, [], passingOnly: false, Reading, cancellationToken)
-        ).Value;
-        return instances.Count > 0
-            ? [.. instances.Select(WorstOf)]
-            : throw new CommandException($"The service {service} has no instance that the token may read");
+        var result = await client.Health.ServiceAsync(service, [], passingOnly: false, Reading, cancellationToken);
+        if (result.Value.Count > 0)
+        {
+            return [.. result.Value.Select(WorstOf)];
+        }
+
+        // The agent does not tell a client without a token that it has removed results.
+        throw new CommandException(
+            result.IsFiltered || client.Transport.Secret.Length == 0
+                ? $"The service {service} has no instance that the token may read"
+                : $"The service {service} has no instance in the catalog. If you expect one, run `praetor status`"
+        );
     }
 
     private static HealthCheck WorstOf(CheckServiceNode instance)

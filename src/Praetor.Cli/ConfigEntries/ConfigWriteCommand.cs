@@ -54,13 +54,14 @@ internal sealed class ConfigWriteCommand : ApiCommand
             async client =>
             {
                 ulong? index = _cas.Value ? _modifyIndex.Value : null;
-                if (!await client.ConfigEntries.WriteAsync(entry.Json, index, cancellationToken))
+                var result = await client.ConfigEntries.WriteWithWarningAsync(entry.Json, index, cancellationToken);
+                if (!result.IsWritten)
                 {
                     return Fail(context, $"Config entry not updated: {entry.Kind}/{entry.Name}");
                 }
 
                 context.Output.WriteLine($"Config entry written: {entry.Kind}/{entry.Name}");
-                if (entry.Warning is { } warning)
+                foreach (var warning in new[] { entry.Warning, result.Warning }.OfType<string>())
                 {
                     context.Error.WriteLine($"WARNING: {warning}");
                 }

@@ -1,6 +1,7 @@
 using System.Net;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Diagnosis;
@@ -13,22 +14,39 @@ namespace Praetor.Cli.Diagnosis;
 /// <summary>Says what is wrong with an agent and its servers, and what to do: <c>status</c>.</summary>
 internal sealed class StatusCommand : ApiCommand
 {
-    // The agent waits up to 39 s for servers, after it has resolved the token.
+    // One failed node can cause hundreds of findings, which would push the first ones off the screen.
+    private const int PrintedMax = 25;
+
+    // The agent waits up to 45 s for servers, after it has resolved the token.
     private static readonly TimeSpan WaitMax = TimeSpan.FromSeconds(60);
 
     private readonly TableFormat _format;
+    private readonly GoFlag<string> _dismiss;
 
     public StatusCommand()
-        : base(HttpFlagKinds.Client) => _format = new TableFormat(Flags);
+        : base(HttpFlagKinds.Client)
+    {
+        _format = new TableFormat(Flags);
+        _dismiss = Flags.AddString(
+            "dismiss",
+            "",
+            "Stops reporting the lost service or server with this ID, such as service-lost/web. The ACL token needs "
+                + "operator:write, or service:write on the lost service."
+        );
+    }
 
     protected override string Usage => "praetor status [options]";
 
     protected override string Description =>
         """
-            Checks the agent and the servers of its datacenter for problems with quorum,
-            leadership, versions, ports, clocks, certificates, disks, backups and security
-            settings. The command also works without a leader. The ACL token needs
-            agent:read and operator:read.
+            Checks the datacenter for services that are down or lost, failing calls in the
+            service mesh, and agents that cannot serve DNS or sync a service. It also checks
+            this agent and the servers for problems with quorum, leadership, versions,
+            ports, clocks, certificates, disks, backups and security settings.
+
+            The command also works without a leader. The ACL token needs agent:read and
+            operator:read. The output includes only services and nodes that the token can
+            read.
 
             The exit code is 0 if there is no problem, 2 for warnings, 3 for a critical
             problem, and 1 if the request to the agent fails.
@@ -43,6 +61,15 @@ internal sealed class StatusCommand : ApiCommand
     )
     {
         RefuseMoreThan(0, arguments);
+        if (_dismiss.Value.Length > 0)
+        {
+            return await RequestAsync(
+                context,
+                "Error dismissing the finding",
+                client => DismissAsync(context, client, cancellationToken)
+            );
+        }
+
         return await RequestAsync(
             context,
             "Error examining the cluster",
@@ -64,10 +91,28 @@ internal sealed class StatusCommand : ApiCommand
                     Write(context.Output, status);
                 }
 
-                return ExitCodes.OfWorst((status.Findings ?? []).Select(static it => it.Severity));
+                return ExitCodes.OfWorst(ProblemsOf(status).Select(static it => it.Severity));
             }
         );
     }
+
+    private async Task<int> DismissAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
+    {
+        if (!(await client.Status.FindingsAsync(cancellationToken)).Any(it => it.ID == _dismiss.Value))
+        {
+            return Fail(
+                context,
+                $"No finding that your ACL token can read has the ID {_dismiss.Value}. Run `praetor status` to see the IDs"
+            );
+        }
+
+        await client.Status.DismissAsync(_dismiss.Value, cancellationToken);
+        context.Output.WriteLine($"Dismissed: {_dismiss.Value}");
+        return ExitCodes.Success;
+    }
+
+    private static IEnumerable<Finding> ProblemsOf(ClusterStatus status) =>
+        (status.Findings ?? []).Where(static it => it.Severity != Finding.Note);
 
     private static async Task<ClusterStatus> ExamineAsync(
         ApiClient client,
@@ -101,19 +146,17 @@ internal sealed class StatusCommand : ApiCommand
     private void Write(CommandOutput output, ClusterStatus status)
     {
         var agents = status.Agents ?? [];
-        foreach (var finding in status.Findings ?? [])
+        if (!ProblemsOf(status).Any())
         {
-            output.WriteLine(Columns.Printable($"{finding.Severity.ToUpperInvariant(), -8}  {finding.Problem}."));
-            output.WriteLine(Columns.Printable($"{"", -8}  {finding.Remedy}"));
+            output.WriteLine(
+                Invariant(
+                    $"{status.Datacenter} is healthy: all {status.Voters} voters respond, and one of them is the leader."
+                )
+            );
         }
 
-        output.WriteLine(
-            status.Findings is [_, ..]
-                ? ""
-                : Invariant(
-                    $"{status.Datacenter} is healthy: all {status.Voters} voters respond, and one of them is the leader.\n"
-                )
-        );
+        WriteFindings(output, status.Findings ?? []);
+        output.WriteLine("");
         _format.WriteUntrusted(
             output,
             [
@@ -123,6 +166,25 @@ internal sealed class StatusCommand : ApiCommand
         );
         var backup = agents.Max(static it => it is { Server: true, ReportError: "" } ? it.Report?.LastBackup : null);
         output.WriteLine($"\nLast backup: {TextOfBackup(backup)}");
+    }
+
+    private static void WriteFindings(CommandOutput output, IReadOnlyList<Finding> findings)
+    {
+        foreach (var finding in findings.Take(PrintedMax))
+        {
+            output.WriteLine(Columns.Printable($"{finding.Severity.ToUpperInvariant(), -8}  {finding.Problem}."));
+            foreach (var line in new[] { finding.Detail, finding.Remedy }.Where(static it => it.Length > 0))
+            {
+                output.WriteLine(Columns.Printable($"{"", -8}  {line}"));
+            }
+        }
+
+        if (findings.Count > PrintedMax)
+        {
+            output.WriteLine(
+                Invariant($"There are {findings.Count - PrintedMax} more findings. To list them, pass -format=json.")
+            );
+        }
     }
 
     private static string TextOfBackup(GoTime? time) =>

@@ -18,7 +18,8 @@ internal sealed class CallCommand : ApiCommand
     protected override string Description =>
         """
             Explains why the service SRC cannot reach the service DST. The command checks
-            the upstream, routes, intentions, instances, certificates and proxies.
+            the upstream, routes, intentions, instances, certificates and proxies, and the
+            calls that built-in proxies have observed.
 
             The exit code is 0 if there is no problem, 2 for warnings, 3 if a step fails,
             and 1 if the request to the agent fails.

@@ -8,7 +8,11 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
+using Praetor.Links;
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Http.ConfigEntries;
 
@@ -18,6 +22,9 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
     // Three bytes, `{}` and a comma, become a record of kilobytes. So few cost a millisecond, and are read for any
     // caller.
     private const int RecordsWithoutPermissionsMax = 100;
+
+    // The config entry is already written, so its response must not wait for an election.
+    private static readonly TimeSpan ProxiesWaitMax = TimeSpan.FromSeconds(2);
 
     private static readonly AclResource[] Written = [AclResource.Service, AclResource.Intention, AclResource.Mesh];
 
@@ -146,11 +153,46 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
             ),
             exchange.Aborted
         );
-        await (
-            result.TryGet(out var held, out var error)
-                ? exchange.RespondWithJsonAsync(held)
-                : exchange.RespondWithErrorAsync(error)
+        if (!result.TryGet(out var held, out var error))
+        {
+            await exchange.RespondWithErrorAsync(error);
+            return;
+        }
+
+        if (held && await WarningOfAsync(exchange, entry) is { } warning)
+        {
+            exchange.Headers["X-Praetor-Warning"] = warning;
+        }
+
+        await exchange.RespondWithJsonAsync(held);
+    }
+
+    /// <summary>Null unless the config entry may make built-in proxies close their listeners.</summary>
+    private async ValueTask<string?> WarningOfAsync(ApiExchange exchange, ConfigEntry entry)
+    {
+        if (BuiltInProxySupport.UnsupportedIn(entry) is not { } extension)
+        {
+            return null;
+        }
+
+        var request = new ServiceSpecificRequest
+        {
+            Datacenter = agent.Datacenter,
+            Token = exchange.Token,
+            ServiceName = entry.Kind == ConfigEntryKinds.ServiceDefaults ? entry.Name : "",
+        };
+        var listed = await CallDeadline.RunAsync(
+            ended => agent.Server.CallAsync(TopologyMethods.ListProxies, request, ended),
+            ProxiesWaitMax,
+            agent.Agent.Time,
+            exchange.Aborted
         );
+        var isComplete =
+            listed.TryGet(out var reply, out _)
+            && !agent.Agent.Pools.HasConsulServer
+            && (await agent.Tokens.ResolveAsync(exchange.Token, exchange.Aborted)).TryGet(out var permissions, out _)
+            && permissions.MissingForFindings().Count == 0;
+        return BuiltInProxySupport.WarningOf(extension, reply?.Proxies ?? [], isComplete);
     }
 
     /// <summary>

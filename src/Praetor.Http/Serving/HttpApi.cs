@@ -62,6 +62,7 @@ public static class HttpApi
             new SessionEndpoints(settings, agent).Routes,
             new StatusEndpoints(agent).Routes,
             new ClusterStatusEndpoints(agent).Routes,
+            new FindingEndpoints(agent).Routes,
             new TxnEndpoints(settings, agent).Routes,
             new PreparedQueryEndpoints(settings, agent).Routes,
             new CatalogReadEndpoints(agent).Routes,

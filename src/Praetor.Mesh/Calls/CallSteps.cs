@@ -11,6 +11,10 @@ namespace Praetor.Mesh.Calls;
 /// <summary>Judges each condition of a call through the mesh, from what the servers have answered. Pure.</summary>
 public static class CallSteps
 {
+    // Most services fail a few calls, and an intention with permissions is meant to deny some.
+    private const double DegradedShare = 0.1;
+    private const double BrokenShare = 0.5;
+
     public static CallStep Unexamined(string service, string cause) => StepKinds.Unexamined.About(service, cause);
 
     public static Upstream? UpstreamOf(CheckServiceNode caller, string destination) =>
@@ -135,7 +139,7 @@ public static class CallSteps
         var certified = proxies.Where(static it => it.Status.SigningKeyID.Length > 0).ToList();
         if (certified.Count > 0)
         {
-            var expired = certified.Find(it => it.Status.ValidBefore.ToDateTimeOffset() <= now).Name;
+            var expired = certified.Find(it => HasExpired(it.Status, now)).Name;
             yield return expired is null
                 ? StepKinds.CertificateValid.About(service)
                 : StepKinds.CertificateExpired.About(service, expired);
@@ -152,6 +156,43 @@ public static class CallSteps
             yield return StepKinds.ProxyCurrent.About(service);
         }
     }
+
+    /// <summary>What built-in proxies have observed; null if there were no recent calls.</summary>
+    public static CallStep? OfTraffic(EdgeTraffic edge)
+    {
+        var error = edge.LastError.Length > 0 ? $"Last error of a proxy: {edge.LastError}" : "";
+        if (edge.Rate == 0)
+        {
+            return edge.LastCallFailed ? StepKinds.CallsFailedLast.About(edge.Destination, error) : null;
+        }
+
+        var calls = Invariant($"of {edge.Rate:0.##} calls per second");
+        var (denied, failed) = (edge.DeniedRate / edge.Rate, edge.FailedRate / edge.Rate);
+        if (denied > BrokenShare)
+        {
+            return StepKinds.CallsDenied.About(edge.Destination, Invariant($"{100 * denied:0}% {calls} are denied"));
+        }
+
+        var counted = Invariant($"{100 * failed:0}% {calls} fail");
+        if (failed < DegradedShare)
+        {
+            return StepKinds.CallsPass.About(edge.Destination, counted);
+        }
+
+        var kind = failed > BrokenShare ? StepKinds.CallsFail : StepKinds.CallsDegraded;
+        var cause = error.Length > 0 ? error : "The destination responds with a status of 500 or higher";
+        return kind.About(edge.Destination, $"{counted}. {cause}");
+    }
+
+    /// <summary>
+    /// Moves the proxies that reject their configuration to the front. Such a proxy closes its listeners, so the
+    /// failing checks and calls are only symptoms.
+    /// </summary>
+    public static IEnumerable<CallStep> CausesFirst(IEnumerable<CallStep> steps) =>
+        steps.OrderBy(static it => it.Kind != StepKinds.ProxyRejecting.Kind);
+
+    internal static bool HasExpired(ProxyStatus proxy, DateTimeOffset now) =>
+        proxy.SigningKeyID.Length > 0 && proxy.ValidBefore.ToDateTimeOffset() <= now;
 
     private static CallStep KindOfFault(ProxyStatus proxy) =>
         proxy.State switch

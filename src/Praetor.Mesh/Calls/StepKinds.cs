@@ -1,4 +1,5 @@
 using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Mesh;
 
 namespace Praetor.Mesh.Calls;
@@ -9,6 +10,9 @@ namespace Praetor.Mesh.Calls;
 /// </summary>
 internal static class StepKinds
 {
+    private const string CallsRemedy =
+        "If a proxy cannot connect, check the firewalls and the process at that address. Otherwise read the destination's log";
+
     public static readonly CallStep CallerMissing = Critical(
         "caller-missing",
         "The source service has no sidecar in the catalog, or the ACL token may not read the sidecar",
@@ -98,6 +102,27 @@ internal static class StepKinds
         "The state of a proxy is not known",
         "Use an ACL token with agent:read, and check that the agent and the servers run Praetor. "
             + "After a leader election, wait 30 seconds"
+    );
+    public static readonly CallStep CallsPass = Passing("calls-pass", "The observed calls succeed");
+    public static readonly CallStep CallsFail = Critical(
+        FindingKinds.CallsFail,
+        "Most of the observed calls fail",
+        CallsRemedy
+    );
+    public static readonly CallStep CallsDegraded = Warning(
+        FindingKinds.CallsDegraded,
+        "Some of the observed calls fail",
+        CallsRemedy
+    );
+    public static readonly CallStep CallsFailedLast = Warning(
+        FindingKinds.CallsFailedLast,
+        "The last observed calls failed",
+        CallsRemedy
+    );
+    public static readonly CallStep CallsDenied = Critical(
+        FindingKinds.CallsDenied,
+        "The destination denies most of the observed calls",
+        "Allow the calls with an intention, or stop the source service from sending them"
     );
     public static readonly CallStep Unexamined = Warning("unexamined", "A part of the call could not be examined", "");
 

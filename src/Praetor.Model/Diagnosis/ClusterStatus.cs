@@ -17,13 +17,16 @@ public sealed partial record ClusterStatus
     /// </summary>
     public int Voters { get; init; }
 
-    /// <summary>The highest <c>bootstrap_expect</c> among the servers.</summary>
+    /// <summary>
+    /// The highest <c>bootstrap_expect</c> among the servers, or the number of voters before a server was lost if that
+    /// is higher.
+    /// </summary>
     public int VotersExpected { get; init; }
 
     /// <summary>The servers, the agent that received the request, and the client agents that have failed.</summary>
     public IReadOnlyList<AgentStatus>? Agents { get; init; }
 
-    /// <summary>The problems that were found, starting with the critical problems.</summary>
+    /// <summary>The problems that were found, starting with the outages.</summary>
     public IReadOnlyList<Finding>? Findings { get; init; }
 }
 
@@ -68,21 +71,4 @@ public sealed partial record AgentStatus
     /// negative if the clock is behind.
     /// </summary>
     public GoDuration ClockOffset { get; init; }
-}
-
-/// <summary>Something that an operator should repair.</summary>
-[JsonRecord(IgnoresUnknown = true)]
-public sealed partial record Finding
-{
-    /// <summary>The severity of the problem, which is <c>critical</c> or <c>warning</c>.</summary>
-    public string Severity { get; init; } = "";
-
-    /// <summary>A fixed name for scripts, such as <c>no-leader</c>.</summary>
-    public string Kind { get; init; } = "";
-
-    /// <summary>A description of what is wrong.</summary>
-    public string Problem { get; init; } = "";
-
-    /// <summary>What to do to solve the problem.</summary>
-    public string Remedy { get; init; } = "";
 }

@@ -25,6 +25,17 @@ public sealed partial record EdgeTraffic
     /// <summary>The number of calls per second that the destination denied.</summary>
     public double DeniedRate { get; init; }
 
+    /// <summary>
+    /// The last error of a proxy for these calls, if there was one in the last two minutes. Reading the error needs
+    /// <c>agent:read</c> and <c>node:read</c> on the proxy's node.
+    /// </summary>
+    [JsonField(OmitEmpty = true)]
+    public string LastError { get; init; } = "";
+
+    /// <summary>Whether a proxy has had an error in the last two minutes, and no call has succeeded since.</summary>
+    [JsonField(OmitEmpty = true)]
+    public bool LastCallFailed { get; init; }
+
     /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
     public IntentionHits? Allowed { get; init; }
 

@@ -59,6 +59,9 @@ public sealed partial record CallCount
     public const string Failed = "failed";
     public const string Denied = "denied";
 
+    /// <summary>Enough for the service, the address and the error of a connection.</summary>
+    public const int ErrorLengthMax = 200;
+
     // The sum of all counts that a leader has room for does not overflow.
     private const long NumberMax = 1L << 42;
 
@@ -81,11 +84,16 @@ public sealed partial record CallCount
     /// <summary>The end of the last interval with a call, in seconds since 1970 by the proxy's clock.</summary>
     public long LastSeconds { get; init; }
 
+    /// <summary>The last cause that the proxy has logged for failed calls; empty if the application has failed.</summary>
+    [WireField(OmitEmpty = true)]
+    public string LastError { get; init; } = "";
+
     public bool IsValid() =>
         this
             is { Service: not ("" or "*"), Total: > 0 and <= NumberMax, Rate: >= 0 and <= NumberMax, LastSeconds: >= 0 }
-        && Service.Length + Subset.Length <= ProxyTraffic.NamesLengthMax;
+        && Service.Length + Subset.Length <= ProxyTraffic.NamesLengthMax
+        && LastError.Length <= ErrorLengthMax;
 
     /// <inheritdoc cref="ProxyStatus.Size"/>
-    public long Size() => Service.Length + Subset.Length + Outcome.Length + 96L;
+    public long Size() => Service.Length + Subset.Length + Outcome.Length + LastError.Length + 96L;
 }

@@ -5,6 +5,7 @@ using Praetor.Model.Catalog;
 using Praetor.Model.Chains;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Coordinates;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Events;
 using Praetor.Model.Journal;
 using Praetor.Model.Keyrings;
@@ -37,6 +38,7 @@ public static class ServerMethods
         .. DiscoveryChainMethods.Family.Methods,
         .. EventMethods.Family.Methods,
         .. FederationMethods.Family.Methods,
+        .. FindingMethods.Family.Methods,
         .. HealthMethods.Family.Methods,
         .. IntentionMethods.Family.Methods,
         .. JournalMethods.Family.Methods,

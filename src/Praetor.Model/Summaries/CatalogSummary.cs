@@ -38,11 +38,11 @@ public sealed partial record CatalogSummary
 {
     /// <summary>
     /// The number of services in each state. A service with a failed instance is critical if no instance is left, and
-    /// is otherwise a warning.
+    /// is otherwise a warning. Sidecar proxies are not counted.
     /// </summary>
     public StateCounts ServiceCounts { get; init; } = StateCounts.Empty;
 
-    /// <summary>The number of service instances in each state.</summary>
+    /// <summary>The number of service instances in each state. Sidecar proxies are not counted.</summary>
     public StateCounts InstanceCounts { get; init; } = StateCounts.Empty;
 
     /// <summary>The number of nodes in each state.</summary>
@@ -53,12 +53,6 @@ public sealed partial record CatalogSummary
 
     /// <summary>The nodes that match the search, starting with the least healthy.</summary>
     public IReadOnlyList<NodeRow>? Nodes { get; init; }
-
-    /// <summary>
-    /// The <c>bootstrap_expect</c> setting of the responding server. The value is 0 if the token lacks
-    /// <c>operator:read</c>.
-    /// </summary>
-    public int ServersExpected { get; init; }
 }
 
 [WireRecord]
@@ -84,6 +78,9 @@ public sealed partial record ServiceRow
 {
     /// <summary>The name of the service.</summary>
     public string Name { get; init; } = "";
+
+    /// <summary>The name of the service behind these instances if they are sidecar proxies; otherwise empty.</summary>
+    public string SidecarOf { get; init; } = "";
 
     /// <summary>The number of the service's instances in each state.</summary>
     public StateCounts Instances { get; init; } = StateCounts.Empty;

@@ -55,11 +55,12 @@ public sealed class ReadableCatalog(
         var rows = services
             .Select(static it => (Instances: it, Row: it is InstanceList ? Rows.GetValue(it, RowOf) : RowOf(it)))
             .ToList();
+        var counted = rows.Select(static it => it.Row).Where(static it => it.SidecarOf.Length == 0).ToList();
         var ranked = RankedNodes();
         return new CatalogSummary
         {
-            ServiceCounts = Damage.Count(rows.Select(static it => Damage.OfService(it.Row.Instances))),
-            InstanceCounts = Sum(rows.ConvertAll(static it => it.Row.Instances)),
+            ServiceCounts = Damage.Count(counted.Select(static it => Damage.OfService(it.Instances))),
+            InstanceCounts = Sum(counted.ConvertAll(static it => it.Instances)),
             NodeCounts = Damage.Count(ranked.Select(static it => it.Severity)),
             Services =
             [
@@ -111,6 +112,9 @@ public sealed class ReadableCatalog(
         return new ServiceRow
         {
             Name = all[0].Service,
+            SidecarOf = all.TrueForAll(static it => it.Kind == ServiceKinds.ConnectProxy)
+                ? all[0].Proxy.DestinationServiceName
+                : "",
             Instances = Damage.Count(causes.Select(Damage.Of)),
             Cause = Shortened(causes.MinBy(Damage.Of)),
             Tags = Some(all.SelectMany(static it => it.Tags ?? [])),

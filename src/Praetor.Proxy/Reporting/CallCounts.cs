@@ -23,7 +23,7 @@ internal sealed class CallCounts
     private volatile bool _isFull;
 
     /// <summary>A call of a new series is not counted while there is no room for it.</summary>
-    public void Count(CallSeries series)
+    public void Count(CallSeries series, string error = "")
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
@@ -34,6 +34,11 @@ internal sealed class CallCounts
 
             counter = _counters.GetOrAdd(series, static _ => new());
             _isFull = _counters.Count >= ProxyTraffic.CountsMax;
+        }
+
+        if (error.Length > 0)
+        {
+            counter.LastError = error;
         }
 
         if (Interlocked.Increment(ref counter.Recent) == 1)
@@ -96,19 +101,25 @@ internal sealed class CallCounts
         // A field, for Interlocked.
         public long Recent;
 
+        // Null if no call of this interval has had an error of the proxy.
+        public string? LastError;
+
         private long _total;
         private long _lastSeconds;
+        private string _error = "";
 
         public CallCount Take(CallSeries series, double seconds, DateTimeOffset now)
         {
             var recent = Interlocked.Exchange(ref Recent, 0);
             (_total, _lastSeconds) = (_total + recent, recent > 0 ? now.ToUnixTimeSeconds() : _lastSeconds);
+            _error = Interlocked.Exchange(ref LastError, null) ?? (recent > 0 ? "" : _error);
             return new CallCount
             {
                 IsInbound = series.IsInbound,
                 Service = series.Other.Service,
                 Subset = series.Other.Subset,
                 Outcome = series.Outcome,
+                LastError = _error[..Math.Min(_error.Length, CallCount.ErrorLengthMax)],
                 Total = _total,
                 Rate = recent / seconds,
                 LastSeconds = _lastSeconds,

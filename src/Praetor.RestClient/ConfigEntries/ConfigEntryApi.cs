@@ -74,9 +74,21 @@ public sealed class ConfigEntryApi
     /// <param name="cancellationToken">Ends the wait for the answer.</param>
     /// <returns>Whether the condition held.</returns>
     public async Task<bool> WriteAsync(byte[] json, ulong? index, CancellationToken cancellationToken) =>
-        (
-            await _transport.SendAsync(WithIndex(ApiRequest.Put("/v1/config", json), index), cancellationToken)
-        ).SaysTrue();
+        (await WriteWithWarningAsync(json, index, cancellationToken)).IsWritten;
+
+    /// <summary>Like <see cref="WriteAsync"/>, and also returns the agent's warning, if there is one.</summary>
+    public async Task<(bool IsWritten, string? Warning)> WriteWithWarningAsync(
+        byte[] json,
+        ulong? index,
+        CancellationToken cancellationToken
+    )
+    {
+        var response = await _transport.SendAsync(
+            WithIndex(ApiRequest.Put("/v1/config", json), index),
+            cancellationToken
+        );
+        return (response.SaysTrue(), response.Warning);
+    }
 
     /// <summary>Deletes an entry, if it exists.</summary>
     /// <param name="kind">Its kind.</param>

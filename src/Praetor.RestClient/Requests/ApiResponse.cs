@@ -29,6 +29,9 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     /// <summary>Whether the agent's default policy is <c>deny</c>.</summary>
     public bool DeniesByDefault { get; init; }
 
+    /// <summary>The header <c>X-Praetor-Warning</c>; null where there is none.</summary>
+    public string? Warning { get; init; }
+
     /// <summary>The body as text.</summary>
     public string Text => Encoding.UTF8.GetString(Body);
 
@@ -53,7 +56,7 @@ public sealed record ApiResponse(HttpStatusCode Status, string? IndexText, byte[
     {
         try
         {
-            return new ReadResult<T>(read(RequireOk().Body), Index);
+            return new ReadResult<T>(read(RequireOk().Body), Index) { IsFiltered = IsFiltered };
         }
         catch (JsonFormatException unreadable)
         {

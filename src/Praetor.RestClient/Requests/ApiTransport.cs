@@ -118,6 +118,7 @@ public sealed class ApiTransport : IDisposable
         )
         {
             IsFiltered = HeaderOf(response, "Results-Filtered-By-ACLs") == "true",
+            Warning = response.Headers.TryGetValues("X-Praetor-Warning", out var warnings) ? warnings.First() : null,
             DeniesByDefault = HeaderOf(response, "Default-ACL-Policy") == "deny",
             LastContact = uint.TryParse(HeaderOf(response, "LastContact"), CultureInfo.InvariantCulture, out var age)
                 ? TimeSpan.FromMilliseconds(age)

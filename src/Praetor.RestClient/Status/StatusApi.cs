@@ -25,6 +25,16 @@ public sealed class StatusApi
             .Record<ClusterStatus>()
             .Value;
 
+    /// <summary>The findings about services, nodes and calls. Only Praetor's agents have them.</summary>
+    public async Task<IReadOnlyList<Finding>> FindingsAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/findings"), cancellationToken)).List<Finding>().Value;
+
+    /// <summary>Stops reporting a lost service or server, by the <see cref="Finding.ID"/>.</summary>
+    public async Task DismissAsync(string id, CancellationToken cancellationToken) =>
+        (
+            await _transport.SendAsync(ApiRequest.Put("/v1/praetor/findings/dismiss").With("id", id), cancellationToken)
+        ).RequireOk();
+
     /// <summary>The addresses of all servers that vote.</summary>
     public async Task<IReadOnlyList<string>> PeersAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/status/peers"), cancellationToken))

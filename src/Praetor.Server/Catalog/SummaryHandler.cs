@@ -12,7 +12,7 @@ namespace Praetor.Server.Catalog;
 /// <summary>
 /// <c>Praetor.CatalogSummary</c>. What the caller may not read is removed before anything is counted or searched.
 /// </summary>
-internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings settings)
+internal sealed class SummaryHandler(BlockingQuery queries)
 {
     public void AddTo(MethodTable table) => table.Add(CatalogMethods.Summary, ServedBy.UpToDateServer, SummarizeAsync);
 
@@ -30,8 +30,23 @@ internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings setti
                 cancellationToken
             );
 
-    private IndexedCatalogSummary Summarize(
+    private static IndexedCatalogSummary Summarize(
         CatalogSummaryRequest request,
+        StateView view,
+        WatchSet? watch,
+        Authorizer permissions
+    )
+    {
+        var (catalog, index, isFiltered) = Read(view, watch, permissions);
+        return new IndexedCatalogSummary
+        {
+            Index = index,
+            Summary = catalog.Summarize(request),
+            ResultsFilteredByAcls = isFiltered,
+        };
+    }
+
+    public static (ReadableCatalog Catalog, ulong Index, bool IsFiltered) Read(
         StateView view,
         WatchSet? watch,
         Authorizer permissions
@@ -47,18 +62,9 @@ internal sealed class SummaryHandler(BlockingQuery queries, ServerSettings setti
             permissions.Readable(view.FailingChecks(), CatalogPermissions.CanRead),
             node => DumpHandlers.Readable(view.NodeDump(null, node.Name).Value[0], permissions)
         );
-        return new IndexedCatalogSummary
-        {
-            Index = index,
-            Summary = catalog.Summarize(request) with
-            {
-                ServersExpected = permissions.Allows(AclResource.Operator, AclAccess.Read, "")
-                    ? settings.BootstrapExpect
-                    : 0,
-            },
-            ResultsFilteredByAcls =
-                readableNodes.Count < nodes.Count
-                || readable.Sum(static it => it.Count) < services.Sum(static it => it.Count),
-        };
+        var isFiltered =
+            readableNodes.Count < nodes.Count
+            || readable.Sum(static it => it.Count) < services.Sum(static it => it.Count);
+        return (catalog, index, isFiltered);
     }
 }

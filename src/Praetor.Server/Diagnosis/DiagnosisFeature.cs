@@ -1,10 +1,24 @@
+using Praetor.Server.Mesh;
+
 namespace Praetor.Server.Diagnosis;
 
-/// <summary>Adds the methods that report this server's health, load and readers.</summary>
+/// <summary>Adds the methods for findings, and those that report this server's health, load and readers.</summary>
 internal static class DiagnosisFeature
 {
-    public static void AddTo(ServerCore core)
+    public static void AddTo(ServerCore core, ProxyReportHandlers proxies)
     {
+        var problems = new ProblemReportHandlers(core.Seams.Lan, core.Time);
+        problems.AddTo(core.Methods);
+        new FindingHandlers(
+            core.Store,
+            core.Journal,
+            proxies,
+            problems,
+            core.Raft,
+            core.Proposals,
+            core.Settings,
+            core.Time
+        ).AddTo(core.Methods);
         new AgentReportHandler(core.Store, core.Quota, core.Raft, core.Settings, core.Seams).AddTo(core.Methods);
         LoadHandler.AddTo(core.Methods, core.Seams.ReadLoad);
         new ReadersHandler(core.Seams.Reads, core.Settings).AddTo(core.Methods);

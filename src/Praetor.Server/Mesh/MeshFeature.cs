@@ -3,10 +3,13 @@ namespace Praetor.Server.Mesh;
 /// <summary>Adds the methods for discovery chains, the service topology and the reports of proxies.</summary>
 internal static class MeshFeature
 {
-    public static void AddTo(ServerCore core)
+    /// <returns>The reports of proxies, of which the diagnosis makes findings.</returns>
+    public static ProxyReportHandlers AddTo(ServerCore core)
     {
         new DiscoveryChainHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new TopologyHandlers(core.Queries, core.Proposals, core.Settings).AddTo(core.Methods);
-        new ProxyReportHandlers(core.Seams.Lan, core.Store, core.Raft, core.Time).AddTo(core.Methods);
+        var reports = new ProxyReportHandlers(core.Seams.Lan, core.Store, core.Raft, core.Time);
+        reports.AddTo(core.Methods);
+        return reports;
     }
 }

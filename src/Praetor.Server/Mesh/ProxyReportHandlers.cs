@@ -5,6 +5,7 @@ using Praetor.Gossip.Pool;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
+using Praetor.Server.Diagnosis;
 using Praetor.Server.Requests;
 using Praetor.State;
 
@@ -16,10 +17,10 @@ namespace Praetor.Server.Mesh;
 /// </summary>
 internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, RaftNode raft, TimeProvider time)
 {
-    private readonly ProxyReports _reports = new(time);
+    private readonly AgentReports<ProxyStatus> _reports = NewReports(time);
 
     // Apart, so that traffic takes no room from states.
-    private readonly ProxyReports _traffic = new(time);
+    private readonly AgentReports<ProxyStatus> _traffic = NewReports(time);
 
     public void AddTo(MethodTable table)
     {
@@ -39,6 +40,19 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
             (_, caller, _) => ValueTask.FromResult(ListTraffic(caller.Permissions))
         );
     }
+
+    public IEnumerable<ProxyStatus> ProxiesFor(Authorizer permissions) =>
+        from report in _reports.All()
+        from proxy in report.Items
+        where permissions.CanReadProxy(proxy, report.Agent)
+        select proxy;
+
+    public List<EdgeTraffic> TrafficFor(Authorizer permissions) =>
+        TrafficSums.Of(_traffic.All().SelectMany(static it => it.Items), permissions, time.GetUtcNow());
+
+    // One report may be lost.
+    internal static AgentReports<ProxyStatus> NewReports(TimeProvider time) =>
+        new(time, static it => it.Size(), static () => 2.5 * ProxyReport.RepeatInterval);
 
     private RpcResult<EmptyReply> Keep(ProxyReport report, Authorizer permissions)
     {
@@ -72,17 +86,11 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         {
             Proxies =
             [
-                .. from report in _reports.All()
-                from proxy in report.Proxies
-                where request.ServiceName.Length == 0 || proxy.Service == request.ServiceName
-                where permissions.CanReadProxy(proxy, report.Agent)
-                select proxy,
+                .. ProxiesFor(permissions)
+                    .Where(it => request.ServiceName.Length == 0 || it.Service == request.ServiceName),
             ],
         };
 
     private RpcResult<ReportedTraffic> ListTraffic(Authorizer permissions) =>
-        new ReportedTraffic
-        {
-            Edges = TrafficSums.Of(_traffic.All().SelectMany(static it => it.Proxies), permissions, time.GetUtcNow()),
-        };
+        new ReportedTraffic { Edges = TrafficFor(permissions) };
 }

@@ -9,6 +9,9 @@ namespace Praetor.Server.Mesh;
 /// <summary>Decides which counts of proxies are believed, and sums them for each pair of services. Pure.</summary>
 internal static class TrafficSums
 {
+    // An operator who has seen a call fail needs a moment to run `praetor status`. After that an error is history.
+    private const long ErrorSecondsMax = 120;
+
     /// <summary>
     /// Whether the catalog confirms the service of a proxy: the token of an agent has rights only on its node. Mesh and
     /// terminating gateways carry the calls of others.
@@ -27,7 +30,7 @@ internal static class TrafficSums
             where permissions.CanReadService(proxy.Service)
             from count in proxy.Traffic ?? []
             where count.IsValid()
-            group count by (
+            group Readable(count, proxy, permissions) by (
                 Source: count.IsInbound ? count.Service : proxy.Service,
                 Destination: count.IsInbound ? proxy.Service : count.Service
             ) into edge
@@ -39,6 +42,15 @@ internal static class TrafficSums
             },
         ];
 
+    /// <summary>An error is a line of the proxy's log, and has the addresses of instances.</summary>
+    private static CallCount Readable(CallCount count, ProxyStatus proxy, Authorizer permissions) =>
+        count.LastError.Length == 0 || permissions.CanReadProxy(proxy, proxy.Node)
+            ? count
+            : count with
+            {
+                LastError = "(hidden, because the ACL token lacks agent:read or node:read)",
+            };
+
     /// <summary>
     /// Both ends count a call, unless one is Envoy or the call does not arrive, so the larger figure is taken. Only the
     /// destination knows what it has denied: the source sees a status, or a connection that ends.
@@ -47,11 +59,18 @@ internal static class TrafficSums
     {
         var ends = counts.ToLookup(static it => it.IsInbound);
         var (inbound, outbound) = (ends[true].ToLookup(static it => it.Outcome == CallCount.Denied), ends[false]);
+        var error = counts
+            .Where(it => it.LastError.Length > 0 && now.ToUnixTimeSeconds() - it.LastSeconds <= ErrorSecondsMax)
+            .MaxBy(static it => it.LastSeconds);
         return new EdgeTraffic
         {
             Rate = ends.Max(RateOf),
             FailedRate = ends.Max(static end => RateOf(end.Where(static it => it.Outcome == CallCount.Failed))),
             DeniedRate = RateOf(inbound[true]),
+            LastError = error?.LastError ?? "",
+            LastCallFailed =
+                error is not null
+                && !counts.Any(it => it.Outcome == CallCount.Passed && it.LastSeconds >= error.LastSeconds),
             Allowed = HitsOf([.. inbound[false]], now),
             Denied = HitsOf([.. inbound[true]], now),
             Subsets =

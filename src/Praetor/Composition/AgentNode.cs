@@ -124,6 +124,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var agent = await StartAgentAsync(AgentSeams(_data, role, _links, _pools, certificates));
         pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
         agent.Run(_background, _stopping.Token);
+        _background.Run(
+            "problem-reports",
+            new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>()).RunAsync,
+            _stopping.Token
+        );
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);

@@ -106,7 +106,9 @@ class Cluster:
         got = call(self.client, "GET", "/v1/praetor/status")
         if got.status != 200:
             return [got.text]
-        return [it["Problem"] for it in got.json["Findings"] if it["Kind"] in ("overload", "memory", "state-quota") or it["Severity"] == "critical"]
+        # The loads register services and nodes with failing checks, which say nothing about the agents.
+        of_agents = [it for it in got.json["Findings"] if "Service" not in it and "Node" not in it]
+        return [it["Problem"] for it in of_agents if it["Kind"] in ("overload", "memory", "state-quota") or it["Severity"] == "critical"]
 
     def rejections(self):
         return sorted(set().union(*map(rejections, self.agents)))

@@ -1,3 +1,4 @@
+using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Local;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
@@ -36,6 +37,27 @@ public sealed class AntiEntropyLoopTests
         Assert.Equal(
             ["Synced node info", "Synced service: service=web"],
             _simulation.Log.Lines.Select(static line => line.Text)
+        );
+    }
+
+    [Fact]
+    public void A_rejected_service_is_a_problem_until_the_catalog_accepts_it()
+    {
+        _simulation.Catalog.Refused.Add("web");
+        _simulation.Local.Change(static view =>
+            view.With(new ServiceEntry { Service = AntiEntropySimulation.Service("web") })
+        );
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(1));
+                Assert.Equal("web", Assert.Single(OwnProblems.RejectedIn(_simulation.Local.View)).Service);
+
+                _simulation.Catalog.Refused.Clear();
+                await _simulation.WaitAsync(TimeSpan.FromMinutes(3));
+                Assert.Empty(OwnProblems.RejectedIn(_simulation.Local.View));
+            },
+            TimeSpan.FromMinutes(5)
         );
     }
 

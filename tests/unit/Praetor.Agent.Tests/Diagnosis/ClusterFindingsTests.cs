@@ -32,6 +32,48 @@ public sealed class ClusterFindingsTests
         Assert.Equal(kinds, KindsOf(status with { VotersExpected = expected }));
     }
 
+    /// <summary>Bug: the status of a cluster from <c>init</c> said "2 of 2" once autopilot had removed a server.</summary>
+    [Fact]
+    public void Outage_ranks_above_a_risk_and_a_lost_server_counts_for_the_size()
+    {
+        var status = Cluster(2, static (it, _) => it with { Report = new() { DiskBytes = it.Leader ? 1 : 0 } });
+        Finding[] surveyed =
+        [
+            new()
+            {
+                Severity = "warning",
+                Kind = FindingKinds.ServerLost,
+                Total = 3,
+            },
+            new() { Severity = "critical", Kind = FindingKinds.ServiceDown },
+        ];
+
+        var findings = ClusterFindings.With(status, surveyed, isOwnTokenUnknown: false).Findings ?? [];
+
+        Assert.Equal(["service-down", "disk", "server-lost", "quorum"], findings.Select(static it => it.Kind));
+        Assert.StartsWith("2 of 3", findings[^1].Problem, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Nodes_with_the_same_problem_share_a_finding()
+    {
+        var missing = new AgentProblem { Kind = AgentProblem.DnsTokenMissing, Node = "b" };
+
+        var findings = ProblemFindings.Of([
+            missing,
+            missing with
+            {
+                Node = "a",
+            },
+            new() { Kind = AgentProblem.DnsTokenUnknown, Node = "c" },
+        ]);
+
+        Assert.Equal(
+            ["warning DNS cannot resolve services on a, b", "critical DNS cannot resolve services on c"],
+            findings.Select(static it => $"{it.Severity} {it.Problem}")
+        );
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

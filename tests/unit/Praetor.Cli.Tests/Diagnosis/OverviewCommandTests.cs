@@ -10,6 +10,7 @@ public sealed class OverviewCommandTests
 {
     [Theory]
     [InlineData("", 0)]
+    [InlineData("""{"Severity":"note"}""", 0)]
     [InlineData("""{"Severity":"warning"}""", 2)]
     [InlineData("""{"Severity":"critical"},{"Severity":"warning"}""", 3)]
     public async Task Exit_code_of_status_is_that_of_the_worst_finding(string findings, int exit)

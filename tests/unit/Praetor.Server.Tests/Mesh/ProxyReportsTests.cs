@@ -11,7 +11,7 @@ public sealed class ProxyReportsTests
     public void Reports_are_bounded_each_and_in_sum_and_expire()
     {
         var clock = new ManualClock();
-        var reports = new ProxyReports(clock);
+        var reports = ProxyReportHandlers.NewReports(clock);
         var large = new ProxyStatus { Notes = [new string('x', ProxyReport.SizeMax - 1000)] };
 
         Assert.False(reports.TryReplace("a", [large, large]));

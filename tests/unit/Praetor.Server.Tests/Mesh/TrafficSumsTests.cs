@@ -51,6 +51,26 @@ public sealed class TrafficSumsTests
         Assert.Equal([("", 4), ("v2", 1)], (edge.Subsets ?? []).Select(it => (it.Name, it.Rate)));
     }
 
+    [Theory]
+    [InlineData("", 990, 980, "refused", true)]
+    [InlineData("", 990, 990, "refused", false)]
+    [InlineData("", 800, 700, "", false)]
+    [InlineData("""agent_prefix "" { policy = "deny" }""", 990, 980, "(hidden,", true)]
+    public void An_error_is_shown_while_it_is_recent_and_needs_agent_read(
+        string policy,
+        long failed,
+        long passed,
+        string error,
+        bool isLast
+    )
+    {
+        var failure = Sent with { Outcome = CallCount.Failed, LastError = "refused", LastSeconds = failed };
+
+        var edge = Assert.Single(SumsOf(policy, failure, Sent with { LastSeconds = passed }));
+
+        Assert.Equal((error, isLast), (edge.LastError.Split(' ')[0], edge.LastCallFailed));
+    }
+
     [Fact]
     public void Impossible_numbers_do_not_reach_a_reader()
     {

@@ -15,6 +15,33 @@ operations:
     responses:
       200: ClusterStatus; The report.
 
+  - id: listFindings
+    call: GET /v1/praetor/findings
+    summary: List the findings
+    description: >-
+      Returns the problems of a datacenter's services, nodes and calls, starting with the outages. The status includes
+      these findings, and the web UI shows them on its overview.
+    permission: >-
+      None. A finding needs `service:read` and `node:read` for what it names. A finding about a proxy also needs
+      `agent:read`, a finding about calls needs `intention:read`, and a lost server needs `operator:read`.
+    uses: [dc]
+    parameters:
+      stale: flag; Lets any server respond. Only the leader has the reports of agents and proxies.
+    responses:
+      200: list of Finding; The findings.
+
+  - id: dismissFinding
+    call: PUT /v1/praetor/findings/dismiss
+    summary: Dismiss a finding
+    description: Stops reporting a lost service or a lost server. If there is no such finding, the request has no effect.
+    permission: "`operator:write`, or `service:write` on the lost service."
+    uses: [dc]
+    example: /v1/praetor/findings/dismiss?id=service-lost/web
+    parameters:
+      id: required string; The `ID` of the finding.
+    responses:
+      200: boolean; Always `true`.
+
   - id: getGossipHealth
     call: GET /v1/praetor/gossip
     summary: List suspected members

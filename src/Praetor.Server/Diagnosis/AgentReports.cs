@@ -1,18 +1,15 @@
 using Praetor.Model.Proxies;
 
-namespace Praetor.Server.Mesh;
+namespace Praetor.Server.Diagnosis;
 
 /// <summary>
-/// The last report of each agent about its proxies. In memory only: a new leader has all again after one interval. From
-/// any thread.
+/// The last report of each agent, about its proxies or its problems. In memory only: a new leader has all again after
+/// one interval. From any thread.
 /// </summary>
-internal sealed class ProxyReports(TimeProvider time)
+internal sealed class AgentReports<T>(TimeProvider time, Func<T, long> sizeOf, Func<TimeSpan> lifetime)
 {
     // About 80,000 proxies. A report that does not fit is refused.
     private const long SizeMax = 16L * ProxyReport.SizeMax;
-
-    // One report may be lost.
-    private static readonly TimeSpan Lifetime = 2.5 * ProxyReport.RepeatInterval;
 
     // Guards the fields below.
     private readonly Lock _gate = new();
@@ -22,19 +19,20 @@ internal sealed class ProxyReports(TimeProvider time)
     /// <summary>
     /// Replaces an agent's report. False if it is too large; the previous one is removed all the same.
     /// </summary>
-    public bool TryReplace(string agent, IReadOnlyList<ProxyStatus> proxies)
+    public bool TryReplace(string agent, IReadOnlyList<T> items)
     {
-        var kept = new Kept(proxies, proxies.Sum(static it => it.Size()), time.GetTimestamp());
+        var kept = new Kept(items, items.Sum(sizeOf), time.GetTimestamp());
+        var ageMax = lifetime();
         lock (_gate)
         {
             RemoveLocked(agent);
             if (_size + kept.Size > SizeMax)
             {
-                ExpireLocked();
+                ExpireLocked(ageMax);
             }
 
             var fits = kept.Size <= ProxyReport.SizeMax && _size + kept.Size <= SizeMax;
-            if (fits && proxies.Count > 0)
+            if (fits && items.Count > 0)
             {
                 _byAgent[agent] = kept;
                 _size += kept.Size;
@@ -44,18 +42,19 @@ internal sealed class ProxyReports(TimeProvider time)
         }
     }
 
-    public List<(string Agent, IReadOnlyList<ProxyStatus> Proxies)> All()
+    public List<(string Agent, IReadOnlyList<T> Items)> All()
     {
+        var ageMax = lifetime();
         lock (_gate)
         {
-            ExpireLocked();
-            return [.. _byAgent.Select(static it => (it.Key, it.Value.Proxies))];
+            ExpireLocked(ageMax);
+            return [.. _byAgent.Select(static it => (it.Key, it.Value.Items))];
         }
     }
 
-    private void ExpireLocked()
+    private void ExpireLocked(TimeSpan ageMax)
     {
-        foreach (var (agent, _) in _byAgent.Where(it => time.GetElapsedTime(it.Value.Received) > Lifetime).ToList())
+        foreach (var (agent, _) in _byAgent.Where(it => time.GetElapsedTime(it.Value.Received) > ageMax).ToList())
         {
             RemoveLocked(agent);
         }
@@ -63,5 +62,5 @@ internal sealed class ProxyReports(TimeProvider time)
 
     private void RemoveLocked(string agent) => _size -= _byAgent.Remove(agent, out var old) ? old.Size : 0;
 
-    private sealed record Kept(IReadOnlyList<ProxyStatus> Proxies, long Size, long Received);
+    private sealed record Kept(IReadOnlyList<T> Items, long Size, long Received);
 }

@@ -1,0 +1,57 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>Makes findings of the problems of agents. Nodes with the same problem share a finding. Pure.</summary>
+internal static class ProblemFindings
+{
+    private const string SetDnsToken =
+        "Create an ACL token with service:read and node:read for the names that DNS should resolve, and run on each "
+        + "affected node: praetor acl set-agent-token dns TOKEN";
+
+    public static IEnumerable<Finding> Of(IEnumerable<AgentProblem> problems) =>
+        problems
+            .GroupBy(static it => (it.Kind, it.Service))
+            .Select(static same => same.Key.Kind == AgentProblem.Rejected ? OfRejected([.. same]) : OfDns([.. same]));
+
+    /// <summary>A cluster that never had a DNS token may not use DNS, so that is only a warning.</summary>
+    public static Finding OfDns(List<AgentProblem> same)
+    {
+        var isMissing = same[0].Kind == AgentProblem.DnsTokenMissing;
+        return new Finding
+        {
+            Severity = isMissing ? HealthStatus.Warning : HealthStatus.Critical,
+            Kind = FindingKinds.Dns,
+            Problem = $"DNS cannot resolve services on {NodesOf(same)}",
+            Detail = same[0].Kind switch
+            {
+                AgentProblem.DnsTokenMissing => $"DNS has no ACL token, and the anonymous token lacks {same[0].Reason}",
+                AgentProblem.DnsTokenDenied => $"The ACL token of DNS lacks {same[0].Reason}",
+                _ => "The ACL token of DNS does not exist. It may have been deleted, or may have expired",
+            },
+            Remedy = isMissing ? $"{SetDnsToken}. If you do not use DNS, set ports.dns to -1" : SetDnsToken,
+            Node = same[0].Node,
+        };
+    }
+
+    private static Finding OfRejected(List<AgentProblem> same)
+    {
+        var subject = same[0].Service.Length > 0 ? $"The service {same[0].Service}" : "The local state";
+        return new Finding
+        {
+            Severity = HealthStatus.Critical,
+            Kind = FindingKinds.Unsynced,
+            Problem = $"{subject} on {NodesOf(same)} cannot be synced to the catalog",
+            Detail = same[0].Reason,
+            Remedy =
+                "Correct the registration or its ACL token. Then run `praetor reload` on the node, or register the "
+                + "service again",
+            Service = same[0].Service,
+            Node = same[0].Node,
+        };
+    }
+
+    private static string NodesOf(List<AgentProblem> same) =>
+        ClusterFindings.ListOf([.. same.Select(static it => it.Node).Order(StringComparer.Ordinal)]);
+}

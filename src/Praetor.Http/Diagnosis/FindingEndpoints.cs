@@ -1,0 +1,60 @@
+using Praetor.Agent.Diagnosis;
+using Praetor.Http.Agent;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Http.Diagnosis;
+
+/// <summary>What is wrong with the services, nodes and calls of a datacenter: <c>/v1/praetor/findings</c>.</summary>
+internal sealed class FindingEndpoints(ApiAgent agent)
+{
+    private readonly AgentPermissions _permissions = new(agent);
+
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/findings", ["GET"], ListAsync),
+            new Route("/v1/praetor/findings/dismiss", ["PUT"], DismissAsync),
+        ];
+
+    private async ValueTask ListAsync(ApiExchange exchange)
+    {
+        if (await _permissions.ResolveAsync(exchange) is not { } permissions)
+        {
+            return;
+        }
+
+        var request = new DCSpecificRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            AllowStale = exchange.Query.Has("stale"),
+        };
+        var result = await FindingSurvey.RunAsync(agent.Agent, request, permissions, exchange.Aborted);
+        await (
+            result.TryGet(out var findings, out var error)
+                ? exchange.RespondWithJsonListAsync(findings)
+                : exchange.RespondWithErrorAsync(error)
+        );
+    }
+
+    private async ValueTask DismissAsync(ApiExchange exchange)
+    {
+        var request = new DismissRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            ID = exchange.Query.Get("id"),
+        };
+        if (request.ID.Split('/', 2) is not [FindingKinds.ServiceLost or FindingKinds.ServerLost, not ""])
+        {
+            await exchange.RespondBadRequestAsync("The parameter id must be service-lost/SERVICE or server-lost/NODE");
+            return;
+        }
+
+        var result = await agent.Server.CallAsync(FindingMethods.Dismiss, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+}

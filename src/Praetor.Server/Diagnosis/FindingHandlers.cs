@@ -1,0 +1,155 @@
+using Praetor.Acl.Authorizer;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Findings;
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Journal;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Server.Catalog;
+using Praetor.Server.Commands;
+using Praetor.Server.Journal;
+using Praetor.Server.Mesh;
+using Praetor.Server.Requests;
+using Praetor.State;
+
+namespace Praetor.Server.Diagnosis;
+
+/// <summary>
+/// Computes the findings of a datacenter from the catalog, the journal, and the reports of proxies and agents. Each
+/// source is filtered by the caller's permissions before a finding is made of it.
+/// </summary>
+internal sealed class FindingHandlers(
+    StateStore store,
+    JournalRecorder journal,
+    ProxyReportHandlers proxies,
+    ProblemReportHandlers problems,
+    RaftNode raft,
+    Proposals proposals,
+    ServerSettings settings,
+    TimeProvider time
+)
+{
+    // For each source of findings. Nobody reads more, and the next ones appear after a repair.
+    private const int FindingsMax = 100;
+
+    // A check is critical from its registration until the application has started.
+    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(1);
+
+    public void AddTo(MethodTable table)
+    {
+        table.Add(
+            FindingMethods.List,
+            ServedBy.Leader,
+            (_, caller, _) => ValueTask.FromResult(List(caller.Permissions))
+        );
+        table.Add(FindingMethods.Dismiss, ServedBy.Leader, DismissAsync);
+    }
+
+    private RpcResult<FindingsReply> List(Authorizer permissions)
+    {
+        var (view, events) = (store.View(), CatalogEvents());
+        var catalog = SummaryHandler.Read(view, watch: null, permissions).Catalog;
+        var starting = new Lazy<HashSet<string>>(() => StartingServices(view, events));
+        var registered = proxies.ProxiesFor(permissions).Where(it => IsRegistered(view, it.Node, it.ID));
+        return new FindingsReply
+        {
+            Findings =
+            [
+                .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
+                .. Worst(MeshFindings.OfProxies(registered, time.GetUtcNow())),
+                .. Worst(MeshFindings.OfCalls(proxies.TrafficFor(permissions))),
+                .. Worst(LossesFor(permissions, view, events)),
+            ],
+            Problems = problems.For(permissions),
+        };
+    }
+
+    private static IEnumerable<Finding> Worst(IEnumerable<Finding> findings) =>
+        FindingKinds.Ranked(findings).Take(FindingsMax);
+
+    private static bool IsRegistered(StateView view, string node, string id) => view.FindService(node, id) is not null;
+
+    private List<JournalEvent> CatalogEvents() =>
+        [.. journal.View.Queues[(int)EventGroup.Catalog].Events.OfType<JournalEvent>()];
+
+    /// <summary>The services whose failing checks have all had their status since they were just registered.</summary>
+    private HashSet<string> StartingServices(StateView view, List<JournalEvent> events)
+    {
+        var since = GoTime.From(time.GetUtcNow() - StartMax);
+        var young = Enumerable
+            .Reverse(events)
+            .TakeWhile(it => it.Time >= since)
+            .Where(static it => it.Kind == JournalKinds.Check)
+            .DistinctBy(static it => (it.Node, it.Name))
+            .Where(static it => it.Action == "created")
+            .Select(static it => (it.Node, it.Name.ToString()))
+            .ToHashSet();
+        return view.FailingChecks()
+            .GroupBy(static it => it.ServiceName, NameCase.Comparer)
+            .Where(checks => checks.All(it => it.Type == "alias" || young.Contains((it.Node, it.CheckID))))
+            .Select(static checks => checks.Key)
+            .ToHashSet<string>(NameCase.Comparer);
+    }
+
+    private IEnumerable<Finding> LossesFor(Authorizer permissions, StateView view, List<JournalEvent> events)
+    {
+        var services = LostServices
+            .In(events, service => view.CheckServiceNodes(null, service).Value.Count > 0)
+            .Where(it => permissions.CanReadService(it.Service) && permissions.CanReadNode(it.Node));
+
+        // This permission also shows the names of all Raft peers.
+        return permissions.Allows(AclResource.Operator, AclAccess.Read, "")
+            ? services.Concat(LostServers.In(events, ServersIn(view)))
+            : services;
+    }
+
+    private CurrentServers ServersIn(StateView view)
+    {
+        var servers = view.CheckServiceNodes(null, CatalogFindings.ServersService).Value;
+        var alive = servers
+            .Where(static it =>
+                it.Checks?.Any(static check =>
+                    check is { CheckID: MemberRegistration.SerfHealth, Status: HealthStatus.Passing }
+                ) == true
+            )
+            .Select(static it => it.Node?.ID)
+            .ToList();
+        var voters = raft.View.Configuration.Servers.Where(static it => it.Suffrage == Suffrage.Voter).ToList();
+        return new CurrentServers(
+            settings.Datacenter,
+            [.. servers.Select(static it => it.Node?.Name ?? "")],
+            voters.Count,
+            voters.Count(it => alive.Contains(it.Id.Value))
+        );
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> DismissAsync(
+        DismissRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        var isOwner =
+            request.ID.Split('/', 2) is [FindingKinds.ServiceLost, var service]
+            && caller.Permissions.Allows(AclResource.Service, AclAccess.Write, service);
+        if (!isOwner && caller.Permissions.Require(AclResource.Operator, AclAccess.Write) is { } denial)
+        {
+            return denial;
+        }
+
+        // A finding that is already gone is no error, so that a client can repeat its request.
+        var losses = LossesFor(caller.Permissions, store.View(), CatalogEvents());
+        return losses.FirstOrDefault(it => it.ID == request.ID) is { } loss
+            ? await proposals.ProposeAsync(
+                MessageType.Journal,
+                Losses.DismissalOf(loss),
+                caller.Author,
+                cancellationToken
+            )
+            : EmptyReply.Empty;
+    }
+}

@@ -1,0 +1,146 @@
+using Praetor.Mesh.Calls;
+using Praetor.Mesh.Entries;
+using Praetor.Mesh.Findings;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
+using Praetor.Model.Summaries;
+using Xunit;
+
+namespace Praetor.Mesh.Tests.Findings;
+
+public sealed class FindingsTests
+{
+    private static readonly string[] Instances = ["1", "2"];
+
+    [Theory]
+    [InlineData("", false, "")]
+    [InlineData("api1", false, "warning service-degraded api")]
+    [InlineData("api1", true, "note service-degraded api")]
+    [InlineData("api1 api2", true, "critical service-down api")]
+    [InlineData("api1 api2 proxy1:alias proxy2:alias", false, "critical service-down api")]
+    [InlineData("proxy1 proxy2", false, "critical sidecars-down api")]
+    [InlineData("api1 proxy1", false, "warning service-degraded api, warning sidecars-degraded api")]
+    public void Sidecar_is_reported_under_its_service_and_only_for_its_own_failure(
+        string failing,
+        bool isStarting,
+        string found
+    )
+    {
+        var findings = FindingKinds.Ranked(CatalogFindings.Of(CatalogWith(failing), _ => isStarting));
+
+        Assert.Equal(found, string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Kind} {it.Service}")));
+    }
+
+    [Fact]
+    public void Sidecars_are_not_counted_as_services()
+    {
+        var summary = CatalogWith("").Summarize(new());
+
+        Assert.Equal((1, 2), (summary.ServiceCounts.Passing, summary.InstanceCounts.Passing));
+    }
+
+    [Theory]
+    [InlineData(10, 0.9, 0, false, "")]
+    [InlineData(10, 1, 0, false, "warning calls-degraded")]
+    [InlineData(10, 6, 0, false, "critical calls-fail")]
+    [InlineData(10, 0, 5, false, "")]
+    [InlineData(10, 6, 6, false, "critical calls-denied")]
+    [InlineData(0, 0, 0, true, "warning calls-failed-last")]
+    [InlineData(0, 0, 0, false, "")]
+    public void Calls_are_evaluated_by_the_share_that_fails(
+        double rate,
+        double failed,
+        double denied,
+        bool isLast,
+        string found
+    )
+    {
+        var edge = new EdgeTraffic
+        {
+            Rate = rate,
+            FailedRate = failed,
+            DeniedRate = denied,
+            LastCallFailed = isLast,
+        };
+
+        Assert.Equal(
+            found,
+            string.Concat(MeshFindings.OfCalls([edge]).Select(static it => $"{it.Severity} {it.Kind}"))
+        );
+    }
+
+    /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>
+    [Fact]
+    public void Proxy_that_rejects_its_configuration_is_the_first_step() =>
+        Assert.Equal(
+            [StepKinds.ProxyRejecting, StepKinds.RouteFound, StepKinds.InstancesUnhealthy],
+            CallSteps.CausesFirst([StepKinds.RouteFound, StepKinds.InstancesUnhealthy, StepKinds.ProxyRejecting])
+        );
+
+    [Theory]
+    [InlineData("builtin/lua", "praetor 0.1.0", true, true)]
+    [InlineData("builtin/wasm", "praetor 0.1.0", true, true)]
+    [InlineData("builtin/lua", "envoy 1.36.2", true, false)]
+    [InlineData("builtin/lua", "envoy 1.36.2", false, true)]
+    [InlineData("builtin/ext-authz", "praetor 0.1.0", false, false)]
+    public void Extension_warns_only_if_a_built_in_proxy_may_reject_it(
+        string name,
+        string build,
+        bool isComplete,
+        bool warns
+    )
+    {
+        var defaults = new ServiceDefaults { Name = "api", EnvoyExtensions = [new() { Name = name }] };
+        var proxy = new ProxyStatus { Kind = ServiceKinds.ConnectProxy, Build = build };
+
+        var extension = BuiltInProxySupport.UnsupportedIn(ConfigEntry.Of(ConfigEntryKinds.ServiceDefaults, defaults));
+
+        Assert.Equal(
+            warns,
+            extension is not null && BuiltInProxySupport.WarningOf(extension, [proxy], isComplete) is not null
+        );
+    }
+
+    /// <summary>Two instances of api with their sidecars. Each failing check is written as ID or ID:TYPE.</summary>
+    private static ReadableCatalog CatalogWith(string failing)
+    {
+        var sidecar = new NodeService
+        {
+            Service = "proxy",
+            Kind = ServiceKinds.ConnectProxy,
+            Proxy = new() { DestinationServiceName = "api" },
+        };
+        var checks =
+            from check in failing.Split(' ', StringSplitOptions.RemoveEmptyEntries)
+            let parts = check.Split(':')
+            select new HealthCheck
+            {
+                Node = "n",
+                CheckID = check,
+                ServiceID = parts[0],
+                Type = parts[^1],
+                Status = HealthStatus.Critical,
+            };
+        var services = Instances.SelectMany(it =>
+            new NodeService[]
+            {
+                new() { ID = $"api{it}", Service = "api" },
+                sidecar with
+                {
+                    ID = $"proxy{it}",
+                },
+            }
+        );
+        return ReadableCatalog.Of([
+            new NodeDump
+            {
+                Node = "n",
+                Services = [.. services],
+                Checks = [.. checks],
+            },
+        ]);
+    }
+}

@@ -1,0 +1,100 @@
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Journal;
+using Praetor.Server.Diagnosis;
+using Xunit;
+
+namespace Praetor.Server.Tests.Diagnosis;
+
+/// <summary>
+/// Each history is a list of steps, such as <c>fails s1</c>. A step is one log entry with the events that the journal
+/// derives from it.
+/// </summary>
+public sealed class LossesTests
+{
+    [Theory]
+    [InlineData("leaves c1", "critical Its node c1 left the cluster")]
+    [InlineData("fails c1, leaves c1", "critical Its node c1 failed and was removed")]
+    [InlineData("fails c1, recovers c1, leaves c1", "critical Its node c1 left the cluster")]
+    [InlineData("leaves c1, dismissed c1", "")]
+    [InlineData("leaves c1, dismissed c1, leaves c2", "critical Its node c2 left the cluster")]
+    [InlineData("leaves c1, deregisters c2", "")]
+    [InlineData("critical c1, deregisters c1", "warning The instance on c1 was deregistered while http was failing")]
+    [InlineData("critical c1, passing c1, deregisters c1", "")]
+    [InlineData("critical c1, deregisters c2", "")]
+    public void Service_is_lost_unless_its_last_instance_was_deregistered_while_healthy(string history, string found)
+    {
+        var findings = LostServices.In(EventsOf(history, "web"), static _ => false);
+
+        Assert.Equal(found, string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Detail}")));
+    }
+
+    [Theory]
+    [InlineData("web", true)]
+    [InlineData("web-sidecar-proxy", false)]
+    [InlineData("consul", false)]
+    public void Sidecars_servers_and_services_with_instances_are_not_lost(string service, bool hasInstances) =>
+        Assert.Empty(LostServices.In(EventsOf("leaves c1", service), _ => hasInstances));
+
+    [Theory]
+    [InlineData("fails s1", 3, 2, "warning s1 2/3")]
+    [InlineData("fails s1, leaves s1", 2, 2, "warning s1 2/3")]
+    [InlineData("fails s1, recovers s1", 3, 3, "")]
+    [InlineData("fails s1, leaves s1, joins s1", 3, 3, "")]
+    [InlineData("fails s1, leaves s1, joins s4", 3, 3, "")]
+    [InlineData("fails s1, joins s4, leaves s1", 3, 3, "")]
+    [InlineData("leaves s1", 4, 4, "")]
+    [InlineData("leaves s2, fails s1, leaves s1, joins s2", 4, 4, "warning s1 4/5")]
+    [InlineData("fails s1, dismissed s1, leaves s1", 2, 2, "")]
+    [InlineData("joins s4, fails s1, leaves s1", 3, 3, "note s1 3/4")]
+    [InlineData("fails c1", 3, 3, "")]
+    public void Server_is_lost_until_it_returns_or_is_replaced(string history, int voters, int healthy, string found)
+    {
+        var findings = LostServers.In(EventsOf(history, "consul"), new("dc1", ["s1"], voters, healthy));
+
+        Assert.Equal(
+            found,
+            string.Join(", ", findings.Select(static it => $"{it.Severity} {it.Node} {it.Healthy}/{it.Total}"))
+        );
+    }
+
+    [Theory]
+    [InlineData(2, "2 of 3 servers remain: one more failure will cause an outage of dc1")]
+    [InlineData(4, "4 of 5 servers remain: dc1 can survive 1 more failure")]
+    public void Lost_server_comes_with_the_failures_that_the_cluster_can_survive(int voters, string detail) =>
+        Assert.Equal(
+            detail,
+            Assert
+                .Single(LostServers.In(EventsOf("fails s1, leaves s1", "consul"), new("dc1", [], voters, voters)))
+                .Detail
+        );
+
+    private static List<JournalEvent> EventsOf(string history, string service) =>
+        [
+            .. history
+                .Split(", ")
+                .Select(static step => step.Split(' '))
+                .SelectMany(
+                    (step, at) => EventsOf(step[0], step[1], service).Select(it => it with { Index = (ulong)at })
+                ),
+        ];
+
+    private static JournalEvent[] EventsOf(string step, string node, string service)
+    {
+        var member = new JournalEvent { Kind = JournalKinds.Member, Node = node };
+        var instance = member with { Kind = JournalKinds.Service, Service = service, Action = "deleted" };
+        var check = instance with { Kind = JournalKinds.Check, Name = "http" };
+        return step switch
+        {
+            "joins" => [member with { Action = "joined" }, instance with { Action = "created" }],
+            "fails" => [member with { Action = "failed" }],
+            "recovers" => [member with { Action = "recovered" }],
+            "leaves" => [instance, check, member with { Action = "left" }],
+            "deregisters" => [check, instance],
+            "dismissed" =>
+            [
+                Losses.DismissalOf(new Finding { Node = node, Service = service == "consul" ? "" : service }),
+            ],
+            _ => [check with { Action = "updated", Status = step }],
+        };
+    }
+}
