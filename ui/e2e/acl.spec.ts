@@ -60,7 +60,7 @@ test('a token is checked, shows what it may read, and outlasts signing out', asy
   await expect(main(page)).toContainText('Some entries are hidden');
   await expect(main(page)).not.toContainText('payments');
   await link(page, 'Overview').press('Enter');
-  await expect(main(page)).toContainText('Every visible check passes');
+  await expect(main(page)).toContainText('No problems found in what your token can read');
   await link(page, 'ACLs').press('Enter');
   await expect(main(page)).toContainText("lacks permission 'acl:read'");
   await press(page, 'Signed in: Web deployments');

@@ -41,13 +41,20 @@ test('the first line names the service that is down, why and since when', async 
   await link(page, 'Overview').press('Enter');
   const lines = card(page, 'Needs attention').getByRole('listitem');
   await expect(lines.first()).toHaveText(/^till is down: 0 of 1 passingconnection refused.*since .*\d\d:\d\d/);
-  await expect(lines.nth(1)).toContainText('payments is degraded: 2 of 3');
+  await expect(card(page, 'Needs attention')).toContainText('payments is degraded: 2 of 3');
 
   await lines.getByRole('link', { name: 'till', exact: true }).press('Enter');
   await link(page, `127.0.0.1:${port}`).press('Enter');
   await expect(firstColumn(page)).toHaveText(['till']);
   await expect(row(page, 'till')).toContainText('Down');
+
   await estate.put('/v1/agent/service/deregister/till');
+  await link(page, 'Overview').press('Enter');
+  const lost = lines.filter({ hasText: 'till lost its last instance' });
+  await expect(lost).toContainText('was failing');
+  await lost.getByRole('button', { name: 'Dismiss' }).press('Enter');
+  await submit(page).press('Enter');
+  await expect(lost).toHaveCount(0);
 });
 
 test('an external service is registered and weighted, and its node is removed', async ({ page, estate }) => {

@@ -122,6 +122,7 @@ test('find a proxy of another agent that refuses its configuration', { tag: '@fu
   await page.keyboard.insertText(JSON.stringify(entry));
   await button(page, 'Review').click();
   await submit(page).click();
+  await expect(page.getByRole('log')).toContainText('cannot run the extension builtin/lua');
   await expect(page).toHaveURL(/name=api/);
 
   await link(page, 'Overview').click();

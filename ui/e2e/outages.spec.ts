@@ -1,8 +1,20 @@
+import type { Page } from '@playwright/test';
 import { until, urlOf } from './estate/Estate';
 import { expect, expectAccessible, test } from './fixtures';
 import { button, card, connection, link, row, submit } from './locators';
 
-const lastQuorum = /^2 of 3 servers: one more failure will cause an outage of dc1/;
+/** An outage ranks above a lost server, which may therefore be beyond the first lines. */
+async function expectLostServer(page: Page, first: RegExp) {
+  const findings = card(page, 'Needs attention');
+  await expect(findings).toHaveText(first);
+  await expect(async () => {
+    const more = findings.getByRole('button', { name: /more/ });
+    if (await more.isVisible()) await more.press('Enter');
+    expect(await findings.textContent()).toMatch(
+      /Server server-\d is lost: 2 of 3 .*one more failure will cause an outage/,
+    );
+  }).toPass();
+}
 
 // These tests kill agents, so they run after all others.
 
@@ -17,7 +29,7 @@ test('a datacenter whose servers are gone is shown as unreachable', async ({ pag
   await expect(card(page, 'Needs attention')).toContainText('Datacenter dc2 is unreachable');
 });
 
-test('the console follows a killed leader, and says first that no other server may fail', async ({ page, estate }) => {
+test('the console follows a killed leader, and names the outage before the lost server', async ({ page, estate }) => {
   await page.goto('dc1/servers');
   await expect(card(page, 'Servers')).toContainText('Tolerates the failure of 1 server');
   const first = await estate.leader();
@@ -30,10 +42,10 @@ test('the console follows a killed leader, and says first that no other server m
   await expect(card(page, 'Servers')).toContainText('Cannot tolerate any server failure');
   await expect(connection(page)).toHaveText('Live');
   await link(page, 'Overview').press('Enter');
-  await expect(card(page, 'Needs attention')).toHaveText(lastQuorum);
+  await expectLostServer(page, /^cron is down/);
 });
 
-test('a dead instance and its node are removed, and the missing server stays the first line', { tag: '@full' }, async ({
+test('a dead instance and its node are removed, and the overview still names what was lost', { tag: '@full' }, async ({
   page,
   estate,
 }) => {
@@ -52,7 +64,7 @@ test('a dead instance and its node are removed, and the missing server stays the
   await expect.poll(() => estate.get('/v1/catalog/service/ntp')).toEqual([]);
   await page.goto('dc1/overview');
   await expect(row(page, 'server-')).toHaveCount(2);
-  await expect(card(page, 'Needs attention')).toHaveText(lastQuorum);
+  await expectLostServer(page, /^ntp lost its last instance/);
 });
 
 test('without a leader the console says since when, and still shows the catalog', async ({ page, estate }) => {

@@ -40,7 +40,7 @@ export default async function setup() {
       acl: {
         enabled: true,
         default_policy: 'deny',
-        tokens: { initial_management: managementSecret, agent: managementSecret },
+        tokens: { initial_management: managementSecret, agent: managementSecret, dns: managementSecret },
       },
     }),
   ]);

@@ -7,6 +7,8 @@ export type StateCounts = Record<'Critical' | 'Warning' | 'Maintenance' | 'Passi
 
 export interface ServiceRow {
   Name: string;
+  /** The service behind these instances if they are sidecars. The totals do not count sidecars. */
+  SidecarOf: string;
   Instances: StateCounts;
   Cause: Check | null;
   Tags: string[];
@@ -33,7 +35,6 @@ export interface Summary {
   NodeCounts: StateCounts;
   Services: ServiceRow[];
   Nodes: NodeRow[];
-  ServersExpected: number;
 }
 
 export const summaryPath = '/v1/praetor/summary';

@@ -21,6 +21,7 @@ type Action =
   | 'updated'
   | 'deleted'
   | 'ordered'
+  | 'dismissed'
   | 'locked'
   | 'unlocked'
   | 'purged'

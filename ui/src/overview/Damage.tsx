@@ -1,36 +1,36 @@
 import { CircleCheck } from 'lucide-react';
+import { useState } from 'react';
 import { settings } from '../api/settings';
 import type { Summary } from '../catalog/summary';
-import { useReachability } from '../datacenters/Reachability';
-import { useDatacenters } from '../datacenters/useDatacenters';
 import { Items } from '../design/Items';
 import { CheckSubject } from '../health/CheckSubject';
 import { reasonOf } from '../health/health';
 import { stateIcons } from '../health/StateBadge';
 import { FailingSince } from '../journal/FailingSince';
+import { Moment } from '../journal/Moment';
 import { useLeader } from '../live/Connection';
 import { Link } from '../routing/Link';
-import { useAutopilot } from '../servers/autopilot';
-import { type Finding, findingsOf, stateOfFinding } from './findings';
+import { Dismiss } from './Dismiss';
+import { type Finding, pageOf } from './findings';
 import { useText } from './messages';
-import { useMeshFindings } from './useMeshFindings';
+import { useFindings } from './useFindings';
 
 /** Only these say since when they have failed, which takes a request each. */
 const shownFirst = 5;
+
+const keyOf = ({ Kind, Service, Source, Node, Cause, Problem }: Finding) =>
+  JSON.stringify(Service || Node ? [Kind, Service, Source, Node, Cause?.ServiceName] : Problem);
 
 /** What is wrong, the worst first. The lack of a leader ranks above it all, and is shown by `NoLeaderAlarm` on every page. */
 export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
   const t = useText();
   const isLeaderless = useLeader(dc).data === '';
-  const autopilot = useAutopilot(dc).data;
-  const others = useReachability((useDatacenters().data ?? []).filter((name) => name !== dc));
-  const lost = [...others].filter(([, state]) => state === 'unreachable' || state === 'noLeader').map(([name]) => name);
-  const ofMesh = useMeshFindings(dc, summary, isLeaderless);
-  const findings = findingsOf(dc, summary, isLeaderless ? null : autopilot, lost, ofMesh);
+  const findings = useFindings(dc, summary, isLeaderless);
+  if (!findings) return null;
   if (findings.length > 0)
     return (
       <section className="card damage" aria-label={t.attention}>
-        <Items items={findings} keyOf={({ to, name }) => `${to} ${name}`} first={shownFirst} empty="">
+        <Items items={findings} keyOf={keyOf} first={shownFirst} empty="">
           {(finding) => <Line dc={dc} finding={finding} isDated={findings.indexOf(finding) < shownFirst} />}
         </Items>
       </section>
@@ -48,24 +48,73 @@ export function Damage({ dc, summary }: { dc: string; summary: Summary }) {
 
 function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated: boolean }) {
   const t = useText();
-  const { kind, name, to, share, cause } = finding;
-  const state = stateOfFinding(finding);
+  const [isDismissing, setDismissing] = useState(false);
+  const { Severity, Cause, Detail, Since, Service, Source, Remedy, ID } = finding;
+  const state = Severity === 'note' ? 'maintenance' : Severity;
   const Icon = stateIcons[state];
+  const title = titleOf(finding, t);
+  // The other findings have a page or a button that leads to the repair.
+  const hasRemedy = Remedy && !Cause && !Source && !ID;
   return (
-    <div className={`finding ${state}`}>
-      <Icon />
-      <div className="grow">
-        <h2>
-          <Link to={to}>{t[kind](name, share ? t.share(...share) : '')}</Link>
-        </h2>
-        {cause && (
-          <div className="row">
-            <span className="reason mono">{reasonOf(cause)}</span>
-            {share && <CheckSubject dc={dc} check={cause} />}
-            {isDated && <FailingSince dc={dc} check={cause} />}
-          </div>
+    <>
+      <div className={`finding ${state}`}>
+        <Icon />
+        <div className="grow">
+          <h2>
+            <Link to={pageOf(dc, finding)}>{title}</Link>
+          </h2>
+          {Cause ? (
+            <div className="row">
+              <span className="reason mono">{reasonOf(Cause)}</span>
+              {Service && <CheckSubject dc={dc} check={Cause} />}
+              {isDated && <FailingSince dc={dc} check={Cause} />}
+            </div>
+          ) : (
+            <div className="row">
+              {Detail && <span className="reason mono">{Detail}</span>}
+              {Since && (
+                <span className="muted">
+                  {t.since} <Moment time={Since} />
+                </span>
+              )}
+            </div>
+          )}
+          {hasRemedy && <p className="remedy muted small">{Remedy}</p>}
+        </div>
+        {ID && (
+          <button type="button" className="button small" onClick={() => setDismissing(true)}>
+            {t.dismiss}
+          </button>
         )}
       </div>
-    </div>
+      {ID && isDismissing && <Dismiss dc={dc} id={ID} title={title} onClose={() => setDismissing(false)} />}
+    </>
   );
+}
+
+/** A kind without a translation has the agent's English text. */
+function titleOf(finding: Finding, t: ReturnType<typeof useText>): string {
+  const { Kind, Problem, Service, Source, Node, Healthy = 0, Total } = finding;
+  const name = Source ? `${Source} → ${Service}` : Service || Node || '';
+  const share = Total ? t.share(Healthy, Total) : '';
+  const titles: Record<string, string> = {
+    'proxy-rejects': t.proxyRejects(name),
+    'proxy-certificate': t.proxyCertificate(name),
+    'service-lost': t.serviceLost(name),
+    'service-down': t.serviceDown(name, share),
+    'sidecars-down': t.sidecarsDown(name, share),
+    'calls-fail': t.callsFail(name),
+    'calls-denied': t.callsDenied(name),
+    unsynced: t.unsynced(Problem, name),
+    dns: t.dns(Problem, name),
+    'node-down': t.nodeDown(name),
+    'calls-degraded': t.callsDegraded(name),
+    'calls-failed-last': t.callsFailedLast(name),
+    'server-lost': t.serverLost(name, share),
+    'service-degraded': t.serviceDegraded(name, share),
+    'sidecars-degraded': t.sidecarsDegraded(name, share),
+    'node-warns': t.nodeWarns(name),
+    maintenance: t.inMaintenance(name, share),
+  };
+  return titles[Kind] ?? Problem;
 }

@@ -12,18 +12,21 @@ const tilesMax = 24;
 export function ServiceTiles({ dc, services }: { dc: string; services: ServiceRow[] }) {
   return (
     <nav className="tiles" aria-label={useText().services}>
-      {services.slice(0, tilesMax).map(({ Name, Instances }) => {
-        const counts = countsOf(Instances);
-        return (
-          <Link key={Name} className={`card ${stateOfService(counts)}`} to={paths.service(dc, Name)}>
-            <span className="name">{Name}</span>
-            <span className="muted small">
-              {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))}
-            </span>
-            <StateBar counts={counts} />
-          </Link>
-        );
-      })}
+      {services
+        .filter(({ SidecarOf }) => !SidecarOf)
+        .slice(0, tilesMax)
+        .map(({ Name, Instances }) => {
+          const counts = countsOf(Instances);
+          return (
+            <Link key={Name} className={`card ${stateOfService(counts)}`} to={paths.service(dc, Name)}>
+              <span className="name">{Name}</span>
+              <span className="muted small">
+                {formatNumber(counts.passing)}/{formatNumber(totalOf(counts))}
+              </span>
+              <StateBar counts={counts} />
+            </Link>
+          );
+        })}
     </nav>
   );
 }

@@ -1,94 +1,70 @@
-import { serversService } from '../catalog/instances';
-import { countsOf, type ServiceRow, type Summary } from '../catalog/summary';
 import type { Check } from '../catalog/types';
-import { type State, stateOfCheck, stateOfService, totalOf } from '../health/health';
+import { meshPath } from '../mesh/meshPath';
 import { paths } from '../routing/paths';
-import { type Autopilot, serversOf } from '../servers/autopilot';
 
-/** The kinds of damage, the worst first. */
-const states = {
-  lastQuorum: 'critical',
-  serviceDown: 'critical',
-  datacenterDown: 'critical',
-  nodeDown: 'critical',
-  proxyRejects: 'critical',
-  callsDenied: 'critical',
-  callsFail: 'critical',
-  serverMissing: 'warning',
-  serviceDegraded: 'warning',
-  nodeWarns: 'warning',
-  inMaintenance: 'maintenance',
-} satisfies Record<string, State>;
-
+/** The agent computes and ranks the findings (FindingKinds.cs), and `praetor status` prints the same ones. */
 export interface Finding {
-  kind: keyof typeof states;
-  name: string;
-  to: string;
-  /** How many servers or instances work, and how many there should be. */
-  share?: [number, number];
-  cause?: Check;
+  Severity: 'critical' | 'warning' | 'note';
+  Kind: string;
+  Problem: string;
+  Remedy?: string;
+  Detail?: string;
+  Service?: string;
+  Source?: string;
+  Node?: string;
+  Healthy?: number;
+  Total?: number;
+  Since?: string;
+  Cause?: Check;
+  /** Only a finding that can be dismissed has an ID. */
+  ID?: string;
 }
 
-export const stateOfFinding = ({ kind }: Finding) => states[kind];
-
-export function findingsOf(
-  dc: string,
-  summary: Summary,
-  autopilot: Autopilot | null | undefined,
-  lostDatacenters: string[],
-  ofMesh: Finding[],
-): Finding[] {
-  const ofServers = autopilot ? serverFindings(dc, autopilot, summary.ServersExpected) : [];
-  const ranks = Object.keys(states);
-  return [
-    ...ofServers,
-    ...ofMesh,
-    ...lostDatacenters.map((name): Finding => ({ kind: 'datacenterDown', name, to: paths.section(dc, 'datacenters') })),
-    ...nodeFindings(dc, summary),
-    ...serviceFindings(dc, summary).filter(({ name }) => name !== serversService || ofServers.length === 0),
-  ].sort((a, b) => ranks.indexOf(a.kind) - ranks.indexOf(b.kind));
+export interface ClusterStatus {
+  Voters: number;
+  VotersExpected: number;
+  Findings: Finding[] | null;
 }
 
-/** Autopilot calls the group healthy as soon as it has removed a dead server, so the voters are compared with those expected. */
-function serverFindings(dc: string, autopilot: Autopilot, expected: number): Finding[] {
-  const servers = serversOf(autopilot);
-  const voters = servers.filter(({ Status }) => Status === 'leader' || Status === 'voter');
-  const isLast = autopilot.FailureTolerance <= 0 && Math.max(expected, voters.length) > 1;
-  const working = (isLast ? voters : servers).filter(({ Healthy }) => Healthy).length;
-  const total = Math.max(expected, servers.length);
-  if (servers.length === 0 || (!isLast && working === total)) return [];
-  return [
-    {
-      kind: isLast ? 'lastQuorum' : 'serverMissing',
-      name: dc,
-      to: paths.section(dc, 'servers'),
-      share: [working, total],
-    },
-  ];
+/**
+ * The kinds that the overview takes from the status of the servers. Its other kinds repeat a finding of the datacenter or
+ * `NoLeaderAlarm`, or are choices of the operator, such as running without TLS.
+ */
+const serverKinds = [
+  'split-brain',
+  'quorum',
+  'server-behind',
+  'agent-token',
+  'port',
+  'disk',
+  'state-quota',
+  'memory',
+  'overload',
+  'certificate',
+  'clock',
+  'versions',
+  'backup',
+];
+
+const severities = ['critical', 'warning', 'note'];
+
+/** Within a severity, the findings of the datacenter keep their order, and come before the risks of the servers. */
+export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | undefined): Finding[] {
+  const isAlone = status && Math.max(status.Voters, status.VotersExpected) <= 1;
+  const hidesQuorum = isAlone || ofDatacenter.some(({ Kind }) => Kind === 'server-lost');
+  const ofServers = (status?.Findings ?? []).filter(
+    ({ Kind }) => serverKinds.includes(Kind) && !(Kind === 'quorum' && hidesQuorum),
+  );
+  const rank = ({ Kind, Severity }: Finding) => (Kind === 'split-brain' ? -1 : severities.indexOf(Severity));
+  return [...ofDatacenter, ...ofServers].sort((a, b) => rank(a) - rank(b));
 }
 
-function nodeFindings(dc: string, { Nodes }: Summary): Finding[] {
-  return Nodes.flatMap(({ Name, Cause }) => {
-    if (!Cause) return [];
-    const state = stateOfCheck(Cause);
-    const kind = state === 'critical' ? 'nodeDown' : state === 'warning' ? 'nodeWarns' : 'inMaintenance';
-    return { kind, name: Name, to: paths.node(dc, Name), cause: Cause };
-  });
-}
-
-/** A sidecar fails with its service, through an alias check or their node. It is news only if it has another cause, or more failures. */
-function repeatsItsService({ Name, Instances, Cause }: ServiceRow, all: ServiceRow[]) {
-  if (!Cause || (Cause.ServiceID && Cause.Type !== 'alias')) return false;
-  const owner = all.find((row) => row.Cause && `${row.Name}-sidecar-proxy` === Name)?.Instances;
-  return owner !== undefined && Instances.Critical <= owner.Critical + owner.Maintenance;
-}
-
-function serviceFindings(dc: string, { Services }: Summary): Finding[] {
-  return Services.filter((row) => !repeatsItsService(row, Services)).flatMap(({ Name, Instances, Cause }) => {
-    if (!Cause) return [];
-    const counts = countsOf(Instances);
-    const state = stateOfService(counts);
-    const kind = state === 'critical' ? 'serviceDown' : state === 'warning' ? 'serviceDegraded' : 'inMaintenance';
-    return { kind, name: Name, to: paths.service(dc, Name), cause: Cause, share: [counts.passing, totalOf(counts)] };
-  });
+/** The page on which the reader finds out more. */
+export function pageOf(dc: string, { Kind, Service, Source, Node }: Finding): string {
+  if (Source && Service) return meshPath(dc, 'explain', { source: Source, destination: Service });
+  if (Kind.startsWith('proxy-')) return meshPath(dc, 'proxies', { search: Service });
+  if (Kind === 'datacenter-down') return paths.section(dc, 'datacenters');
+  if (Kind.startsWith('sidecars-')) return paths.search(dc, Service ?? '');
+  if (Service && Kind !== 'unsynced') return paths.service(dc, Service);
+  return Node && Kind !== 'server-lost' ? paths.node(dc, Node) : paths.section(dc, 'servers');
 }

@@ -1,8 +1,9 @@
 import '../../kv/editor/editor.css';
 import type { ReactNode } from 'react';
 import { Interruption } from '../../api/ApiError';
-import { requestJson } from '../../api/client';
+import { request } from '../../api/client';
 import { Confirm } from '../../design/Confirm';
+import { toast } from '../../design/Toasts';
 import { Diff } from '../../kv/editor/Diff';
 import { encodeText } from '../../kv/store/bytes';
 import { refresh } from '../../live/queries';
@@ -27,8 +28,10 @@ export function SaveEntry({ dc, before, after, onSaved, onClose, children }: Pro
   const replaced = before && before.Kind === after.Kind && before.Name === after.Name ? before : null;
   async function save() {
     const query = { dc, cas: replaced?.ModifyIndex ?? 0 };
-    if (!(await requestJson('PUT', '/v1/config', { query, body: textOfEntry(after) })))
-      throw new Interruption(t.conflict);
+    const response = await request('PUT', '/v1/config', { query, body: textOfEntry(after) });
+    if (!(await response.json())) throw new Interruption(t.conflict);
+    const warning = response.headers.get('X-Praetor-Warning');
+    if (warning) toast(warning, 'critical');
     refresh();
     onSaved();
   }

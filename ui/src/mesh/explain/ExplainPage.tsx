@@ -59,6 +59,7 @@ function Explanation(call: Call) {
             <div className={`notice ${status}`} role="status">
               <strong>{t[status](call.source, call.destination)}</strong>
               {worst && <p>{worst.Text}</p>}
+              {worst?.Kind.startsWith('calls-') && <p className="mono">{worst.Detail}</p>}
             </div>
             <Card title={t.steps}>
               <ol className="items mesh-steps">

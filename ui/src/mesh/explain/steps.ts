@@ -8,6 +8,7 @@ export interface CallStep {
 }
 
 const register = '请使用 connect.sidecar_service 注册该服务，并启动网格代理';
+const connect = '如果网格代理无法连接，请检查防火墙和该地址上的进程；否则请查看目标服务的日志';
 const allow = '请创建指定这两个服务的访问意图以允许调用';
 
 /** The agent sends English texts (StepKinds.cs), which are also shown for a kind that is not here. */
@@ -42,6 +43,11 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
     '某个网格代理的状态未知',
     '需要 agent:read 权限，且 Agent 和服务器均为 Praetor；新领导者在 30 秒后获知',
   ],
+  'calls-pass': ['观测到的调用成功'],
+  'calls-fail': ['观测到的调用多数失败', connect],
+  'calls-degraded': ['观测到的调用部分失败', connect],
+  'calls-failed-last': ['最近观测到的调用失败', connect],
+  'calls-denied': ['目标服务拒绝了多数观测到的调用', '请用访问意图允许这些调用，或让调用方停止发送'],
   unexamined: ['调用的某个环节无法检查'],
 };
 

@@ -1,0 +1,32 @@
+import { messageOf } from '../api/ApiError';
+import { settings } from '../api/settings';
+import { countsOf, type Summary } from '../catalog/summary';
+import { useReachability } from '../datacenters/Reachability';
+import { useDatacenters } from '../datacenters/useDatacenters';
+import { totalOf } from '../health/health';
+import { useLive } from '../live/useLive';
+import { type ClusterStatus, type Finding, merged } from './findings';
+import { useText } from './messages';
+
+/** For each status, the servers test each other's ports. */
+const statusPollSeconds = 15;
+
+/** Undefined until the first response, so that the page is never green without evidence. */
+export function useFindings(dc: string, summary: Summary, isLeaderless: boolean): Finding[] | undefined {
+  const t = useText();
+  const seconds = totalOf(countsOf(summary.InstanceCounts)) > 1000 ? 10 : 2;
+  // Only the leader has the reports of agents and proxies.
+  const live = useLive<Finding[]>('/v1/praetor/findings', { dc, stale: isLeaderless }, seconds);
+  // An agent examines only its own servers. A token without agent:read gets no status.
+  const hasStatus = dc === settings.LocalDatacenter && !isLeaderless;
+  const status = useLive<ClusterStatus>(hasStatus ? '/v1/praetor/status' : null, {}, statusPollSeconds).data;
+  const others = useReachability((useDatacenters().data ?? []).filter((name) => name !== dc));
+  if (!live.data && !live.error) return undefined;
+  const ofOthers = [...others]
+    .filter(([, state]) => state === 'unreachable' || state === 'noLeader')
+    .map(([name]): Finding => ({ Severity: 'critical', Kind: 'datacenter-down', Problem: t.datacenterDown(name) }));
+  const ofError: Finding[] = live.error
+    ? [{ Severity: 'warning', Kind: 'not-examined', Problem: t.notExamined, Detail: messageOf(live.error) }]
+    : [];
+  return merged([...ofError, ...(live.data ?? []), ...ofOthers], status);
+}
