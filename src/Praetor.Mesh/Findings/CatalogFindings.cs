@@ -11,7 +11,7 @@ public static class CatalogFindings
     /// <summary>The service by which clients find the servers. The findings about servers cover it.</summary>
     public const string ServersService = "consul";
 
-    // The rows are the least healthy ones. Nobody reads more findings, and the next ones appear after a repair.
+    // The rows are the least healthy ones. Further findings appear when these have been repaired.
     private static readonly CatalogSummaryRequest Worst = new() { Services = 200, Nodes = 50 };
 
     /// <param name="catalog">What the reader may see.</param>

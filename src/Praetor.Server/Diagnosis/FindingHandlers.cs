@@ -33,7 +33,7 @@ internal sealed class FindingHandlers(
     TimeProvider time
 )
 {
-    // For each source of findings. Nobody reads more, and the next ones appear after a repair.
+    // For each source of findings. Further findings appear when these have been repaired.
     private const int FindingsMax = 100;
 
     // A check is critical from its registration until the application has started.

@@ -124,15 +124,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var agent = await StartAgentAsync(AgentSeams(_data, role, _links, _pools, certificates));
         pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
         agent.Run(_background, _stopping.Token);
-        _background.Run(
-            "problem-reports",
-            new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>()).RunAsync,
-            _stopping.Token
-        );
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
-        RunProcessLoops(role, _interfaces);
+        RunProcessLoops(role, agent, _interfaces);
 
         // 6. The interfaces.
         var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -294,8 +289,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private void RunProcessLoops(IAgentRole role, NodeInterfaces interfaces)
+    private void RunProcessLoops(IAgentRole role, LocalAgent agent, NodeInterfaces interfaces)
     {
+        var problems = new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>());
+        _background.Run("problem-reports", problems.RunAsync, _stopping.Token);
         _overload = new OverloadMonitor(
             role.Queue,
             interfaces.DropCaches,

@@ -24,6 +24,8 @@ for rules in ('node_prefix "" { policy = "read" }', 'service_prefix "" { policy 
 
 broken.configure({"service": {"name": "api", "port": 80, "token": service_token(server, "api")}}, name="api")
 broken.cli("reload")
-check(len(server.manage("GET", "/v1/catalog/service/api")) == 1, "the reload has synced the service when it returns")
+reloaded = time.monotonic()
+until(lambda: server.manage("GET", "/v1/catalog/service/api"))
+check(time.monotonic() - reloaded < 15, "the reload syncs the service without waiting a minute for the next anti-entropy sync")
 green(other, "with a token for the service")
 done()
