@@ -127,7 +127,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         RunRenewal(role, agent);
         _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
-        RunProcessLoops(role, _interfaces);
+        RunProcessLoops(role, agent, _interfaces);
 
         // 6. The interfaces.
         var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -289,8 +289,10 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
-    private void RunProcessLoops(IAgentRole role, NodeInterfaces interfaces)
+    private void RunProcessLoops(IAgentRole role, LocalAgent agent, NodeInterfaces interfaces)
     {
+        var problems = new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>());
+        _background.Run("problem-reports", problems.RunAsync, _stopping.Token);
         _overload = new OverloadMonitor(
             role.Queue,
             interfaces.DropCaches,
