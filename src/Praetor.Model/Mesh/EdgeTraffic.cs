@@ -25,6 +25,9 @@ public sealed partial record EdgeTraffic
     /// <summary>The number of calls per second that the destination denied.</summary>
     public double DeniedRate { get; init; }
 
+    /// <summary>The mean duration of the HTTP requests in milliseconds, or 0 if there were no HTTP requests.</summary>
+    public double MeanMilliseconds { get; init; }
+
     /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
     public IntentionHits? Allowed { get; init; }
 
@@ -59,6 +62,9 @@ public sealed partial record SubsetRate
 
     /// <summary>The number of calls per second.</summary>
     public double Rate { get; init; }
+
+    /// <inheritdoc cref="EdgeTraffic.FailedRate"/>
+    public double FailedRate { get; init; }
 }
 
 /// <summary>Answers <c>Praetor.ListTraffic</c>.</summary>

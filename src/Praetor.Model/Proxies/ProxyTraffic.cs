@@ -78,12 +78,16 @@ public sealed partial record CallCount
     /// <summary>Calls a second, in the proxy's last interval.</summary>
     public double Rate { get; init; }
 
+    /// <summary>The mean duration of the HTTP requests in the last interval, or 0 if there were none.</summary>
+    public double Milliseconds { get; init; }
+
     /// <summary>The end of the last interval with a call, in seconds since 1970 by the proxy's clock.</summary>
     public long LastSeconds { get; init; }
 
     public bool IsValid() =>
         this
             is { Service: not ("" or "*"), Total: > 0 and <= NumberMax, Rate: >= 0 and <= NumberMax, LastSeconds: >= 0 }
+        && Milliseconds is >= 0 and <= NumberMax
         && Service.Length + Subset.Length <= ProxyTraffic.NamesLengthMax;
 
     /// <inheritdoc cref="ProxyStatus.Size"/>

@@ -23,7 +23,9 @@ internal sealed class CallCounts
     private volatile bool _isFull;
 
     /// <summary>A call of a new series is not counted while there is no room for it.</summary>
-    public void Count(CallSeries series)
+    /// <param name="series">The labels of the call.</param>
+    /// <param name="duration">How long an HTTP request took. It is zero for a TCP connection.</param>
+    public void Count(CallSeries series, TimeSpan duration = default)
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
@@ -36,6 +38,7 @@ internal sealed class CallCounts
             _isFull = _counters.Count >= ProxyTraffic.CountsMax;
         }
 
+        Interlocked.Add(ref counter.RecentTicks, duration.Ticks);
         if (Interlocked.Increment(ref counter.Recent) == 1)
         {
             _wakes.Writer.TryWrite(true);
@@ -93,8 +96,9 @@ internal sealed class CallCounts
 
     private sealed class Counter
     {
-        // A field, for Interlocked.
+        // Fields, for Interlocked. A call that ends during a report may add its duration to the neighbouring interval.
         public long Recent;
+        public long RecentTicks;
 
         private long _total;
         private long _lastSeconds;
@@ -102,6 +106,7 @@ internal sealed class CallCounts
         public CallCount Take(CallSeries series, double seconds, DateTimeOffset now)
         {
             var recent = Interlocked.Exchange(ref Recent, 0);
+            var duration = new TimeSpan(Interlocked.Exchange(ref RecentTicks, 0));
             (_total, _lastSeconds) = (_total + recent, recent > 0 ? now.ToUnixTimeSeconds() : _lastSeconds);
             return new CallCount
             {
@@ -111,6 +116,7 @@ internal sealed class CallCounts
                 Outcome = series.Outcome,
                 Total = _total,
                 Rate = recent / seconds,
+                Milliseconds = recent > 0 ? duration.TotalMilliseconds / recent : 0,
                 LastSeconds = _lastSeconds,
             };
         }

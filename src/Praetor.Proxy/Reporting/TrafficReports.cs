@@ -43,13 +43,14 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         traffic.IsCounted = true;
         var (caller, tls) = (traffic.Downstream.Identity, traffic.Downstream.Chain?.Tls);
         var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
+        var duration = traffic is HttpCall ? traffic.Duration : TimeSpan.Zero;
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
         {
-            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome));
+            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome), duration);
         }
         else if (caller == DownstreamIdentity.Anonymous && traffic.Cluster?.Destination.Target is { } target)
         {
-            calls.Count(new(IsInbound: false, target, outcome));
+            calls.Count(new(IsInbound: false, target, outcome), duration);
         }
     }
 

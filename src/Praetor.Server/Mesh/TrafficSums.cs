@@ -52,6 +52,7 @@ internal static class TrafficSums
             Rate = ends.Max(RateOf),
             FailedRate = ends.Max(static end => RateOf(end.Where(static it => it.Outcome == CallCount.Failed))),
             DeniedRate = RateOf(inbound[true]),
+            MeanMilliseconds = MeanMillisecondsOf(outbound) ?? MeanMillisecondsOf(ends[true]) ?? 0,
             Allowed = HitsOf([.. inbound[false]], now),
             Denied = HitsOf([.. inbound[true]], now),
             Subsets =
@@ -59,12 +60,26 @@ internal static class TrafficSums
                 .. outbound
                     .GroupBy(static it => it.Subset, StringComparer.Ordinal)
                     .OrderBy(static it => it.Key, StringComparer.Ordinal)
-                    .Select(static it => new SubsetRate { Name = it.Key, Rate = RateOf(it) }),
+                    .Select(static it => new SubsetRate
+                    {
+                        Name = it.Key,
+                        Rate = RateOf(it),
+                        FailedRate = RateOf(it.Where(static count => count.Outcome == CallCount.Failed)),
+                    }),
             ],
         };
     }
 
     private static double RateOf(IEnumerable<CallCount> counts) => Math.Round(counts.Sum(static it => it.Rate), 2);
+
+    /// <summary>Weights each proxy's mean by its rate. Null if no count has a duration, as with TCP.</summary>
+    private static double? MeanMillisecondsOf(IEnumerable<CallCount> counts)
+    {
+        var timed = counts.Where(static it => it is { Rate: > 0, Milliseconds: > 0 }).ToList();
+        return timed.Count == 0
+            ? null
+            : Math.Round(timed.Sum(static it => it.Rate * it.Milliseconds) / timed.Sum(static it => it.Rate), 2);
+    }
 
     private static IntentionHits? HitsOf(List<CallCount> counts, DateTimeOffset now) =>
         counts.Count == 0

@@ -19,6 +19,10 @@ public sealed class CallCountsTests
     }
 
     [Fact]
+    public void A_report_has_the_mean_duration_of_its_own_interval() =>
+        Assert.Equal([8, 0, 8, 0], ReportsOf(["web", "web"], ["web"]).Select(it => it[0].Milliseconds));
+
+    [Fact]
     public void The_largest_report_is_accepted_and_old_series_make_room_for_new_ones()
     {
         string[] many = [.. Enumerable.Range(0, 2000).Select(it => $"{it}".PadRight(ProxyTraffic.NamesLengthMax))];
@@ -54,7 +58,11 @@ public sealed class CallCountsTests
                 foreach (var callers in minutes.Append([]))
                 {
                     await Task.Delay(TimeSpan.FromMinutes(1), world, CancellationToken.None);
-                    Array.ForEach(callers, it => counts.Count(new(IsInbound: true, (it, ""), CallCount.Passed)));
+                    Array.ForEach(
+                        callers,
+                        it =>
+                            counts.Count(new(IsInbound: true, (it, ""), CallCount.Passed), TimeSpan.FromMilliseconds(8))
+                    );
                 }
 
                 Assert.False(reporting.IsCompleted);

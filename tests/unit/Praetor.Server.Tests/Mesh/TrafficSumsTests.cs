@@ -48,7 +48,27 @@ public sealed class TrafficSumsTests
             (edge.Source, edge.Destination, edge.Rate, edge.FailedRate, edge.DeniedRate)
         );
         Assert.Equal((10, 7), (edge.Allowed?.Count, edge.Denied?.Count));
-        Assert.Equal([("", 4), ("v2", 1)], (edge.Subsets ?? []).Select(it => (it.Name, it.Rate)));
+        Assert.Equal([("", 4, 0), ("v2", 1, 1)], (edge.Subsets ?? []).Select(it => (it.Name, it.Rate, it.FailedRate)));
+    }
+
+    [Fact]
+    public void Latency_is_the_weighted_mean_at_the_source_or_else_at_the_destination()
+    {
+        var (fast, slow) = (Sent with { Rate = 3, Milliseconds = 10 }, Sent with { Rate = 1, Milliseconds = 50 });
+        var (inbound, impossible) = (
+            Received with
+            {
+                Milliseconds = 7,
+            },
+            Sent with
+            {
+                Milliseconds = double.PositiveInfinity,
+            }
+        );
+
+        Assert.Equal(20, SumsOf("", fast, slow, inbound, impossible)[0].MeanMilliseconds);
+        Assert.Equal(7, SumsOf("", Sent, inbound)[0].MeanMilliseconds);
+        Assert.Equal(0, SumsOf("", Sent, Received)[0].MeanMilliseconds);
     }
 
     [Fact]
