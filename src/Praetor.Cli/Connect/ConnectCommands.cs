@@ -20,6 +20,7 @@ internal static class ConnectCommands
                 "Shows and changes the configuration of the mesh's certificate authority."
             ),
             new("connect ca get-config", "Shows the CA configuration", () => new CAGetConfigCommand()),
+            new("connect ca rotate", "Rotates the root certificate", () => new CARotateCommand()),
             new("connect ca set-config", "Changes the CA configuration", () => new CASetConfigCommand()),
             new("connect envoy", "Starts Envoy as a sidecar or gateway", () => new EnvoyCommand()),
             new("connect expose", "Exposes a service through an ingress gateway", () => new ExposeCommand()),

@@ -10,7 +10,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Mesh;
 
-/// <summary>The configuration of the mesh's certificate authority: <c>/v1/connect/ca/configuration</c>.</summary>
+/// <summary>Reads and changes the configuration of the mesh's CA, and rotates its root certificate.</summary>
 internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
@@ -20,6 +20,7 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
                 ["GET", "PUT"],
                 LargeBodies.Guard(agent, RespondAsync, AclAccess.Write, AclResource.Operator)
             ),
+            new Route("/v1/praetor/ca/rotate", ["PUT"], RotateAsync),
         ];
 
     private ValueTask RespondAsync(ApiExchange exchange) =>
@@ -68,5 +69,31 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         {
             await exchange.RespondWithErrorAsync(error);
         }
+    }
+
+    private async ValueTask RotateAsync(ApiExchange exchange)
+    {
+        var request = new CARotationRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            RootID = exchange.Query.Get("root"),
+        };
+        if (request.RootID.Length == 0)
+        {
+            await exchange.RespondBadRequestAsync("Missing root: pass the ActiveRootID from /v1/connect/ca/roots");
+            return;
+        }
+
+        var error = (await agent.Server.CallAsync(CAMethods.Rotate, request, exchange.Aborted)).Error;
+        if (error is { IsUnknownMethod: true })
+        {
+            error = RpcError.Invalid(
+                "the leader runs Consul or an older Praetor, and cannot generate a root key on request. "
+                    + "Set a new PrivateKey with `praetor connect ca set-config`"
+            );
+        }
+
+        await (error is null ? exchange.RespondAsync(StatusCodes.Status200OK) : exchange.RespondWithErrorAsync(error));
     }
 }

@@ -34,4 +34,9 @@ public static class CAMethods
     public static readonly RpcMethod<CARequest, EmptyReply> ConfigurationSet = Family.Add<CARequest, EmptyReply>(
         "ConnectCA.ConfigurationSet"
     );
+
+    /// <summary>Rotates the root certificate and keeps the other settings. Consul does not have this method.</summary>
+    public static readonly RpcMethod<CARotationRequest, EmptyReply> Rotate = Family.Add<CARotationRequest, EmptyReply>(
+        "Praetor.RotateRoot"
+    );
 }

@@ -26,6 +26,20 @@ public sealed class CertificateAuthorityApi
         (await _transport.SendAsync(request, cancellationToken)).RequireOk();
     }
 
+    /// <summary>The ID of the active root certificate, from the leader and not from the agent's cache.</summary>
+    public async Task<string> ActiveRootIdAsync(CancellationToken cancellationToken)
+    {
+        var request = ApiRequest.Get("/v1/connect/ca/roots").With("consistent", "");
+        return (await _transport.SendAsync(request, cancellationToken)).Record<WatchedRoots>().Value.ActiveRootID;
+    }
+
+    /// <summary>Replaces the active root certificate, which must have the given ID.</summary>
+    public async Task RotateAsync(string rootId, CancellationToken cancellationToken)
+    {
+        var request = ApiRequest.Put("/v1/praetor/ca/rotate").With("root", rootId);
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+
     /// <summary>The roots, from the agent's cache.</summary>
     public async Task<ReadResult<WatchedRoots>> RootsAsync(ReadOptions options, CancellationToken cancellationToken) =>
         (

@@ -93,6 +93,39 @@ internal sealed partial class CAChanges(
             cancellationToken
         );
 
+    /// <summary>Replaces the given root certificate, if it is still active, by one with a new private key.</summary>
+    public ValueTask<RpcResult<ulong>> RotateAsync(
+        string rootId,
+        CommandAuthor author,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!settings.IsPrimary)
+        {
+            throw new CAException(
+                $"the root certificate belongs to the primary datacenter. Rotate it in {settings.PrimaryDatacenter}"
+            );
+        }
+
+        return ChangeAsync(
+            store.Read().Configuration ?? throw new CAException(WellKnownErrors.CANotInitialized),
+            (state, stored) =>
+                state.Active?.ID == rootId
+                    ? ConfigureAsync(
+                        state,
+                        stored,
+                        RootRotation.WithNewKey(stored, seams.Certificates),
+                        author,
+                        CancellationToken.None
+                    )
+                    : throw new CAException(
+                        "the given root certificate is not the active one. It may have been rotated already"
+                    ),
+            author,
+            cancellationToken
+        );
+    }
+
     /// <summary>Completes when the changes that have begun are over.</summary>
     public async ValueTask EndedAsync(CancellationToken cancellationToken)
     {

@@ -19,6 +19,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
         table.Add(CAMethods.Roots, ServedBy.UpToDateServer, RootsAsync, resolvesToken: false);
         table.Add(CAMethods.ConfigurationGet, ServedBy.Leader, GetAsync);
         table.Add(CAMethods.ConfigurationSet, ServedBy.Leader, SetAsync);
+        table.Add(CAMethods.Rotate, ServedBy.Leader, RotateAsync);
     }
 
     private async ValueTask<IndexedCARoots> RootsAsync(
@@ -55,6 +56,17 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
         RequireOperator(caller);
         var given = (request.Config?.Value ?? new CAConfiguration()) with { ClusterID = "" };
         ValueOf(await changes.ConfigureAsync(given, caller.Author, cancellationToken));
+        return new EmptyReply();
+    }
+
+    private async ValueTask<EmptyReply> RotateAsync(
+        CARotationRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        RequireOperator(caller);
+        ValueOf(await changes.RotateAsync(request.RootID, caller.Author, cancellationToken));
         return new EmptyReply();
     }
 

@@ -87,7 +87,7 @@ changed() {
 guide docs/howto/run-the-mesh-ca.md
 eventually "a leaf is valid" output 'web.pem: OK' follow front 'openssl verify'
 follow server 'LeafCertTTL'
-changed "rotation" follow server 'openssl ecparam'
+changed "rotation" follow server 'ca rotate'
 eventually "Vault runs" at server vault status
 follow server '# mesh-policy.hcl'
 changed "to Vault" follow server 'vault policy write'
@@ -101,7 +101,7 @@ login() {
     'del(.Config.Token) | .Config.AuthMethod = {Type: "approle", Params: {role_id_file_path: $role, secret_id_file_path: $secret}}' vault.json >login.json
   at server consul connect ca set-config -config-file login.json
 }
-eventually "a file that the server does not name is not sent" output connect.ca_config fails login root-key.pem
+eventually "a file that the server does not name is not sent" output connect.ca_config fails login client.key
 at server vault audit enable file file_path="$PWD/audit.json"
 login role-id
 asked() { [ "$(grep -c "path.:.$2.*type.:.request" audit.json)" -ge "$1" ]; }

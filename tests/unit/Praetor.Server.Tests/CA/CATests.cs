@@ -3,6 +3,7 @@ using Praetor.Model.Chains;
 using Praetor.Model.Mesh;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
+using Praetor.Server.CA;
 using Praetor.Server.Tests.Running;
 using Xunit;
 using static Praetor.Server.Tests.CA.TestCAs;
@@ -37,6 +38,40 @@ public sealed class CATests
         Assert.Equal(("ec", "rsa"), (old.PrivateKeyType, active.PrivateKeyType));
         Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
         Assert.Equal(active.SigningKeyID, Issuer.DetailsOf(leaf.CertPEM).AuthorityKeyId);
+    }
+
+    [Fact]
+    public async Task Requested_rotation_keeps_the_settings_and_happens_once()
+    {
+        var given = Config(("LeafCertTTL", "24h"), ("PrivateKeyBits", 384L), ("privatekey", Issuer.NewKey("ec", 384)));
+        await using var server = await StartAsync(given);
+        await server.CallAsync(CAMethods.ConfigurationSet, Set(given with { ForceWithoutCrossSigning = true }));
+        var old = await ActiveAsync(server);
+
+        await server.CallAsync(CAMethods.Rotate, new CARotationRequest { RootID = old.ID });
+        var repeated = await server.TryAsync(CAMethods.Rotate, new CARotationRequest { RootID = old.ID });
+
+        var (active, leaf) = (await ActiveAsync(server), (await SignAsync(server)).Value);
+        var stored = await server.CallAsync(CAMethods.ConfigurationGet, new DCSpecificRequest());
+        Assert.NotEqual(old.SigningKeyID, active.SigningKeyID);
+        Assert.Null(FaultOf(leaf, old) ?? FaultOf(leaf, active));
+        Assert.Equal(
+            ["LeafCertTTL", "PrivateKey", "PrivateKeyBits"],
+            stored.Config?.Keys.Order(StringComparer.Ordinal)
+        );
+        Assert.Contains("not the active one", repeated.Error?.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("vault", "RootPKIPath")]
+    [InlineData("consul", "your own root certificate")]
+    public void Requested_rotation_names_the_remedy_if_the_root_comes_from_elsewhere(string provider, string advice)
+    {
+        var stored = Config(("PrivateKey", "key"), ("RootCert", "root")) with { Provider = provider };
+
+        var rejected = Assert.Throws<CAException>(() => RootRotation.WithNewKey(stored, Issuer));
+
+        Assert.Contains(advice, rejected.Message, StringComparison.Ordinal);
     }
 
     /// <summary>The old root stays trusted for days, so a later backup must not give away its key.</summary>

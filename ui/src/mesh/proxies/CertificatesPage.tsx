@@ -6,6 +6,7 @@ import { Loaded } from '../../live/Loaded';
 import { useLive } from '../../live/useLive';
 import { useText } from './messages';
 import { ProxyList, type ProxyStatus, useProxies } from './ProxyList';
+import { RotateButton } from './RotateButton';
 
 interface Root {
   ID: string;
@@ -35,7 +36,11 @@ export function CertificatesPage({ dc }: { dc: string }) {
     <Loaded live={live}>
       {({ TrustDomain }) => (
         <>
-          <Card title={t.rotation} aside={`${t.trustDomain}: ${TrustDomain}`}>
+          <div className="row">
+            <p className="muted grow">{`${t.trustDomain}: ${TrustDomain}`}</p>
+            {roots[0] && <RotateButton dc={dc} activeRoot={roots[0].ID} />}
+          </div>
+          <Card title={t.rotation}>
             <Loaded live={proxies}>
               {() => (
                 <>

@@ -59,3 +59,17 @@ operations:
     exampleBody: '{"Provider": "consul", "Config": {"LeafCertTTL": "48h"}}'
     responses:
       200: nothing; The request succeeded.
+
+  - id: rotateCARoot
+    call: PUT /v1/praetor/ca/rotate
+    summary: Rotate the root certificate
+    description: >-
+      Replaces the active root certificate by one with a new private key, and keeps all other CA settings. The request
+      fails in a secondary datacenter, and if the CA uses Vault or your own root certificate.
+    permission: "`operator:write`."
+    uses: [dc]
+    example: /v1/praetor/ca/rotate?root=$ROOT_ID
+    parameters:
+      root: required string; The ID of the active root certificate. The request fails if another root is active, so repeating the request does not rotate twice.
+    responses:
+      200: nothing; The new root certificate is active.

@@ -1,0 +1,48 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Connect;
+
+/// <summary>Starts a rotation of the mesh's root certificate: <c>connect ca rotate</c>.</summary>
+internal sealed class CARotateCommand : ApiCommand
+{
+    public CARotateCommand()
+        : base(HttpFlagKinds.Server) { }
+
+    protected override string Usage => "praetor connect ca rotate [options]";
+
+    protected override string Description =>
+        """
+            Replaces the root certificate of the mesh's certificate authority (CA). The
+            leader generates a new private key and keeps all other CA settings. Traffic
+            continues, because the old root certificate cross-signs the new one.
+
+            If the CA uses Vault or your own root certificate, use
+            `praetor connect ca set-config` instead.
+
+                $ praetor connect ca rotate
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        RefuseMoreThan(0, arguments);
+        return RequestAsync(
+            context,
+            "Error rotating the root certificate",
+            async client =>
+            {
+                var authority = client.CertificateAuthority;
+                var old = await authority.ActiveRootIdAsync(cancellationToken);
+                await authority.RotateAsync(old, cancellationToken);
+                context.Output.WriteLine(
+                    $"Rotated the root certificate. Proxies now renew their leaf certificates.\nOld root: {old}"
+                );
+                context.Output.WriteLine($"New root: {await authority.ActiveRootIdAsync(cancellationToken)}");
+                return ExitCodes.Success;
+            }
+        );
+    }
+}
