@@ -4,11 +4,11 @@ import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
 import logo from './logo.svg';
 import { useText } from './messages';
-import { sections } from './sections';
+import { groups, sections } from './sections';
 
 /** On a phone the sections are one row, wider than the screen. */
 function reveal(link: HTMLElement | null) {
-  link?.parentElement?.scrollTo({ left: link.offsetLeft - (innerWidth - link.offsetWidth) / 2 });
+  link?.closest('nav')?.scrollTo({ left: link.offsetLeft - (innerWidth - link.offsetWidth) / 2 });
 }
 
 export function Sidebar({ dc, section }: { dc: string; section: string }) {
@@ -21,16 +21,23 @@ export function Sidebar({ dc, section }: { dc: string; section: string }) {
       </Link>
       <DatacenterPicker dc={dc} section={section} />
       <nav aria-label={t.navigation}>
-        {sections.map(({ id, icon: Icon }) => (
-          <Link
-            key={id}
-            ref={id === section ? reveal : undefined}
-            to={paths.section(dc, id)}
-            aria-current={id === section ? 'page' : undefined}
-          >
-            <Icon />
-            {t[id]}
-          </Link>
+        {groups.map((group) => (
+          <div key={group}>
+            {group !== 'start' && <p className="wide-only">{t[group]}</p>}
+            {sections
+              .filter((it) => it.group === group)
+              .map(({ id, icon: Icon }) => (
+                <Link
+                  key={id}
+                  ref={id === section ? reveal : undefined}
+                  to={paths.section(dc, id)}
+                  aria-current={id === section ? 'page' : undefined}
+                >
+                  <Icon />
+                  {t[id]}
+                </Link>
+              ))}
+          </div>
         ))}
       </nav>
       <p className="muted small wide-only">

@@ -17,21 +17,23 @@ import {
 import { settings } from '../api/settings';
 
 const all = [
-  { id: 'overview', icon: LayoutDashboard, isShown: true },
-  { id: 'timeline', icon: History, isShown: true },
-  { id: 'services', icon: Boxes, isShown: true },
-  { id: 'nodes', icon: Server, isShown: true },
-  { id: 'mesh', icon: Network, isShown: settings.MeshEnabled },
-  { id: 'kv', icon: FolderTree, isShown: true },
-  { id: 'locks', icon: Lock, isShown: true },
-  { id: 'queries', icon: Route, isShown: true },
-  { id: 'events', icon: Megaphone, isShown: true },
-  { id: 'servers', icon: Crown, isShown: true },
-  { id: 'datacenters', icon: Globe, isShown: true },
-  { id: 'encryption', icon: BadgeCheck, isShown: true },
-  { id: 'load', icon: Activity, isShown: true },
-  { id: 'acls', icon: ShieldCheck, isShown: settings.AclsEnabled },
+  { group: 'start', id: 'overview', icon: LayoutDashboard, isShown: true },
+  { group: 'start', id: 'timeline', icon: History, isShown: true },
+  { group: 'applications', id: 'services', icon: Boxes, isShown: true },
+  { group: 'applications', id: 'nodes', icon: Server, isShown: true },
+  { group: 'applications', id: 'mesh', icon: Network, isShown: settings.MeshEnabled },
+  { group: 'cluster', id: 'servers', icon: Crown, isShown: true },
+  { group: 'cluster', id: 'datacenters', icon: Globe, isShown: true },
+  { group: 'cluster', id: 'load', icon: Activity, isShown: true },
+  { group: 'data', id: 'kv', icon: FolderTree, isShown: true },
+  { group: 'data', id: 'locks', icon: Lock, isShown: true },
+  { group: 'data', id: 'queries', icon: Route, isShown: true },
+  { group: 'data', id: 'events', icon: Megaphone, isShown: true },
+  { group: 'security', id: 'acls', icon: ShieldCheck, isShown: settings.AclsEnabled },
+  { group: 'security', id: 'encryption', icon: BadgeCheck, isShown: true },
 ] as const;
 
 /** The entries of the navigation. An id is the segment of the address and the name of the text. */
 export const sections = all.filter((section) => section.isShown);
+
+export const groups = [...new Set(sections.map(({ group }) => group))];
