@@ -37,6 +37,31 @@ test('the timeline says what changed before the page was opened, and a check say
   await expect(link(page, 'ledger')).toHaveCount(0);
 });
 
+test('a node that goes away with 80 records is one row, and a failing check names no token', async ({
+  page,
+  estate,
+}) => {
+  const { secured } = estate;
+  const Node = 'rack-9';
+  const register = (n: number, Status: string) =>
+    secured.put('/v1/catalog/register', {
+      Node,
+      Address: '10.9.0.1',
+      Service: { Service: `shelf-${n}` },
+      Check: { CheckID: `shelf-${n}`, Name: 'Ready', ServiceID: `shelf-${n}`, Status },
+    });
+  await Promise.all(Array.from({ length: 40 }, (_, n) => register(n, 'passing')));
+  await register(0, 'critical');
+  await secured.put('/v1/catalog/deregister', { Node });
+
+  await openSecured(page, estate, 'dc1/timeline');
+  const rows = card(page, 'Events').getByRole('listitem').filter({ hasText: Node });
+  await expect(rows.first()).toContainText(/DeletedNode rack-9.*and 36 more\. 80 related events.*by /);
+  await expect(rows.nth(1)).toHaveText(/CriticalCheck shelf-0 · shelf-0 · rack-9$/);
+  await button(page, '80 related events').press('Enter');
+  await expect(rows.filter({ hasText: 'Deleted' })).toHaveCount(81);
+});
+
 test("another's edit of a key is found, undone and purged", async ({ page, estate }) => {
   const key = '/v1/kv/web/pool';
   await estate.secured.send('PUT', `${key}?flags=18446744073709551615`, 'size = 40');

@@ -1,16 +1,27 @@
+import type { ReactNode } from 'react';
 import { StateBadge } from '../health/StateBadge';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
+import { isMaintenance } from './causes';
 import { type JournalEvent, topics } from './journal';
 import { Moment } from './Moment';
 import { useText } from './messages';
 
-export function EventRow({ dc, event, onOpen }: { dc: string; event: JournalEvent; onOpen: () => void }) {
+interface Props {
+  dc: string;
+  event: JournalEvent;
+  /** Whether the row is listed below the row of its cause. */
+  isRelated?: boolean;
+  onOpen: () => void;
+  children?: ReactNode;
+}
+
+export function EventRow({ dc, event, isRelated, onOpen, children }: Props) {
   const t = useText();
   const { label, to } = subjectOf(dc, event);
   const isOnNode = event.Node && event.Node !== label;
   return (
-    <li className="journal-event">
+    <li className={`journal-event ${isRelated ? 'is-related' : ''}`}>
       <span className="muted small">
         <Moment time={event.Time} />
       </span>
@@ -31,9 +42,10 @@ export function EventRow({ dc, event, onOpen }: { dc: string; event: JournalEven
         {event.Detail && event.Detail !== label && event.Status !== 'passing' && (
           <p className="muted small mono">{event.Detail}</p>
         )}
+        {children}
       </div>
       <div className="row">
-        <Author event={event} />
+        {!isObservation(event) && <Author event={event} />}
         {event.HasValues && (
           <button type="button" className="button small" onClick={onOpen}>
             {t.showChange}
@@ -43,6 +55,9 @@ export function EventRow({ dc, event, onOpen }: { dc: string; event: JournalEven
     </li>
   );
 }
+
+/** The token of such an event only reported a check's result. Naming the token would suggest that it caused the result. */
+const isObservation = (event: JournalEvent) => Boolean(event.Status) && !isMaintenance(event);
 
 export function Author({ event: { AccessorID, Author } }: { event: JournalEvent }) {
   const t = useText();
@@ -55,9 +70,10 @@ export function Author({ event: { AccessorID, Author } }: { event: JournalEvent 
   );
 }
 
-function Outcome({ event: { Kind, Action, Status, Name } }: { event: JournalEvent }) {
+function Outcome({ event }: { event: JournalEvent }) {
   const t = useText();
-  const failing = /^_(node|service)_maintenance/.test(Name) ? 'maintenance' : 'critical';
+  const { Kind, Action, Status } = event;
+  const failing = isMaintenance(event) ? 'maintenance' : 'critical';
   if (Status)
     return (
       <StateBadge

@@ -1,10 +1,11 @@
 import './journal.css';
-import { lazy, type ReactNode, Suspense, useState } from 'react';
+import { lazy, type ReactNode, Suspense, useMemo, useState } from 'react';
 import { Card } from '../design/Card';
 import { formatDate } from '../i18n/format';
 import { Loaded } from '../live/Loaded';
 import { useLive } from '../live/useLive';
-import { EventRow } from './EventRow';
+import { CauseRow } from './CauseRow';
+import { byCause, newestFirst, newestOf } from './causes';
 import { type JournalEvent, type JournalPage, journalPath, type Selection } from './journal';
 import { useText } from './messages';
 
@@ -12,10 +13,14 @@ const ChangeDialog = lazy(() => import('./ChangeDialog'));
 
 const pollSeconds = 2;
 
+/** The most events that the servers return at once. */
+const eventsMax = 1000;
+
 interface Props {
   dc: string;
   of: Selection;
   title?: string;
+  /** The number of rows on a page. */
   limit?: number;
   aside?: (page: JournalPage) => ReactNode;
 }
@@ -27,19 +32,27 @@ function Pages({ dc, of, title, limit = 50, aside }: Props) {
   const t = useText();
   const [starts, setStarts] = useState<(string | undefined)[]>([]);
   const [opened, setOpened] = useState<JournalEvent>();
+  const [eventCount, setEventCount] = useState(limit);
   // Servers may know different parts of the past, so all pages come from the leader. Without one, the agent asks another.
   const live = useLive<JournalPage>(
     journalPath,
-    { dc, ...of, limit, before: starts.at(-1), stale: false },
-    pollSeconds,
+    { dc, ...of, limit: eventCount, before: starts.at(-1), stale: false },
+    eventCount < eventsMax ? pollSeconds : 2 * pollSeconds,
   );
+  const causes = useMemo(() => byCause(live.data?.Events ?? []), [live.data]);
+  // One cause can have more events than a page has rows. Read on until the page is full.
+  if (live.data?.Next && causes.length < limit && live.data.Events.length === eventCount && eventCount < eventsMax)
+    setEventCount(Math.min(eventsMax, 4 * eventCount));
+  const rows = causes.slice(0, limit).sort((a, b) => newestFirst(a.lead, b.lead));
+  const unlisted = causes[limit] && newestOf(causes[limit]);
+  const next = unlisted ? `${unlisted.Index}.${unlisted.Part + 1}` : live.data?.Next;
   return (
     <Card title={title ?? t.events} aside={live.data && aside?.(live.data)}>
       <Loaded live={live}>
-        {({ Events, KnownSince, Next }) => (
+        {({ Events, KnownSince }) => (
           <ul className="items journal">
-            {Events.map((event) => (
-              <EventRow key={`${event.Index}.${event.Part}`} dc={dc} event={event} onOpen={() => setOpened(event)} />
+            {rows.map((cause) => (
+              <CauseRow key={`${cause.lead.Index}.${cause.lead.Part}`} dc={dc} cause={cause} onOpen={setOpened} />
             ))}
             {Events.length === 0 && <li className="muted">{t.none}</li>}
             <li className="row">
@@ -49,8 +62,8 @@ function Pages({ dc, of, title, limit = 50, aside }: Props) {
                   {t.newer}
                 </button>
               )}
-              {Next && (
-                <button type="button" className="button small" onClick={() => setStarts([...starts, Next])}>
+              {next && (
+                <button type="button" className="button small" onClick={() => setStarts([...starts, next])}>
                   {t.older}
                 </button>
               )}

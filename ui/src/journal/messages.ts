@@ -1,3 +1,4 @@
+import { plural } from '../i18n/format';
 import { defineMessages } from '../i18n/messages';
 
 export const useText = defineMessages(
@@ -13,6 +14,8 @@ export const useText = defineMessages(
     older: 'Older',
     since: 'since',
     by: (author: string) => `by ${author}`,
+    affects: (names: string[], more: number) => `Affects ${names.join(', ')}${more ? ` and ${more} more` : ''}.`,
+    related: (count: number) => plural(count, 'related event'),
     prefix: 'Key or ID begins with',
     period: 'Period',
     '10m': 'Last 10 minutes',
@@ -91,6 +94,8 @@ export const useText = defineMessages(
     older: '更早',
     since: '始于',
     by: (author) => `操作者：${author}`,
+    affects: (names, more) => `涉及 ${names.join('、')}${more ? ` 及另外 ${more} 项` : ''}。`,
+    related: (count) => `${count} 个相关事件`,
     prefix: '键或 ID 的前缀',
     period: '时间范围',
     '10m': '最近 10 分钟',

@@ -1,0 +1,55 @@
+import { useState } from 'react';
+import { distinct } from '../catalog/search';
+import { type Cause, serviceOf } from './causes';
+import { EventRow, subjectOf } from './EventRow';
+import type { JournalEvent } from './journal';
+import { useText } from './messages';
+
+const namesMax = 4;
+
+/** One row for a cause, which the reader can expand to all of its events. */
+export function CauseRow({
+  dc,
+  cause: { lead, events },
+  onOpen,
+}: {
+  dc: string;
+  cause: Cause;
+  onOpen: (event: JournalEvent) => void;
+}) {
+  const t = useText();
+  const [isExpanded, setExpanded] = useState(false);
+  const nameOf = (event: JournalEvent) => serviceOf(event) ?? subjectOf(dc, event).label;
+  const names = distinct(events.map(nameOf)).filter((name) => name !== nameOf(lead));
+  return (
+    <>
+      <EventRow dc={dc} event={lead} onOpen={() => onOpen(lead)}>
+        {events.length > 1 && (
+          <p className="muted small">
+            {names.length > 0 && `${t.affects(names.slice(0, namesMax), Math.max(0, names.length - namesMax))} `}
+            <button
+              type="button"
+              className="journal-expand"
+              aria-expanded={isExpanded}
+              onClick={() => setExpanded(!isExpanded)}
+            >
+              {t.related(events.length - 1)}
+            </button>
+          </p>
+        )}
+      </EventRow>
+      {isExpanded &&
+        events
+          .filter((event) => event !== lead)
+          .map((event) => (
+            <EventRow
+              key={`${event.Index}.${event.Part}`}
+              dc={dc}
+              event={event}
+              isRelated
+              onOpen={() => onOpen(event)}
+            />
+          ))}
+    </>
+  );
+}
