@@ -1,4 +1,4 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { until, urlOf } from './estate/Estate';
 import { callApi, withTraffic } from './estate/mesh';
 import { binary } from './estate/setup';
@@ -47,6 +47,11 @@ test('follow failures, denials and the end of traffic', { tag: '@full' }, async 
   await withTraffic(mesh, '/broken', async () => {
     await expect(row(page, 'web → api')).toContainText(/Allowed(9|10)(\.\d)?\/s100% failed/);
     await expect(edge).toHaveClass('critical');
+    await expect(edge).toHaveText(/\/s · [\d.]+ m?s100% failed/);
+    await expect(page.locator('.mesh-service.critical')).toHaveText([
+      /^api.*inbound errorsv1 100%/,
+      /^web.*outbound errors/,
+    ]);
   });
 
   await page.goto('intentions?view=matrix');
@@ -114,6 +119,63 @@ test('shift a canary, and see that a subset is empty', { tag: '@full' }, async (
   await mesh.send('DELETE', '/v1/config/service-splitter/api');
 });
 
+test('a canary receives the share that was asked for, and an overlap is shown before saving', async ({
+  page,
+  estate: { mesh },
+}) => {
+  const resolver = await mesh.get<object>('/v1/config/service-resolver/api');
+  const shares = card(page, 'Share of each instance').getByRole('listitem');
+  const canaryCalls = async (calls: number) => {
+    let count = 0;
+    for (let call = 0; call < calls; call++) count += Number((await callApi(mesh)) === 'v2');
+    return count;
+  };
+  await mesh.put('/v1/config', { ...resolver, DefaultSubset: '' });
+  try {
+    await page.goto('routing?service=api');
+    await page.getByLabel('Percent for v2.api').fill('10');
+    await expect(shares).toHaveText([/^api-1.*90%$/, /^api-2.*10%$/]);
+    await button(page, 'Review').press('Enter');
+    await expect(card(page, 'After saving')).toContainText(/api-2.*10%/);
+    await expect(page.getByRole('alert')).toHaveCount(0);
+    await submit(page).click();
+    await expect(card(page, 'Where requests go')).toContainText(/90%v1\.api.*10%v2\.api/);
+    // Until the proxy has the splitter, half of the calls reach the canary. The defect gave it 55%.
+    await until('about 10% of the calls reach the canary', async () => Math.abs((await canaryCalls(200)) - 20) <= 12);
+
+    const Splits = [{ Weight: 100 }, { Weight: 0, ServiceSubset: 'v2' }];
+    await mesh.put('/v1/config', { Kind: 'service-splitter', Name: 'api', Splits });
+    await expect(page.getByLabel('Percent for api')).toHaveValue('100');
+    await page.getByLabel('Percent for v2.api').fill('10');
+    await button(page, 'Review').press('Enter');
+    await expect(page.locator('dialog').getByRole('alert')).toContainText(/overlap.*api-2 receives 55%/);
+    await expect(card(page, 'After saving').getByRole('listitem')).toHaveText([/^api-2.*55%$/, /^api-1.*45%$/]);
+  } finally {
+    await mesh.send('DELETE', '/v1/config/service-splitter/api');
+    await mesh.put('/v1/config', resolver);
+    // The next test must not mistake a call to the whole service for the restored default subset.
+    await until('only v1 responds again', async () => (await canaryCalls(60)) === 0);
+  }
+});
+
+test('in a mesh of 200 services, a selected service shows only its neighbours, with whole names', async ({ page }) => {
+  const nameOf = (n: number) => `checkout-notification-worker-eu-${n % 200}`;
+  const Services = Array.from({ length: 200 }, (_, n) => ({ Name: nameOf(n), Sidecars: 1, Healthy: 1 }));
+  const Edges = Services.flatMap(({ Name }, n) =>
+    [1, 7].map((step) => ({ Source: Name, Destination: nameOf(n + step), Declared: true, Action: 'allow' })),
+  );
+  await page.route('**/v1/praetor/mesh/topology?*', (route) => route.fulfill({ json: { Services, Edges } }));
+  await page.setViewportSize({ width: 1366, height: 800 });
+  await page.goto('topology');
+  await page.getByTitle(nameOf(150)).press('Enter');
+  const names = page.locator('.mesh-graph strong');
+  await expect(names).toHaveText([143, 149, 150, 151, 157].map(nameOf));
+  for (const name of await names.all()) {
+    await expect(name).toBeInViewport({ ratio: 1 });
+    expect(await name.evaluate((it) => it.scrollHeight - it.clientHeight)).toBeLessThanOrEqual(1);
+  }
+});
+
 test('find a proxy of another agent that refuses its configuration', { tag: '@full' }, async ({ page }) => {
   const Arguments = { ProxyType: 'connect-proxy', Listener: 'inbound', Script: 'function envoy_on_request(r) end' };
   const entry = { Kind: 'service-defaults', Name: 'api', EnvoyExtensions: [{ Name: 'builtin/lua', Arguments }] };
@@ -168,15 +230,21 @@ test('follow a rotation, and find the proxy that is behind', { tag: '@full' }, a
   await expect(card(page, 'Certificates of sidecars').getByRole('progressbar')).toHaveCount(3);
 
   process.kill(webProxy, 'SIGSTOP');
-  await mesh.put('/v1/connect/ca/configuration', {
-    Provider: 'consul',
-    Config: { PrivateKeyType: 'ec', PrivateKeyBits: 384 },
-  });
-  await expect(card(page, 'Active root')).toContainText('EC 384');
+  await button(page, 'Rotate the root certificate').press('Enter');
+  await submit(page).click();
   await expect(card(page, 'Rotation')).toContainText(/2 of 3 sidecars.*web-1-sidecar-proxy/);
   await expect(card(page, 'Former root')).toContainText('Sidecars1');
 
   process.kill(webProxy, 'SIGCONT');
   await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
   await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
+});
+
+test('rotate the root certificate with one command', { tag: '@full' }, async ({ page, estate: { mesh } }) => {
+  const output = String(execFileSync(binary, ['connect', 'ca', 'rotate', `-http-addr=${mesh.url}`]));
+  const [, old = 'none', active = 'none'] = /Old root: (\S+)\nNew root: (\S+)/.exec(output) ?? [];
+  expect(active).not.toBe(old);
+  await page.goto('certificates');
+  await expect(card(page, 'Active root')).toContainText(active);
+  await expect(card(page, 'Rotation')).toContainText('3 of 3 sidecars');
 });

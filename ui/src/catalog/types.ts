@@ -25,6 +25,7 @@ export interface Service {
   TaggedAddresses?: Record<string, { Address: string; Port: number }>;
   Meta: Record<string, string> | null;
   Weights?: { Passing: number; Warning: number } | null;
+  Proxy?: { DestinationServiceID?: string };
 }
 
 export interface CatalogNode {

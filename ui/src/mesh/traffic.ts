@@ -3,7 +3,7 @@ import type { MeshEdge } from './useTopology';
 
 export const sum = (values: number[]) => values.reduce((all, value) => all + value, 0);
 
-export const formatRate = (rate: number) => `${formatNumber(rate)}/s`;
+export const formatRate = (rate: number) => `${formatNumber(rate < 100 ? rate : Math.round(rate))}/s`;
 
 export const formatShare = (share: number) => (share > 0 && share < 0.01 ? '<1%' : `${Math.round(share * 100)}%`);
 
@@ -17,3 +17,10 @@ export function errorsOf({ Traffic, Action }: MeshEdge) {
 }
 
 export const toneOfFailures = (share: number) => (share < 0.1 ? 'warning' : 'critical');
+
+export function formatLatency({ Traffic }: MeshEdge) {
+  const milliseconds = Traffic?.MeanMilliseconds;
+  if (!milliseconds) return '';
+  if (milliseconds >= 1000) return `${formatNumber(milliseconds / 1000)} s`;
+  return `${formatNumber(milliseconds < 10 ? Math.max(0.1, milliseconds) : Math.round(milliseconds))} ms`;
+}

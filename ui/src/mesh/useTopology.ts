@@ -16,9 +16,11 @@ export interface Traffic {
   Rate: number;
   FailedRate: number;
   DeniedRate: number;
+  /** Zero for TCP, and absent if the agent is older. */
+  MeanMilliseconds?: number;
   Allowed: Hits | null;
   Denied: Hits | null;
-  Subsets: { Name: string; Rate: number }[];
+  Subsets: { Name: string; Rate: number; FailedRate?: number }[];
 }
 
 export interface MeshEdge {

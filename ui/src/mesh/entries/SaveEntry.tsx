@@ -16,6 +16,7 @@ interface Props {
   after: ConfigEntry;
   onSaved: () => void;
   onClose: () => void;
+  /** Shown next to the buttons, where a warning stays visible in a dialog that scrolls. */
   children?: ReactNode;
 }
 
@@ -40,8 +41,8 @@ export function SaveEntry({ dc, before, after, onSaved, onClose, children }: Pro
       onConfirm={save}
       onClose={onClose}
     >
-      {children}
       <Diff title={t.changes} before={replaced && contentOfEntry(replaced)} after={contentOfEntry(after)} />
+      {children}
     </Confirm>
   );
 }

@@ -3,7 +3,7 @@ import { formatRate, formatShare, sum } from '../traffic';
 import { useTopology } from '../useTopology';
 import { useText } from './messages';
 import { type Match, shadows } from './shadows';
-import { type ChainTarget, useTargetHealth } from './useTargetHealth';
+import { type ChainTarget, nameOfTarget, useTargetHealth } from './useTargetHealth';
 
 interface ChainNode {
   Routes?: { Definition: { Match?: { HTTP?: Match } }; NextNode: string }[];
@@ -19,38 +19,52 @@ export interface Chain {
   Targets: Record<string, ChainTarget>;
 }
 
-/** A node of a discovery chain with all that follows it: routes, then splits, then instances. */
-export function Flow({ chain, node }: { chain: Chain; node: string }) {
+/** One row for each destination of a discovery chain, under the route that leads to it. */
+export function Flow({ chain }: { chain: Chain }) {
   const t = useText();
-  const { Routes = [], Splits = [], Resolver } = chain.Nodes[node] ?? {};
-  const targets = Resolver ? [Resolver.Target, ...(Resolver.Failover?.Targets ?? [])] : [];
+  const routes = chain.Nodes[chain.StartNode]?.Routes ?? [{ Definition: {}, NextNode: chain.StartNode }];
   // The last route is the default one, which the server adds.
-  const matches = Routes.slice(0, -1).map(({ Definition }) => Definition.Match?.HTTP);
-  const branches = [
-    ...Routes.map(({ Definition, NextNode }, at) => ({
-      label: at === Routes.length - 1 ? t.others : `${at + 1}. ${describeMatch(Definition.Match?.HTTP)}`,
-      NextNode,
+  const matches = routes.slice(0, -1).map(({ Definition }) => Definition.Match?.HTTP);
+  function requestsOf(route: number) {
+    if (route === matches.length) return <span className="name">{route === 0 ? t.all : t.others}</span>;
+    return (
+      <>
+        <code>{`${route + 1}. ${describeMatch(matches[route])}`}</code>{' '}
+        <Shadowed earlier={matches.slice(0, route)} match={matches[route]} />
+      </>
+    );
+  }
+  const rows = routes.flatMap(({ NextNode }, route) =>
+    destinationsOf(chain, NextNode).map((it, at) => ({
+      ...it,
+      key: `${route} ${at}`,
+      requests: at === 0 && requestsOf(route),
     })),
-    ...Splits.map(({ Weight = 0, NextNode }) => ({ label: `${Weight}%`, NextNode })),
-  ];
+  );
   return (
-    <ul className="mesh-flow">
-      {branches.map(({ label, NextNode }, at) => (
-        <li key={label + NextNode}>
-          <strong>{label}</strong>
-          {at < matches.length && <Shadowed earlier={matches.slice(0, at)} match={matches[at]} />}
-          <Flow chain={chain} node={NextNode} />
-        </li>
-      ))}
-      {targets.map((id, at) => (
-        <li key={id}>
-          {at > 0 && t.failover}
+    <ul className="items mesh-flow">
+      <li className="muted small wide-only" aria-hidden="true">
+        {[t.requests, t.weight, t.destination, t.instances, t.traffic].map((title) => (
+          <span key={title}>{title}</span>
+        ))}
+      </li>
+      {rows.map(({ key, requests, id, percent }) => (
+        <li key={key}>
+          <div>{requests}</div>
+          {percent === undefined ? <span className="muted small">{t.failover}</span> : <strong>{percent}%</strong>}
           {chain.Targets[id] && <Target dc={chain.Datacenter} target={chain.Targets[id]} />}
-          {at === 0 && <Observed chain={chain} id={id} />}
+          {percent !== undefined && <Observed chain={chain} id={id} />}
         </li>
       ))}
     </ul>
   );
+}
+
+/** The targets that follow a node. A failover target has no percentage. The servers have merged nested splitters. */
+function destinationsOf(chain: Chain, node: string, percent = 100): { id: string; percent?: number }[] {
+  const { Splits = [], Resolver } = chain.Nodes[node] ?? {};
+  if (!Resolver) return Splits.flatMap(({ Weight = 0, NextNode }) => destinationsOf(chain, NextNode, Weight));
+  return [{ id: Resolver.Target, percent }, ...(Resolver.Failover?.Targets ?? []).map((id) => ({ id }))];
 }
 
 function Shadowed({ earlier, match }: { earlier: (Match | undefined)[]; match?: Match }) {
@@ -88,19 +102,22 @@ const describeMatch = (match: object = {}) =>
 
 function Target({ dc, target }: { dc: string; target: ChainTarget }) {
   const t = useText();
-  const { Service, ServiceSubset, Datacenter = dc, Peer, Subset = {} } = target;
+  const { Datacenter = dc, Peer, Subset = {} } = target;
   const { instances, healthy } = useTargetHealth(dc, target);
   return (
     <>
-      <span className="name">{ServiceSubset ? `${ServiceSubset}.${Service}` : Service}</span>
-      <span className="tag">{Peer ?? Datacenter}</span>
-      {instances && (
-        <StateBadge
-          state={healthy ? 'passing' : 'critical'}
-          label={instances.length ? t.healthy(healthy, instances.length) : t.noInstance}
-        />
-      )}
-      <code className="muted">{Subset.Filter}</code>
+      <div>
+        <span className="name">{nameOfTarget(target)}</span> <span className="tag">{Peer ?? Datacenter}</span>{' '}
+        <code className="muted">{Subset.Filter}</code>
+      </div>
+      <div>
+        {instances && (
+          <StateBadge
+            state={healthy ? 'passing' : 'critical'}
+            label={instances.length ? t.healthy(healthy, instances.length) : t.noInstance}
+          />
+        )}
+      </div>
     </>
   );
 }

@@ -12,7 +12,8 @@ import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
 import { type Chain, Flow } from './Flow';
 import { useText } from './messages';
-import { type Resolver, ShiftTraffic, type Splitter } from './ShiftTraffic';
+import { ShiftTraffic } from './ShiftTraffic';
+import { hasChoice, type Resolver, type Routing, type Splitter } from './splitter';
 
 const kinds = ['service-router', 'service-splitter', 'service-resolver'];
 
@@ -22,22 +23,15 @@ export function RoutingPage({ dc }: { dc: string }) {
   const routers = useLive<ConfigEntry[]>('/v1/config/service-router', { dc }, 5).data ?? [];
   const resolvers = useLive<Resolver[]>('/v1/config/service-resolver', { dc }, 5).data ?? [];
   const live = useLive<Splitter[]>('/v1/config/service-splitter', { dc });
-  const isOwn = ({ Name }: ConfigEntry) => Name === service;
   return (
     <>
-      <div className="row">
+      <div className="row mesh-toolbar">
         <ServiceField dc={dc} label={t.service} value={service} onChange={setService} />
       </div>
       <Loaded live={live}>
         {(splitters) =>
           service ? (
-            <ServiceRouting
-              key={service}
-              dc={dc}
-              service={service}
-              resolvers={resolvers}
-              splitter={splitters.find(isOwn) ?? firstSplitter(resolvers.find(isOwn))}
-            />
+            <ServiceRouting key={service} dc={dc} routing={{ service, resolvers, splitters }} />
           ) : (
             <Card title={t.routed}>
               <Items
@@ -60,29 +54,12 @@ export function RoutingPage({ dc }: { dc: string }) {
   );
 }
 
-/** A splitter that changes nothing yet: all requests go to the default subset, or to the whole service. */
-function firstSplitter(resolver: Resolver | undefined): Splitter | undefined {
-  if (!resolver) return undefined;
-  const subsets = [...new Set([resolver.DefaultSubset, ...Object.keys(resolver.Subsets ?? {})])];
-  const Splits = subsets.map((ServiceSubset, at) => ({ Weight: at === 0 ? 100 : 0, ServiceSubset }));
-  return { Kind: 'service-splitter', Name: nameOfEntry(resolver), Splits };
-}
-
-function ServiceRouting({
-  dc,
-  service,
-  splitter,
-  resolvers,
-}: {
-  dc: string;
-  service: string;
-  splitter?: Splitter;
-  resolvers: Resolver[];
-}) {
+function ServiceRouting({ dc, routing }: { dc: string; routing: Routing }) {
   const t = useText();
+  const { service } = routing;
   const live = useLive<{ Chain: Chain }>(path`/v1/discovery-chain/${service}`, { dc });
   const links = kinds.map((kind) => (
-    <Link key={kind} to={meshPath(dc, 'entries', { kind, name: service })}>
+    <Link key={kind} className="button small" to={meshPath(dc, 'entries', { kind, name: service })}>
       {kind}
     </Link>
   ));
@@ -91,13 +68,9 @@ function ServiceRouting({
       {({ Chain: chain }) => (
         <>
           <Card title={t.flow} aside={links}>
-            <div className="padded">
-              <Flow chain={chain} node={chain.StartNode} />
-            </div>
+            <Flow chain={chain} />
           </Card>
-          {splitter && splitter.Splits.length > 1 && chain.Protocol !== 'tcp' && (
-            <ShiftTraffic dc={dc} splitter={splitter} resolvers={resolvers} />
-          )}
+          {hasChoice(routing) && chain.Protocol !== 'tcp' && <ShiftTraffic dc={dc} routing={routing} />}
         </>
       )}
     </Loaded>

@@ -1,27 +1,50 @@
 import { useState } from 'react';
 import { Card } from '../../design/Card';
-import type { ConfigEntry } from '../entries/entry';
+import { Loaded } from '../../live/Loaded';
 import { SaveEntry } from '../entries/SaveEntry';
+import { filled, InstanceShares, Warnings } from './InstanceShares';
 import { useText } from './messages';
-import { shifted } from './shares';
-import { type ChainTarget, useTargetHealth } from './useTargetHealth';
+import { type Branch, type Endpoint, shifted } from './shares';
+import {
+  editableSplitter,
+  isPassedOn,
+  type Routing,
+  type Split,
+  type Splitter,
+  storedSplitter,
+  targetOf,
+  targetsOf,
+} from './splitter';
+import { nameOfTarget, useEndpoints } from './useTargetHealth';
 
-export interface Resolver extends ConfigEntry {
-  DefaultSubset?: string;
-  Subsets?: Record<string, ChainTarget['Subset']>;
+export function ShiftTraffic({ dc, routing }: { dc: string; routing: Routing }) {
+  const targets = targetsOf(routing);
+  const live = useEndpoints(dc, targets);
+  // Just after a subset was added, the previous response lacks its instances.
+  const isComplete = targets.every((target) => live.data?.has(nameOfTarget(target)));
+  return (
+    <Loaded live={isComplete ? live : { error: live.error }}>
+      {(endpoints) => <Editor dc={dc} routing={routing} endpoints={endpoints} />}
+    </Loaded>
+  );
 }
 
-export interface Splitter extends ConfigEntry {
-  Name: string;
-  Splits: { Weight: number; Service?: string; ServiceSubset?: string }[];
-}
-
-/** A splitter without an index is not stored yet. */
-export function ShiftTraffic({ dc, splitter, resolvers }: { dc: string; splitter: Splitter; resolvers: Resolver[] }) {
+function Editor({ dc, routing, endpoints }: { dc: string; routing: Routing; endpoints: Map<string, Endpoint[]> }) {
   const t = useText();
-  const [draft, setDraft] = useState<{ base: Splitter; edited: Splitter }>();
+  const [draft, setDraft] = useState<{ base?: Splitter; edited: Splitter }>();
   const [isReviewing, setReviewing] = useState(false);
-  const { base, edited } = draft ?? { base: splitter, edited: splitter };
+  const nameOf = (split: Partial<Split>) => nameOfTarget(targetOf(routing, split));
+  const endpointsOf = (split: Partial<Split>) => endpoints.get(nameOf(split)) ?? [];
+  const { base, edited } = draft ?? { base: storedSplitter(routing), edited: editableSplitter(routing, endpointsOf) };
+  const branches = edited.Splits.map(
+    (split): Branch => ({
+      name: nameOf(split),
+      percent: split.Weight,
+      endpoints: isPassedOn(routing, split)
+        ? [{ id: t.passedOn(nameOf(split)), node: '', weight: 1 }]
+        : endpointsOf(split),
+    }),
+  );
 
   function shift(changed: number, percent: number) {
     const weights = shifted(
@@ -32,72 +55,60 @@ export function ShiftTraffic({ dc, splitter, resolvers }: { dc: string; splitter
     const Splits = edited.Splits.map((split, at) => ({ ...split, Weight: weights[at] ?? 0 }));
     setDraft({ base, edited: { ...edited, Splits } });
   }
-  const warnings = subsetsInUse(edited, resolvers).map((target) => (
-    <NoneHealthy key={nameOf(target)} dc={dc} target={target} />
-  ));
+  if (branches.length < 2) return null;
   return (
-    <Card title={t.shares}>
-      <div className="padded stack">
-        {edited.Splits.map(({ Weight, Service = base.Name, ServiceSubset }, at) => {
-          const name = nameOf({ Service, ServiceSubset });
-          return <Share key={name} name={name} percent={Weight} onChange={(percent) => shift(at, percent)} />;
-        })}
-        {warnings}
-        <div>
-          <button type="button" className="button primary" disabled={!draft} onClick={() => setReviewing(true)}>
-            {t.review}
-          </button>
-        </div>
-      </div>
+    <div className="columns">
+      <Card title={t.shares} aside={draft && t.unsaved}>
+        <ul className="items">
+          {branches.map((branch, at) => (
+            <Slider key={branch.name} branch={branch} onChange={(percent) => shift(at, percent)} />
+          ))}
+          <li className="stack tight">
+            <Warnings branches={branches} />
+            <div className="row">
+              <button type="button" className="button primary" disabled={!draft} onClick={() => setReviewing(true)}>
+                {t.review}
+              </button>
+              <button type="button" className="button" disabled={!draft} onClick={() => setDraft(undefined)}>
+                {t.reset}
+              </button>
+            </div>
+          </li>
+        </ul>
+      </Card>
+      <Card title={t.instanceShares} aside={t.ofSplitter}>
+        <InstanceShares branches={branches} />
+      </Card>
       {isReviewing && (
         <SaveEntry
           dc={dc}
-          before={base.ModifyIndex ? base : null}
+          before={base ?? null}
           after={edited}
           onSaved={() => setDraft(undefined)}
           onClose={() => setReviewing(false)}
         >
-          {warnings}
+          <Card title={t.afterSaving}>
+            <InstanceShares branches={branches} />
+          </Card>
+          <Warnings branches={branches} />
         </SaveEntry>
       )}
-    </Card>
+    </div>
   );
 }
 
-const nameOf = ({ Service, ServiceSubset }: ChainTarget) => [ServiceSubset, Service].filter(Boolean).join('.');
-
-function subsetsInUse({ Name, Splits }: Splitter, resolvers: Resolver[]): ChainTarget[] {
-  return Splits.flatMap(({ Weight, Service = Name, ServiceSubset }) => {
-    const resolver = resolvers.find((it) => it.Name === Service);
-    const Subset = resolver?.Subsets?.[ServiceSubset ?? resolver.DefaultSubset ?? ''];
-    return Weight > 0 && Subset ? { Service, ServiceSubset, Subset } : [];
-  });
-}
-
-function NoneHealthy({ dc, target }: { dc: string; target: ChainTarget }) {
-  const t = useText();
-  const { instances, healthy } = useTargetHealth(dc, target);
+function Slider({ branch: { name, percent }, onChange }: { branch: Branch; onChange: (percent: number) => void }) {
   return (
-    instances &&
-    healthy === 0 && (
-      <p className="notice warning" role="alert">
-        {t.noneHealthy(nameOf(target))}
-      </p>
-    )
-  );
-}
-
-function Share({ name, percent, onChange }: { name: string; percent: number; onChange: (percent: number) => void }) {
-  return (
-    <div className="mesh-share">
+    <li className="mesh-share">
       <span className="name">{name}</span>
       <input
         type="range"
         aria-label={useText().share(name)}
         value={percent}
+        style={filled(percent)}
         onChange={(event) => onChange(event.target.valueAsNumber)}
       />
       <strong>{percent}%</strong>
-    </div>
+    </li>
   );
 }

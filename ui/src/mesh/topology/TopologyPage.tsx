@@ -1,4 +1,5 @@
 import { Network } from 'lucide-react';
+import { useMemo } from 'react';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
 import { ChoiceField } from '../../design/Fields';
@@ -10,43 +11,104 @@ import { Decision } from '../Decision';
 import { meshPath } from '../meshPath';
 import { useText as useMeshText } from '../messages';
 import { ServiceField } from '../ServiceField';
-import { errorsOf, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
-import { type MeshEdge, nameOfEdge, useTopology } from '../useTopology';
+import { errorsOf, formatLatency, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
+import { type MeshEdge, nameOfEdge, type Topology, useTopology } from '../useTopology';
 import { Graph } from './Graph';
+import { Legend } from './Legend';
 import { around } from './layout';
 import { useText } from './messages';
+import { type ObservedService, observe, subsetsOf, toneOfService } from './observed';
+import { ServiceBox, Subsets } from './ServiceBox';
+
+/** A graph of more services is mostly crossing lines, so the page first offers a list to choose from. */
+const drawnMax = 30;
+
+const tones = ['critical', 'warning', 'passing', ''];
 
 export function TopologyPage({ dc }: { dc: string }) {
   const t = useText();
-  const [focus, setFocus] = useSearchParam('focus');
-  const [hops, setHops] = useSearchParam('hops');
   return (
     <Loaded live={useTopology(dc)}>
-      {(whole) => {
-        if (whole.Services.length === 0)
-          return (
-            <Empty icon={Network} title={t.empty}>
-              {t.emptyAdvice}
-            </Empty>
-          );
-        const topology = around(whole, focus, Math.min(Number(hops) || 1, 3));
-        return (
-          <>
-            <div className="row">
-              <ServiceField dc={dc} label={t.focus} value={focus} onChange={setFocus} />
-              {focus && <ChoiceField label={t.hops} choices={['1', '2', '3']} value={hops || '1'} onChange={setHops} />}
-            </div>
-            {whole.Truncated && <p className="notice warning">{t.truncated}</p>}
-            <div className="wide-only">
-              <Card title={t.counts(topology.Services.length, topology.Edges.length)} aside={t.legend}>
-                <Graph dc={dc} topology={topology} />
-              </Card>
-            </div>
-            <Connections dc={dc} edges={topology.Edges} />
-          </>
-        );
-      }}
+      {(whole) =>
+        whole.Services.length > 0 ? (
+          <Mesh dc={dc} whole={whole} />
+        ) : (
+          <Empty icon={Network} title={t.empty}>
+            {t.emptyAdvice}
+          </Empty>
+        )
+      }
     </Loaded>
+  );
+}
+
+function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
+  const t = useText();
+  const [focus, setFocus] = useSearchParam('focus');
+  const [chosenHops, setHops] = useSearchParam('hops');
+  const [view, setView] = useSearchParam('view');
+  const hops = Math.min(Number(chosenHops) || 1, 3);
+  const topology = useMemo(() => around(whole, focus, hops), [whole, focus, hops]);
+  // The colour of a service depends on all of its traffic, including the edges that are not shown.
+  const services = useMemo(() => {
+    const shown = new Set(topology.Services.map(({ Name }) => Name));
+    return observe(whole).filter(({ Name }) => shown.has(Name));
+  }, [whole, topology]);
+  const isFocused = topology !== whole;
+  const isLarge = !isFocused && services.length > drawnMax;
+  const isList = isLarge && view !== 'graph';
+  return (
+    <>
+      <div className="row mesh-toolbar">
+        <ServiceField dc={dc} label={t.focus} value={focus} onChange={setFocus} />
+        {isFocused && <ChoiceField label={t.hops} choices={['1', '2', '3']} value={String(hops)} onChange={setHops} />}
+        {isFocused && (
+          <Link className="button" to={meshPath(dc, 'topology')}>
+            {t.showAll}
+          </Link>
+        )}
+        {isLarge && (
+          <button type="button" className="button wide-only" onClick={() => setView(isList ? 'graph' : '')}>
+            {isList ? t.showGraph : t.showList}
+          </button>
+        )}
+      </div>
+      {whole.Truncated && <p className="notice warning">{t.truncated}</p>}
+      <div className="wide-only">
+        <Card title={t.counts(services.length, topology.Edges.length)} aside={isList && t.choose}>
+          {isList ? (
+            <ServiceList dc={dc} services={services.filter(({ Name }) => Name.includes(focus))} />
+          ) : (
+            <>
+              <Legend />
+              <Graph
+                dc={dc}
+                topology={topology}
+                services={services}
+                selected={focus}
+                isStar={isFocused && hops === 1}
+              />
+            </>
+          )}
+        </Card>
+      </div>
+      <Connections dc={dc} edges={topology.Edges} />
+    </>
+  );
+}
+
+function ServiceList({ dc, services }: { dc: string; services: ObservedService[] }) {
+  const t = useText();
+  const rankOf = (service: ObservedService) => tones.indexOf(toneOfService(service));
+  if (services.length === 0) return <p className="padded muted">{t.noMatch}</p>;
+  return (
+    <div className="mesh-services padded">
+      {services
+        .toSorted((a, b) => rankOf(a) - rankOf(b))
+        .map((service) => (
+          <ServiceBox key={service.Name} dc={dc} service={service} />
+        ))}
+    </div>
   );
 }
 
@@ -65,21 +127,36 @@ function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
     {
       id: 'decision',
       title: t.decision,
-      width: 140,
+      width: 110,
       cell: ({ Action }) => <Decision action={Action} />,
       compare: (a, b) => Number(b.Action === 'deny') - Number(a.Action === 'deny'),
     },
     {
       id: 'traffic',
       title: t.traffic,
-      width: 240,
+      width: 190,
       cell: (edge) => <Rates edge={edge} />,
       compare: (a, b) => rateOf(b) - rateOf(a),
     },
     {
+      id: 'latency',
+      title: t.latency,
+      width: 116,
+      only: 'wide',
+      cell: formatLatency,
+      compare: (a, b) => (b.Traffic?.MeanMilliseconds ?? 0) - (a.Traffic?.MeanMilliseconds ?? 0),
+    },
+    {
+      id: 'subsets',
+      title: t.subsets,
+      width: 150,
+      only: 'desktop',
+      cell: (edge) => <Subsets subsets={subsetsOf([edge])} />,
+    },
+    {
       id: 'origin',
       title: t.origin,
-      width: 160,
+      width: 140,
       only: 'desktop',
       cell: (edge) => (edge.Declared ? t.declared : t[edge.Traffic ? 'observed' : 'intended']),
     },

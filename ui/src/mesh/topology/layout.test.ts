@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Topology } from '../useTopology';
-import { around, placesOf } from './layout';
+import { around, labelPlacesOf, placesAround, placesOf } from './layout';
 
 const meshOf = (calls: string): Topology => ({
   Services: [...new Set(calls.replaceAll(' ', ''))].map((Name) => ({ Name, Sidecars: 1, Healthy: 1 })),
@@ -32,4 +32,17 @@ test.each([
 ])('the caller of %s is in row %d', (callees, row) => {
   const places = placesOf(meshOf([...callees].map((name) => `a${name}`).join(' ')));
   expect([...'abc'].map((name) => places.get(name)?.row)).toEqual([row, 0, 1]);
+});
+
+test('a selected service stands between its sources and its destinations', () => {
+  expect(
+    [...placesAround(meshOf('ac bc cd ca'), 'c')].map(([name, { layer, row }]) => `${name} ${layer} ${row}`),
+  ).toEqual(['a 0 0', 'b 0 1', 'c 1 0.5', 'd 2 0.5']);
+});
+
+test('no two labels have the same place', () => {
+  const mesh = meshOf('ac ad bc bd ca cc ae de');
+  const places = placesOf(mesh);
+  const labels = labelPlacesOf(mesh.Edges, (name) => places.get(name) ?? { layer: 0, row: 0 });
+  expect(new Set([...labels.values()].map((place) => JSON.stringify(place))).size).toBe(mesh.Edges.length);
 });

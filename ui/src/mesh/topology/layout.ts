@@ -70,3 +70,42 @@ export function around(topology: Topology, service: string, hops: number): Topol
   }
   return { Services: topology.Services.filter(({ Name }) => near.has(Name)), Edges };
 }
+
+/** Shorter layers are centred on at most this many rows, so that the selected service stays on the first screen. */
+const centredRowsMax = 5;
+
+/** Places a service between its sources and its destinations. A neighbour that is both counts as a source. */
+export function placesAround({ Services, Edges }: Topology, service: string): Map<string, Place> {
+  const sources = new Set(Edges.filter(({ Destination }) => Destination === service).map(({ Source }) => Source));
+  const others = Services.map(({ Name }) => Name).filter((name) => name !== service);
+  const layers = [others.filter((it) => sources.has(it)), [service], others.filter((it) => !sources.has(it))].filter(
+    (names) => names.length > 0,
+  );
+  const rows = Math.min(centredRowsMax, Math.max(...layers.map((names) => names.length)));
+  return new Map(
+    layers.flatMap((names, layer) =>
+      names.map((name, at) => [name, { layer, row: at + Math.max(0, rows - names.length) / 2 }] as const),
+    ),
+  );
+}
+
+/**
+ * Gives the label of each edge a place of its own in the gap to the right of a layer. A label is half a row high. It
+ * prefers the row of the end with fewer edges, and an edge that skips a layer runs between the rows.
+ */
+export function labelPlacesOf(edges: MeshEdge[], at: (name: string) => Place): Map<MeshEdge, Place> {
+  const labels = new Map<MeshEdge, Place>();
+  const isFree = (layer: number, row: number) =>
+    [...labels.values()].every((it) => it.layer !== layer || Math.abs(it.row - row) >= 0.5);
+  for (const edge of edges) {
+    const [from, to] = [at(edge.Source), at(edge.Destination)];
+    const layer = from.layer < to.layer ? to.layer - 1 : to.layer;
+    const inbound = edges.filter(({ Destination }) => Destination === edge.Destination).length;
+    const outbound = edges.filter(({ Source }) => Source === edge.Source).length;
+    const skips = Math.abs(to.layer - from.layer) > 1;
+    let row = (inbound <= outbound ? to.row : from.row) + (skips || to.layer <= from.layer ? 0.5 : 0);
+    while (!isFree(layer, row)) row += skips ? 1 : 0.5;
+    labels.set(edge, { layer, row });
+  }
+  return labels;
+}
