@@ -25,6 +25,9 @@ internal sealed class DemoCluster : IDisposable
         ] }
         """;
 
+    // The resolution of the measured election time.
+    private static readonly TimeSpan ElectionPollInterval = TimeSpan.FromMilliseconds(5);
+
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("praetor-demo-");
 
     // Guards the processes, by name.
@@ -56,7 +59,7 @@ internal sealed class DemoCluster : IDisposable
     }
 
     /// <summary>
-    /// Starts those that do not run. Autopilot keeps a dead one, so that the console goes on showing it.
+    /// Starts those that do not run. Autopilot keeps a dead one, so that the web UI goes on showing it.
     /// </summary>
     public void StartServers()
     {
@@ -86,15 +89,29 @@ internal sealed class DemoCluster : IDisposable
         }
     }
 
-    /// <summary>Kills a server, unless one is dead already: the group keeps its majority.</summary>
-    public void Kill(string name)
+    /// <summary>Kills a server, unless one is dead already: the cluster keeps its quorum.</summary>
+    public bool TryKill(string name)
     {
         lock (_gate)
         {
-            if (Servers.All(it => _running.ContainsKey(it.Name)) && _running.Remove(name, out var server))
+            if (!Servers.All(it => _running.ContainsKey(it.Name)) || !_running.Remove(name, out var server))
             {
-                server.Dispose();
+                return false;
             }
+
+            server.Dispose();
+            return true;
+        }
+    }
+
+    /// <summary>Polls a surviving server until it names another leader than the killed one.</summary>
+    public static async Task AwaitNewLeaderAsync(string killed, TimeProvider time, CancellationToken cancellationToken)
+    {
+        var port = Servers.First(it => it.Name != killed).Port + 3;
+        using var survivor = new ApiClient(new ClientSettings { Address = $"127.0.0.1:{port}" });
+        while ((await LeaderAsync(survivor, cancellationToken) ?? killed) == killed)
+        {
+            await Task.Delay(ElectionPollInterval, time, cancellationToken);
         }
     }
 

@@ -10,8 +10,9 @@ internal sealed class DemoCommand : Command
 
     protected override string Description =>
         """
-            Runs three servers, a client agent and a sample shop in the service mesh. A
-            web page shows the shop's traffic and has buttons that cause failures.
+            Runs three servers, a client agent and a sample shop in the service mesh. The
+            web UI shows the shop's traffic, has buttons that cause failures, and measures
+            how the cluster reacts.
 
             The demo listens only on loopback addresses and is not secured. Press Ctrl-C
             to stop the demo and delete its data.
@@ -56,7 +57,8 @@ internal sealed class DemoCommand : Command
         context.Output.Flush();
         using var cluster = new DemoCluster();
         using var shop = new Shop(context.Clock);
-        var panel = new DemoPanel(cluster, shop);
+        using var relay = new AgentRelay();
+        var panel = new DemoPanel(cluster, shop, relay, context.Clock);
         using var web = new LoopbackServer(
             [DemoPanel.Port, .. ShopInstance.All.Select(static it => it.Port)],
             http => http.Connection.LocalPort == DemoPanel.Port ? panel.ServeAsync(http) : shop.ServeAsync(http)
@@ -66,8 +68,7 @@ internal sealed class DemoCommand : Command
         context.Output.WriteLine(
             $"""
 
-                Open        http://127.0.0.1:{DemoPanel.Port}      the shop's traffic, and buttons that break things
-                Web UI      http://127.0.0.1:8500/ui
+                Web UI      http://127.0.0.1:{DemoPanel.Port}      the shop's traffic, and buttons that break things
                 API, DNS    127.0.0.1:8500, 127.0.0.1:8600
 
             Ctrl-C stops the demo and removes its data.

@@ -8,12 +8,14 @@ using Praetor.RestClient;
 namespace Praetor.Demo;
 
 /// <summary>
-/// The demo's page, what it shows, and its buttons. It is no part of the agent, which has no endpoint that kills a
-/// process.
+/// Serves the demo's state and buttons under <c>/demo/</c>, and the web UI on all other paths. The buttons are not part
+/// of the agent, which has no endpoint that kills a process.
 /// </summary>
-internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
+internal sealed class DemoPanel(DemoCluster cluster, Shop shop, AgentRelay relay, TimeProvider time)
 {
     public const int Port = 8550;
+
+    private const string Prefix = "/demo/";
 
     private static readonly ReadOptions Stale = new() { AllowStale = true };
 
@@ -22,35 +24,79 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
     /// </summary>
     public async Task ServeAsync(HttpContext http)
     {
+        if (http.Request.Host.Host is not ("127.0.0.1" or "localhost"))
+        {
+            await RespondAsync(http, 403, "Use 127.0.0.1 or localhost.");
+            return;
+        }
+
+        if (!cluster.IsStarted)
+        {
+            http.Response.Headers["Refresh"] = "1";
+            await RespondAsync(http, 503, "The cluster is starting.");
+            return;
+        }
+
         try
         {
-            await (
-                (http.Request.Method, http.Request.Path.Value) switch
-                {
-                    _ when http.Request.Host.Host is not ("127.0.0.1" or "localhost") => RespondAsync(
-                        http,
-                        403,
-                        "Use 127.0.0.1 or localhost."
-                    ),
-                    ("GET", "/") => ServePageAsync(http),
-                    _ when !cluster.IsStarted => RespondAsync(http, 503, "The cluster is starting."),
-                    ("GET", "/state") => RespondAsync(
-                        http,
-                        200,
-                        (await StateAsync(http.RequestAborted)).ToJsonString()
-                    ),
-                    ("PUT", { } path) => RespondAsync(
-                        http,
-                        await TryActAsync(path, http.RequestAborted) ? 200 : 404,
-                        ""
-                    ),
-                    _ => RespondAsync(http, 404, ""),
-                }
-            );
+            await RouteAsync(http);
         }
-        catch (ApiException refused)
+        catch (ApiException rejected)
         {
-            await RespondAsync(http, 502, refused.Message);
+            await RespondAsync(http, 502, rejected.Message);
+        }
+    }
+
+    private async Task RouteAsync(HttpContext http)
+    {
+        switch (http.Request.Method, http.Request.Path.Value)
+        {
+            case ("GET", "/"):
+                http.Response.Redirect("/ui/dc1/mesh/topology");
+                break;
+            case ("GET", Prefix + "state"):
+                await RespondAsync(http, 200, (await StateAsync(http.RequestAborted)).ToJsonString());
+                break;
+            case ("PUT", Prefix + "servers/kill"):
+                await KillLeaderAsync(http);
+                break;
+            case ("PUT", { } path) when path.StartsWith(Prefix, StringComparison.Ordinal):
+                await PressAsync(http, path[Prefix.Length..]);
+                break;
+            default:
+                await relay.ServeAsync(http);
+                break;
+        }
+    }
+
+    private async Task KillLeaderAsync(HttpContext http)
+    {
+        var leader = await cluster.LeaderAsync(http.RequestAborted);
+        var experiment = new Experiment("servers/kill", time);
+        if (leader is null || !cluster.TryKill(leader))
+        {
+            await RespondAsync(http, 409, "The demo kills the leader only while all three servers are running.");
+            return;
+        }
+
+        shop.Experiment = experiment;
+
+        // The measurement must finish even if the browser leaves the page.
+        using var deadline = new CancellationTokenSource(TimeSpan.FromMinutes(1), time);
+        await DemoCluster.AwaitNewLeaderAsync(leader, time, deadline.Token);
+        experiment.TookEffect();
+    }
+
+    private async Task PressAsync(HttpContext http, string action)
+    {
+        var experiment = new Experiment(action, time);
+        if (await TryActAsync(action, http.RequestAborted))
+        {
+            shop.Experiment = experiment;
+        }
+        else
+        {
+            await RespondAsync(http, 404, "The demo has no such button.");
         }
     }
 
@@ -60,25 +106,15 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
         return http.Response.WriteAsync(text, http.RequestAborted);
     }
 
-    private static async Task ServePageAsync(HttpContext http)
-    {
-        await using var page = typeof(DemoPanel).Assembly.GetManifestResourceStream("demo.html")!; // The project embeds it.
-        http.Response.ContentType = "text/html; charset=utf-8";
-        await page.CopyToAsync(http.Response.Body, http.RequestAborted);
-    }
-
     /// <summary>
-    /// Intention and split are read from the cluster, so that changes by the console or the command line show too.
+    /// Intention and split are read from the cluster, so that changes by the web UI or the command line show too.
     /// </summary>
     private async Task<JsonObject> StateAsync(CancellationToken cancellationToken)
     {
         var leader = await cluster.LeaderAsync(cancellationToken);
         var servers =
             from server in DemoCluster.Servers
-            let role = !cluster.IsRunning(server.Name) ? "killed"
-            : server.Name == leader ? "leader"
-            : "follower"
-            select new JsonObject { ["name"] = server.Name, ["role"] = role };
+            select new JsonObject { ["name"] = server.Name, ["role"] = RoleOf(server.Name, leader) };
         var calls =
             from call in shop.Calls
             group call by (Second: call.Time.ToUnixTimeSeconds(), call.Service, call.Status, call.Outcome) into same
@@ -94,6 +130,7 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
         {
             ["servers"] = new JsonArray([.. servers]),
             ["calls"] = new JsonArray([.. calls]),
+            ["experiment"] = shop.Experiment?.ToJson(),
             ["broken"] = shop.IsBroken,
             ["allowed"] = await cluster.Client.Intentions.CheckAsync(
                 "storefront",
@@ -103,6 +140,16 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
             ),
             ["splitter"] = await SplitterAsync(cancellationToken),
         };
+    }
+
+    private string RoleOf(string server, string? leader)
+    {
+        if (!cluster.IsRunning(server))
+        {
+            return "killed";
+        }
+
+        return server == leader ? "leader" : "follower";
     }
 
     private async Task<JsonNode?> SplitterAsync(CancellationToken cancellationToken)
@@ -119,13 +166,10 @@ internal sealed class DemoPanel(DemoCluster cluster, Shop shop)
         }
     }
 
-    private async Task<bool> TryActAsync(string path, CancellationToken cancellationToken)
+    private async Task<bool> TryActAsync(string button, CancellationToken cancellationToken)
     {
-        switch (path.Split('/')[1..])
+        switch (button.Split('/'))
         {
-            case ["servers", "kill"]:
-                cluster.Kill(await cluster.LeaderAsync(cancellationToken) ?? "");
-                return true;
             case ["servers", "start"]:
                 cluster.StartServers();
                 return true;

@@ -9,7 +9,7 @@ using Microsoft.Extensions.Options;
 
 namespace Praetor.Demo;
 
-/// <summary>A plain Kestrel on ports of 127.0.0.1. No request has a body.</summary>
+/// <summary>A plain Kestrel on ports of 127.0.0.1.</summary>
 internal sealed class LoopbackServer : IHttpApplication<HttpContext>, IDisposable
 {
     private readonly KestrelServer _kestrel;
@@ -17,7 +17,7 @@ internal sealed class LoopbackServer : IHttpApplication<HttpContext>, IDisposabl
 
     public LoopbackServer(List<int> ports, RequestDelegate serve)
     {
-        var options = new KestrelServerOptions { Limits = { MaxRequestBodySize = 0 } };
+        var options = new KestrelServerOptions();
         ports.ForEach(port => options.Listen(IPAddress.Loopback, port));
         var sockets = new SocketTransportFactory(
             Options.Create(new SocketTransportOptions()),

@@ -36,6 +36,9 @@ internal sealed class Shop : IDisposable
     /// <summary>Whether <c>payments</c> fails its requests and its health check.</summary>
     public bool IsBroken { get; set; }
 
+    /// <summary>The measurement for the button that was pressed last, which sees every call.</summary>
+    public Experiment? Experiment { get; set; }
+
     /// <summary>The latest calls, oldest first.</summary>
     public IEnumerable<ShopCall> Calls => _calls;
 
@@ -71,6 +74,7 @@ internal sealed class Shop : IDisposable
         }
 
         var call = new ShopCall(_time.GetUtcNow(), service, status, text.Trim());
+        Experiment?.Observe(call);
         _calls.Enqueue(call);
         if (_calls.Count > CallsMax)
         {

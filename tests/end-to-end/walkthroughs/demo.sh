@@ -5,8 +5,8 @@ hosts laptop=10.0.0.11
 mkdir "$work/tmp"
 export TMPDIR=$work/tmp
 
-press() { on laptop curl -fsS -X PUT "localhost:8550/$1"; }
-state() { on laptop curl -fsS localhost:8550/state | jq -e "$1"; }
+press() { on laptop curl -fsS -X PUT "localhost:8550/demo/$1"; }
+state() { on laptop curl -fsS localhost:8550/demo/state | jq -e "$1"; }
 # answers SERVICE TEXT: whether all calls of the last two seconds had this answer.
 answers() { state "[.calls[] | select(.service == \"$1\" and .second > now - 3) | .answer] | unique == [\"$2\"]"; }
 nothing_is_left() {
@@ -22,11 +22,14 @@ eventually "the demo has started" grep Ctrl-C "$work/laptop.log"
 output '^\[\]$' on laptop curl -fsS localhost:8500/v1/health/state/critical
 eventually "the shop works" answers storefront storefront-v1
 count 4 alive on laptop consul members
-on laptop curl -fsS -o /dev/null localhost:8500/ui/
-output 403 on laptop curl -si -X PUT -H 'Host: attacker.example' localhost:8550/servers/kill
+output 'name="praetor-demo"' on laptop curl -fsSL localhost:8550
+output true on laptop curl -fsS -X PUT -d value localhost:8550/v1/kv/key
+output 403 on laptop curl -si -X PUT -H 'Origin: http://attacker.example' localhost:8550/v1/kv/key
+output 403 on laptop curl -si -X PUT -H 'Host: attacker.example' localhost:8550/demo/servers/kill
 
 press servers/kill
 eventually "another server leads" state '[.servers[].role] | sort == ["follower", "killed", "leader"]'
+eventually "the election is measured" state '.experiment | .milliseconds > 0 and .calls > 0 and .failed == 0'
 eventually "the catalog is version 1" answers catalog catalog-v1
 press canary/100
 eventually "the catalog is version 2" answers catalog catalog-v2

@@ -23,5 +23,8 @@ export const settings: Settings = JSON.parse(meta('praetor-settings'));
 /** What comes before `/v1/`. */
 export const apiRoot = location.origin + settings.ProxyPrefix;
 
+/** Whether `praetor demo` relays this page, and therefore also serves the demo's buttons. */
+export const isDemo = meta('praetor-demo') === 'true';
+
 /** The Content-Security-Policy accepts only those <style> elements that carry this value. */
 export const cspNonce = meta('csp-nonce');

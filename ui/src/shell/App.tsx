@@ -1,6 +1,7 @@
 import './shell.css';
 import { Suspense, useEffect, useLayoutEffect, useRef } from 'react';
-import { settings } from '../api/settings';
+import { isDemo, settings } from '../api/settings';
+import { DemoBar } from '../demo/DemoBar';
 import { Toasts } from '../design/Toasts';
 import { language } from '../i18n/messages';
 import { ConnectionBanner } from '../live/Connection';
@@ -39,6 +40,7 @@ export function App() {
       <Sidebar dc={dc} section={section} />
       <TopBar dc={dc} />
       <main ref={main} tabIndex={-1}>
+        {isDemo && <DemoBar />}
         <NoLeaderAlarm dc={dc} />
         {settings.AclsEnabled && <AccessNotice />}
         <PageBoundary key={`${dc}/${section}`}>

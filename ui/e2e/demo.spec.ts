@@ -1,0 +1,35 @@
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { expect, test } from '@playwright/test';
+import { until } from './estate/Estate';
+import { binary } from './estate/setup';
+import { expectAccessible } from './fixtures';
+import { button, card } from './locators';
+
+const url = 'http://127.0.0.1:8550';
+
+test('the demo measures what its buttons cause', { tag: '@full' }, async ({ page }) => {
+  const demo = spawn(binary, ['demo'], { stdio: 'ignore' });
+  const exited = once(demo, 'exit');
+  try {
+    await until('the demo has started', async () => (await fetch(`${url}/demo/state`)).ok);
+    await page.goto(url);
+    const bar = card(page, 'Demo');
+    await expect(bar).toContainText('The shop works');
+    await expectAccessible(page);
+    for (const [label, result] of [
+      ['Kill the leader', /^New leader after [\d,]+ ms, 0 of [1-9][\d,]+ calls failed/],
+      ['100%', /^v2 served (9\d|100)% of/],
+      ['Deny calls', /^The intention denied calls after [\d,]+ ms, [1-9]/],
+      ['Allow calls', /^The intention allowed calls after/],
+      ['Break payments', /^The mesh stopped calling payments after/],
+      ['Repair payments', /^The mesh called payments again after/],
+    ] as const) {
+      await button(page, label).press('Enter');
+      await expect(bar.getByRole('heading')).toHaveText(result);
+    }
+  } finally {
+    demo.kill('SIGINT');
+    await exited;
+  }
+});
