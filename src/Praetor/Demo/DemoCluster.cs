@@ -92,16 +92,18 @@ internal sealed class DemoCluster : IDisposable
     /// <summary>Kills a server, unless one is dead already: the cluster keeps its quorum.</summary>
     public bool TryKill(string name)
     {
+        ChildProgram? server;
         lock (_gate)
         {
-            if (!Servers.All(it => _running.ContainsKey(it.Name)) || !_running.Remove(name, out var server))
+            if (!Servers.All(it => _running.ContainsKey(it.Name)) || !_running.Remove(name, out server))
             {
                 return false;
             }
-
-            server.Dispose();
-            return true;
         }
+
+        // The shop's visits need the lock, and must not pause while the process exits.
+        server.Dispose();
+        return true;
     }
 
     /// <summary>Polls a surviving server until it names another leader than the killed one.</summary>

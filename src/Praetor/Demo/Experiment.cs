@@ -61,7 +61,7 @@ internal sealed class Experiment(string action, TimeProvider time)
         }
     }
 
-    /// <summary>A broken instance responds with 500 itself. The sidecar sends 503 once it has no instance left.</summary>
+    /// <summary>A broken instance responds with 500. The sidecar sends 503 once it has no instance left.</summary>
     private bool ShowsEffect(ShopCall call) =>
         (action, call.Service, call.Status)
             is

@@ -12,7 +12,7 @@ const chartSeconds = 58;
 
 type Text = ReturnType<typeof useText>;
 
-/** The buttons of `praetor demo` and what they have caused. Every page has the bar, so that you can watch any page react. */
+/** The buttons of `praetor demo` and what they have caused. The bar is at the top of every page. */
 export function DemoBar() {
   const t = useText();
   const demo = useDemo();

@@ -56,7 +56,7 @@ export function EventRow({ dc, event, isRelated, onOpen, children }: Props) {
   );
 }
 
-/** The token of such an event only reported a check's result. Naming the token would suggest that it caused the result. */
+/** The token of such an event only reported a check's result. Naming the token would read as blame. */
 const isObservation = (event: JournalEvent) => Boolean(event.Status) && !isMaintenance(event);
 
 export function Author({ event: { AccessorID, Author } }: { event: JournalEvent }) {

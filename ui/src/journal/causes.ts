@@ -6,10 +6,10 @@ export interface Cause {
   events: JournalEvent[];
 }
 
-/** A host that shuts down stops its services before its agent, and a started agent needs time to run each check once. */
+/** A host stops its services before its agent, and a started agent needs time to run each check once. */
 const nodeSeconds = 30;
 
-/** An agent registers its services as soon as it has joined, and a sidecar's alias check follows its service at once. */
+/** An agent registers its services as soon as it has joined, and a sidecar's alias check follows at once. */
 const promptSeconds = 5;
 
 const leadingKinds = ['member', 'node', 'service', 'check'];

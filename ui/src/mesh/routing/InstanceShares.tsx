@@ -8,7 +8,7 @@ import { type Branch, instanceShares, keyOfEndpoint } from './shares';
 /** Sets how much of a slider or bar is filled. */
 export const filled = (percent: number) => ({ '--share': `${percent}%` }) as CSSProperties;
 
-/** What each instance really receives. Instances in overlapping destinations come first, then those of the smallest destination. */
+/** What each instance really receives. Overlaps come first, then the instances of the smallest destination. */
 export function InstanceShares({ branches }: { branches: Branch[] }) {
   const t = useText();
   const shares = instanceShares(branches).sort(
