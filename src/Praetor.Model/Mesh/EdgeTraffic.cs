@@ -36,6 +36,9 @@ public sealed partial record EdgeTraffic
     [JsonField(OmitEmpty = true)]
     public bool LastCallFailed { get; init; }
 
+    /// <summary>The mean duration of the HTTP requests in milliseconds, or 0 if there were no HTTP requests.</summary>
+    public double MeanMilliseconds { get; init; }
+
     /// <summary>The calls that the destination's proxies have allowed, or null if there were none.</summary>
     public IntentionHits? Allowed { get; init; }
 
@@ -70,6 +73,9 @@ public sealed partial record SubsetRate
 
     /// <summary>The number of calls per second.</summary>
     public double Rate { get; init; }
+
+    /// <inheritdoc cref="EdgeTraffic.FailedRate"/>
+    public double FailedRate { get; init; }
 }
 
 /// <summary>Answers <c>Praetor.ListTraffic</c>.</summary>

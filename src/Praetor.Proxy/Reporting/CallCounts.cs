@@ -23,7 +23,10 @@ internal sealed class CallCounts
     private volatile bool _isFull;
 
     /// <summary>A call of a new series is not counted while there is no room for it.</summary>
-    public void Count(CallSeries series, string error = "")
+    /// <param name="series">The labels of the call.</param>
+    /// <param name="duration">How long an HTTP request took. It is zero for a TCP connection.</param>
+    /// <param name="error">Why the proxy has failed the call; empty if it has not.</param>
+    public void Count(CallSeries series, TimeSpan duration = default, string error = "")
     {
         if (!_counters.TryGetValue(series, out var counter))
         {
@@ -41,6 +44,7 @@ internal sealed class CallCounts
             counter.LastError = error;
         }
 
+        Interlocked.Add(ref counter.RecentTicks, duration.Ticks);
         if (Interlocked.Increment(ref counter.Recent) == 1)
         {
             _wakes.Writer.TryWrite(true);
@@ -98,8 +102,9 @@ internal sealed class CallCounts
 
     private sealed class Counter
     {
-        // A field, for Interlocked.
+        // Fields, for Interlocked. A call that ends during a report may add its duration to the neighbouring interval.
         public long Recent;
+        public long RecentTicks;
 
         // Null if no call of this interval has had an error of the proxy.
         public string? LastError;
@@ -111,6 +116,7 @@ internal sealed class CallCounts
         public CallCount Take(CallSeries series, double seconds, DateTimeOffset now)
         {
             var recent = Interlocked.Exchange(ref Recent, 0);
+            var duration = new TimeSpan(Interlocked.Exchange(ref RecentTicks, 0));
             (_total, _lastSeconds) = (_total + recent, recent > 0 ? now.ToUnixTimeSeconds() : _lastSeconds);
             _error = Interlocked.Exchange(ref LastError, null) ?? (recent > 0 ? "" : _error);
             return new CallCount
@@ -122,6 +128,7 @@ internal sealed class CallCounts
                 LastError = _error[..Math.Min(_error.Length, CallCount.ErrorLengthMax)],
                 Total = _total,
                 Rate = recent / seconds,
+                Milliseconds = recent > 0 ? duration.TotalMilliseconds / recent : 0,
                 LastSeconds = _lastSeconds,
             };
         }

@@ -44,14 +44,15 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         traffic.IsCounted = true;
         var (caller, tls) = (traffic.Downstream.Identity, traffic.Downstream.Chain?.Tls);
         var outcome = traffic is HttpCall call && StatusOf(call) >= 500 ? CallCount.Failed : OutcomeOf(traffic);
+        var duration = traffic is HttpCall ? traffic.Duration : TimeSpan.Zero;
         var error = outcome == CallCount.Failed ? traffic.Failure?.Cause ?? "" : "";
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
         {
-            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome), error);
+            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome), duration, error);
         }
         else if (caller == DownstreamIdentity.Anonymous && traffic.Cluster?.Destination.Target is { } target)
         {
-            calls.Count(new(IsInbound: false, target, outcome), error);
+            calls.Count(new(IsInbound: false, target, outcome), duration, error);
         }
     }
 
