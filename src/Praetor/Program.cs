@@ -1,4 +1,5 @@
 using Praetor.Commands;
 
+HomeDirectory.Ensure();
 ChildProgram.EndWithParent();
 return await CommandLine.RunAsync(args);
