@@ -17,7 +17,7 @@ share=$files/usr/share
 completions=$share/bash-completion/completions
 install -D -m 0755 "$out/praetor" "$files/usr/bin/praetor"
 ln -s praetor "$files/usr/bin/consul"
-install -D -m 0644 deploy/systemd/consul.service "$files/usr/lib/systemd/system/consul.service"
+install -D -m 0644 -t "$files/usr/lib/systemd/system" deploy/systemd/*.service
 install -D -m 0644 -t "$share/praetor" deploy/package/consul.hcl deploy/package/after-install.sh deploy/package/before-remove.sh
 install -D -m 0644 LICENSE "$share/doc/praetor/copyright"
 mkdir -p "$completions"
@@ -37,7 +37,7 @@ Version: $version
 Architecture: amd64
 Maintainer: The Praetor maintainers <maintainers@praetor.invalid>
 Installed-Size: $(du -sk "$files" | cut -f1)
-Depends: libc6 (>= 2.34), libssl3 | libssl3t64 | libssl1.1, passwd
+Depends: libc6 (>= 2.34), libssl3 | libssl3t64 | libssl1.1, passwd, procps
 Provides: consul
 Conflicts: consul
 Replaces: consul

@@ -7,6 +7,8 @@ if ! id consul >/dev/null 2>&1; then
 fi
 install -d -m 0750 -o consul -g consul /etc/consul.d
 install -d -m 0750 -o consul -g consul /opt/consul
+# For `praetor settings backups`. It is outside the data directory, which a recovery may delete.
+install -d -m 0700 -o consul -g consul /var/backups/consul
 
 # No configuration file of the package: a machine that ran Consul has this file already, and keeps it.
 if [ ! -e /etc/consul.d/consul.hcl ]; then

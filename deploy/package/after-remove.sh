@@ -7,5 +7,5 @@ if [ -d /run/systemd/system ]; then
 fi
 if [ "$1" = purge ]; then
   rm -f /etc/consul.d/consul.hcl
-  rmdir /etc/consul.d 2>/dev/null || true
+  rmdir /etc/consul.d /etc/consul-proxy /var/backups/consul 2>/dev/null || true
 fi

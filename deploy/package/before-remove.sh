@@ -5,6 +5,7 @@ set -e
 case "$1" in
   remove | 0)
     if [ -d /run/systemd/system ]; then
+      systemctl stop 'consul-sidecar@*' 'consul-gateway@*' || true
       systemctl --quiet disable --now consul || true
     fi
     ;;

@@ -30,6 +30,8 @@ sh /usr/share/praetor/before-remove.sh "$1"
 /usr/bin/consul
 /usr/bin/praetor
 /usr/lib/systemd/system/consul.service
+/usr/lib/systemd/system/consul-gateway@.service
+/usr/lib/systemd/system/consul-sidecar@.service
 /usr/share/bash-completion/completions/consul
 /usr/share/bash-completion/completions/praetor
 /usr/share/doc/praetor

@@ -35,6 +35,8 @@ machine dpkg -i /package.deb >/dev/null
 check "the command is there under both names" machine sh -c 'consul version >/dev/null && praetor version >/dev/null'
 check "the agent's user owns the configuration" test "$(machine stat -c '%U %a' /etc/consul.d/consul.hcl)" = "consul 640"
 check "the configuration is valid" machine consul validate -quiet /etc/consul.d
+check "the units for proxies are there" test -e usr/lib/systemd/system/consul-sidecar@.service -a -e usr/lib/systemd/system/consul-gateway@.service
+check "only the agent's user can read backups" test "$(machine stat -c '%U %a' /var/backups/consul)" = "consul 700"
 check "bash completes commands" test "$(machine bash -c '. /usr/share/bash-completion/completions/consul && COMP_LINE="consul kv g" consul')" = get
 
 echo 'datacenter = "mine"' >>etc/consul.d/consul.hcl
