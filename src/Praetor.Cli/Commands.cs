@@ -14,9 +14,11 @@ using Praetor.Cli.Login;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Operators;
 using Praetor.Cli.Peerings;
+using Praetor.Cli.Resolver;
 using Praetor.Cli.Running;
 using Praetor.Cli.Services;
 using Praetor.Cli.Sessions;
+using Praetor.Cli.Settings;
 using Praetor.Cli.Snapshots;
 using Praetor.Cli.Tls;
 using Praetor.Cli.Troubleshooting;
@@ -46,7 +48,9 @@ public static class Commands
             .. MachineCommands.All(Group),
             .. OperatorCommands.All(Group),
             .. PeeringCommands.All(Group),
+            .. ResolverCommands.All(Group),
             .. ServicesCommands.All(Group),
+            .. SettingsCommands.All(Group),
             .. SnapshotCommands.All(Group),
             .. TlsCommands.All(Group),
             .. TroubleshootCommands.All(Group),

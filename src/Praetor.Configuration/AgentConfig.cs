@@ -34,8 +34,11 @@ public sealed record AgentConfig
 
     public required AuditConfig Audit { get; init; }
 
-    /// <summary>The backups that a server takes while it leads; null for none.</summary>
+    /// <summary>The backups that a server takes while it leads; null to follow the cluster's plan.</summary>
     public required BackupPlan? Backups { get; init; }
+
+    /// <summary>Has only the S3 access key, which also applies to the plan that the cluster stores.</summary>
+    public required BackupPlace BackupCredentials { get; init; }
 
     public required JournalSettings Journal { get; init; }
 

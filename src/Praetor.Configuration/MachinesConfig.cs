@@ -8,6 +8,12 @@ namespace Praetor.Configuration;
 /// <param name="RemembersServers">Whether the servers of the last run are added to <c>retry_join</c>.</param>
 public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
 {
+    /// <summary>Whether the agent gets its DNS token from the servers.</summary>
+    public bool UsesClusterDnsToken { get; init; }
+
     internal static MachinesConfig Read(ConfigReader read) =>
-        new(read.Get(MachineKeys.CAKeyFile), read.Get(MachineKeys.RememberServers));
+        new(read.Get(MachineKeys.CAKeyFile), read.Get(MachineKeys.RememberServers))
+        {
+            UsesClusterDnsToken = read.Get(MachineKeys.UseClusterDnsToken),
+        };
 }

@@ -14,6 +14,7 @@ using Praetor.RestClient.Operators;
 using Praetor.RestClient.Peerings;
 using Praetor.RestClient.Requests;
 using Praetor.RestClient.Sessions;
+using Praetor.RestClient.Settings;
 using Praetor.RestClient.Snapshots;
 using Praetor.RestClient.Status;
 
@@ -39,6 +40,7 @@ public sealed class ApiClient : IDisposable
         Intentions = new IntentionApi(_transport);
         Peerings = new PeeringApi(_transport);
         Journal = new JournalApi(_transport);
+        Settings = new SettingsApi(_transport);
         Kv = new KvApi(_transport);
         Catalog = new CatalogApi(_transport);
         ConfigEntries = new ConfigEntryApi(_transport);
@@ -69,6 +71,8 @@ public sealed class ApiClient : IDisposable
     public AclApi Acl { get; }
 
     public JournalApi Journal { get; }
+
+    public SettingsApi Settings { get; }
 
     public KvApi Kv { get; }
 

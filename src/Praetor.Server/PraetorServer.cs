@@ -271,8 +271,8 @@ public sealed record ServerSeams
     /// <summary>The reads that the agent has recorded; null for a server that runs in none.</summary>
     public RecentReads? Reads { get; init; }
 
-    /// <summary>The place of <see cref="ServerSettings.Backups"/>; null without them.</summary>
-    public IBackupStore? BackupStore { get; init; }
+    /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
+    public Func<BackupPlace, IBackupStore>? BackupStoreOf { get; init; }
 
     /// <summary>Calls methods of other servers.</summary>
     public required IRemoteServers Remote { get; init; }

@@ -20,12 +20,15 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
 
     // Changed by the jobs of the queue, and before it runs.
     private SortedList<AgentTokenKind, string> _fromApi = [];
+    private volatile string _clusterDns = "";
 
     /// <summary>Raised after a token has changed, by one thread at a time. Handlers must not wait.</summary>
     public event Action? Changed;
 
-    /// <summary>The token with which DNS questions are answered.</summary>
-    public string DnsToken => tokens[AgentTokenKind.Dns] is { Length: > 0 } own ? own : tokens[AgentTokenKind.Default];
+    /// <summary>The token for DNS queries: the agent's own, or else the cluster's, or else the default token.</summary>
+    public string DnsToken =>
+        Array.Find([tokens[AgentTokenKind.Dns], _clusterDns], static it => it.Length > 0)
+        ?? tokens[AgentTokenKind.Default];
 
     /// <summary>The token with which the agent asks for itself.</summary>
     internal string OwnToken =>
@@ -74,6 +77,18 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
             () =>
             {
                 Use(kind, tokens[kind] == secrets.Old ? secrets.New : tokens[kind]);
+                return ValueTask.FromResult(true);
+            },
+            cancellationToken
+        );
+
+    /// <summary>Takes the DNS token that the servers have given; an empty secret if the cluster has none.</summary>
+    internal async ValueTask UseClusterDnsAsync(string secret, CancellationToken cancellationToken) =>
+        await _queue.EnqueueAsync(
+            () =>
+            {
+                _clusterDns = secret;
+                Changed?.Invoke();
                 return ValueTask.FromResult(true);
             },
             cancellationToken

@@ -51,7 +51,7 @@ internal static class KeyChange
 
         throw new CommandException(
             $"Error! Old values of {key} are not kept. To keep future values, add the key's prefix in the web UI, "
-                + "or with PUT /v1/praetor/journal/prefixes"
+                + "or with `praetor settings journal`"
         );
     }
 }

@@ -1,5 +1,6 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Storage;
 using Praetor.Model.Acl;
 using Praetor.RestClient;
 
@@ -150,7 +151,7 @@ internal sealed class LoginCommand : ApiCommand
                 var token = await login(client);
                 try
                 {
-                    TokenSink.Write(_sinkFile.Value, token.SecretID, context.SyncFile);
+                    WholeFile.Write(_sinkFile.Value, token.SecretID, FileModes.Private, context.SyncFile);
                     return ExitCodes.Success;
                 }
                 catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)

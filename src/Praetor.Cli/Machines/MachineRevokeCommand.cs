@@ -87,7 +87,8 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
 
         await client.Catalog.DeregisterAsync(new() { Node = node }, cancellationToken);
         return hasToken
-            ? $"Revoked {node}. It still has the gossip key and, if it was a server, the CA's private key.\nIf the "
+            ? $"Revoked {node}. It still has the gossip key, the DNS token, the tokens of its services and, if it was "
+                + "a server, the CA's private key.\nIf the "
                 + "machine was stolen, see \"Revoke\" in docs/howto/start-a-secure-cluster.md."
             : $"Removed {node}. No ACL token was deleted, because the machine had no token from a join.";
     }

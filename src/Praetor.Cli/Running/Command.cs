@@ -34,6 +34,20 @@ public abstract class Command : ICommand
         CancellationToken cancellationToken
     )
     {
+        try
+        {
+            return ExitCodeOfFlags(context, arguments)
+                ?? await ExecuteAsync(context, Flags.Arguments, cancellationToken);
+        }
+        catch (CommandException failure)
+        {
+            return Fail(context, failure.Message);
+        }
+    }
+
+    /// <summary>Parses flags. Returns null if the command can go on, and otherwise prints the help.</summary>
+    private protected int? ExitCodeOfFlags(CommandContext context, IReadOnlyList<string> arguments)
+    {
         switch (Flags.Parse(arguments))
         {
             case FlagOutcome.Help:
@@ -44,14 +58,7 @@ public abstract class Command : ICommand
                 context.Error.Write(context.Named(Help));
                 return RepeatsFlagError ? Fail(context, $"Error parsing flags: {Flags.Error}") : ExitCodes.Failure;
             default:
-                try
-                {
-                    return await ExecuteAsync(context, Flags.Arguments, cancellationToken);
-                }
-                catch (CommandException failure)
-                {
-                    return Fail(context, failure.Message);
-                }
+                return null;
         }
     }
 

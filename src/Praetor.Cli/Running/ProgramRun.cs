@@ -9,8 +9,8 @@ namespace Praetor.Cli.Running;
 /// <param name="Fault">Why it did not start or did not succeed, with its standard error; null if it succeeded.</param>
 internal sealed record ProgramRun(string Output, string? Fault)
 {
-    // Such programs take milliseconds; iptables may wait some seconds for its lock.
-    private static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(30);
+    // Most such programs take milliseconds. systemctl waits up to 40 seconds for a sidecar that drains.
+    private static readonly TimeSpan DurationMax = TimeSpan.FromSeconds(60);
 
     /// <param name="command">The program, which is looked for in PATH, and its arguments.</param>
     /// <param name="input">Its standard input.</param>

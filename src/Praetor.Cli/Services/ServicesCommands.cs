@@ -12,6 +12,7 @@ internal static class ServicesCommands
                 "Registers services with an agent",
                 "Registers services with an agent, and removes them."
             ),
+            new("services add", "Sets up a service with its token and its sidecar", () => new ServicesAddCommand()),
             new("services deregister", "Removes services", () => new ServicesDeregisterCommand()),
             new("services export", "Exports a service to peers", () => new ServicesExportCommand()),
             new(
@@ -20,5 +21,6 @@ internal static class ServicesCommands
                 () => new ServicesExportedCommand()
             ),
             new("services register", "Registers services", () => new ServicesRegisterCommand()),
+            new("services remove", "Undoes \"services add\"", () => new ServicesRemoveCommand()),
         ];
 }

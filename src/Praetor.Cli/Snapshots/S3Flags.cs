@@ -4,7 +4,8 @@ using Praetor.Foundation.Flags;
 namespace Praetor.Cli.Snapshots;
 
 /// <summary>The flags that say how S3 is reached, under the names that Consul's snapshot agent has for them.</summary>
-internal sealed class S3Flags(GoFlagSet flags)
+/// <param name="hasCredentials">Whether the command accepts an access key.</param>
+internal sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
 {
     private readonly GoFlag<string> _region = flags.AddString(
         "aws-s3-region",
@@ -21,17 +22,21 @@ internal sealed class S3Flags(GoFlagSet flags)
         false,
         "Puts the bucket name in the URL path instead of the host name. Most S3-compatible stores require this."
     );
-    private readonly GoFlag<string> _keyId = flags.AddString(
-        "aws-access-key-id",
-        "",
-        "The ID of the AWS access key. By default, the credentials come from the environment, a profile or a role."
-    );
-    private readonly GoFlag<string> _secret = flags.AddString(
-        "aws-secret-access-key",
-        "",
-        "The secret of the AWS access key. Prefer AWS_SECRET_ACCESS_KEY, because other users can see flags "
-            + "in the process list."
-    );
+    private readonly GoFlag<string>? _keyId = hasCredentials
+        ? flags.AddString(
+            "aws-access-key-id",
+            "",
+            "The ID of the AWS access key. By default, the credentials come from the environment, a profile or a role."
+        )
+        : null;
+    private readonly GoFlag<string>? _secret = hasCredentials
+        ? flags.AddString(
+            "aws-secret-access-key",
+            "",
+            "The secret of the AWS access key. Prefer AWS_SECRET_ACCESS_KEY, because other users can see flags "
+                + "in the process list."
+        )
+        : null;
 
     /// <summary>A place without folder or bucket.</summary>
     public BackupPlace Access =>
@@ -40,7 +45,7 @@ internal sealed class S3Flags(GoFlagSet flags)
             Region = _region.Value,
             Endpoint = _endpoint.Value,
             ForcesPathStyle = _pathStyle.Value,
-            AccessKeyId = _keyId.Value,
-            SecretAccessKey = _secret.Value,
+            AccessKeyId = _keyId?.Value ?? "",
+            SecretAccessKey = _secret?.Value ?? "",
         };
 }

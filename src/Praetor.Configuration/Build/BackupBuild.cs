@@ -6,20 +6,22 @@ namespace Praetor.Configuration.Build;
 /// <summary>Reads and checks the block <c>backups</c>.</summary>
 internal static class BackupBuild
 {
-    // Each backup is a snapshot of Raft, and a write.
-    private static readonly TimeSpan IntervalMin = TimeSpan.FromSeconds(1);
-
     /// <summary>
-    /// Null if no key of the block is set. A block without a place is an error: its operator expects backups.
+    /// Null if the block is missing, or has only the access key for the plan that the cluster stores. Any other block
+    /// without a place is an error: its operator expects backups.
     /// </summary>
     public static BackupPlan? Read(ConfigReader read, List<ConfigProblem> problems)
     {
-        if (!BackupKeys.Group.All.Any(read.IsSet))
+        var credentials = CredentialsOf(read);
+        var hasPlan = BackupKeys.Group.All.Any(key =>
+            read.IsSet(key) && key != BackupKeys.AccessKeyId && key != BackupKeys.SecretAccessKey
+        );
+        if (!hasPlan && credentials.AccessKeyId.Length > 0 == credentials.SecretAccessKey.Length > 0)
         {
             return null;
         }
 
-        var place = new BackupPlace
+        var place = credentials with
         {
             Folder = read.Get(BackupKeys.LocalPath),
             Bucket = read.Get(BackupKeys.Bucket),
@@ -29,19 +31,21 @@ internal static class BackupBuild
             ForcesPathStyle = read.Get(BackupKeys.ForcePathStyle),
             IsEncrypted = read.Get(BackupKeys.Encryption),
             KmsKey = read.Get(BackupKeys.KmsKey),
-            AccessKeyId = read.Get(BackupKeys.AccessKeyId),
-            SecretAccessKey = read.Get(BackupKeys.SecretAccessKey),
         };
         var plan = new BackupPlan(place, read.Get(BackupKeys.Interval).ToTimeSpan(), read.Get(BackupKeys.Retain));
-        var fault =
-            plan.Interval < IntervalMin ? "the interval must be at least 1s"
-            : plan.Retain < 0 ? "retain cannot be negative"
-            : place.Fault();
-        if (fault is not null)
+        if (plan.Fault() is { } fault)
         {
             problems.Add(new ConfigProblem($"backups: {fault}", "backups"));
         }
 
         return plan;
     }
+
+    /// <summary>A place with only the access key of the configuration.</summary>
+    public static BackupPlace CredentialsOf(ConfigReader read) =>
+        new()
+        {
+            AccessKeyId = read.Get(BackupKeys.AccessKeyId),
+            SecretAccessKey = read.Get(BackupKeys.SecretAccessKey),
+        };
 }

@@ -89,6 +89,7 @@ internal static class ConfigBuild
             Audit = AuditConfig.Read(read, problems, warnings),
             Journal = JournalBuild.Read(read, problems),
             Backups = BackupBuild.Read(read, problems),
+            BackupCredentials = BackupBuild.CredentialsOf(read),
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),
             AutoEncrypt = AutoEncryptConfig.Read(read),

@@ -26,6 +26,13 @@ internal static class JournalBuild
             problems.Add(new ConfigProblem($"journal: {fault}", "journal"));
         }
 
-        return new JournalSettings((long)megabytes << 20, ageMax, prefixes);
+        return new JournalSettings((long)megabytes << 20, ageMax, prefixes)
+        {
+            Local = new()
+            {
+                Keep = read.IsSet(JournalKeys.Keep) ? prefixes.Keep : null,
+                Except = read.IsSet(JournalKeys.Except) ? prefixes.Except : null,
+            },
+        };
     }
 }

@@ -26,15 +26,16 @@ internal static class JournalKeys
 
     public static readonly ConfigKey<IReadOnlyList<string>> Keep = Keys.List(
             "journal.keep_values",
-            "The KV prefixes for which the change history keeps old values. Prefixes that you set through the "
-                + "API replace this list. The empty prefix matches every key, and is the default with -dev."
+            "The KV prefixes for which the change history keeps old values. This list takes precedence over "
+                + "`praetor settings journal`. The empty prefix matches every key, and is the default with -dev."
         )
         .ServerOnly()
         .HasEffect();
 
     public static readonly ConfigKey<IReadOnlyList<string>> Except = Keys.List(
             "journal.except_values",
-            "The KV prefixes that are excluded from journal.keep_values. The default is vault/."
+            "The KV prefixes that are excluded from journal.keep_values. This list takes precedence over "
+                + "`praetor settings journal`. The default is vault/."
         )
         .ServerOnly()
         .HasEffect();

@@ -23,6 +23,14 @@ internal static class MachineKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<bool> UseClusterDnsToken = Keys.Bool(
+            "machines.use_cluster_dns_token",
+            false,
+            "Answers DNS queries with the token of `praetor settings dns`, unless acl.tokens.dns is set. The agent's "
+                + "token needs node:write on its own node."
+        )
+        .HasEffect();
+
     /// <summary>All keys declared here.</summary>
     public static KeyGroup Group => Keys;
 }

@@ -53,9 +53,22 @@ public sealed record BackupPlace
                 Bucket = "",
             };
 
+    /// <summary>This place with the access key of another.</summary>
+    public BackupPlace WithKeyOf(BackupPlace other) =>
+        this with
+        {
+            AccessKeyId = other.AccessKeyId,
+            SecretAccessKey = other.SecretAccessKey,
+        };
+
     /// <summary>What contradicts itself; null if nothing does.</summary>
     public string? Fault()
     {
+        if (AccessKeyId.Length > 0 != SecretAccessKey.Length > 0)
+        {
+            return "an access key needs both its ID and its secret";
+        }
+
         if (Folder.Length > 0 && Bucket.Length > 0)
         {
             return "specify either a local path or an S3 bucket, not both";
@@ -69,11 +82,6 @@ public sealed record BackupPlace
         if (Bucket.Length == 0 && (IsEncrypted || KmsKey.Length + Endpoint.Length > 0))
         {
             return "the S3 settings require a bucket";
-        }
-
-        if (AccessKeyId.Length > 0 != SecretAccessKey.Length > 0)
-        {
-            return "an access key needs both its ID and its secret";
         }
 
         if (Endpoint.Length > 0 && EndpointUrl() is null)

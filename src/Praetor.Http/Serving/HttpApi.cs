@@ -20,6 +20,7 @@ using Praetor.Http.Readers;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Http.Sessions;
+using Praetor.Http.Settings;
 using Praetor.Http.Snapshots;
 using Praetor.Http.Transactions;
 using Praetor.Http.WebUi;
@@ -84,6 +85,7 @@ public static class HttpApi
             new StateHashEndpoints(agent).Routes,
             new DowngradeEndpoints(agent).Routes,
             new JournalEndpoints(agent).Routes,
+            new SettingsEndpoints(agent).Routes,
             new AutopilotEndpoints(settings, agent).Routes,
             new SummaryEndpoints(agent).Routes,
             new AgentCommandEndpoints(settings, agent).Routes,

@@ -3,10 +3,17 @@ namespace Praetor.Model.Journal;
 /// <summary>The block <c>journal</c> of a server's configuration.</summary>
 /// <param name="BytesMax">Of all events in memory; 0 turns the journal off.</param>
 /// <param name="AgeMax">Older events are dropped.</param>
-/// <param name="Prefixes">Valid until an operator sets others through the API.</param>
+/// <param name="Prefixes">Those of the configuration, or the defaults.</param>
 public sealed record JournalSettings(long BytesMax, TimeSpan AgeMax, JournalPrefixes Prefixes)
 {
     public static JournalSettings Off { get; } = new(0, TimeSpan.Zero, JournalPrefixes.Empty);
 
     public bool IsOn => BytesMax > 0;
+
+    /// <summary>The lists that a configuration file sets. A list that no file sets is null.</summary>
+    public JournalPrefixes Local { get; init; } = JournalPrefixes.Empty;
+
+    /// <summary>The prefixes that apply: a configured list takes precedence over the stored list.</summary>
+    public JournalPrefixes Over(JournalPrefixes stored) =>
+        new() { Keep = Local.Keep ?? stored.Keep ?? [], Except = Local.Except ?? stored.Except ?? [] };
 }

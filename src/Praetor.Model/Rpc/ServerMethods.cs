@@ -15,6 +15,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Peerings;
 using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
+using Praetor.Model.Settings;
 using Praetor.Model.Transactions;
 
 namespace Praetor.Model.Rpc;
@@ -48,6 +49,7 @@ public static class ServerMethods
         .. PeeringMethods.Family.Methods,
         .. PreparedQueryMethods.Family.Methods,
         .. SessionMethods.Family.Methods,
+        .. SettingsMethods.Family.Methods,
         .. StatusMethods.Family.Methods,
         .. TopologyMethods.Family.Methods,
         .. TxnMethods.Family.Methods,

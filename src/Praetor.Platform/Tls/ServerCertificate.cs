@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
@@ -35,6 +36,9 @@ public sealed partial class ServerCertificate(
     private const int Days = 90;
     private static readonly TimeSpan RemainderMin = TimeSpan.FromDays(60);
     private static readonly TimeSpan Interval = TimeSpan.FromHours(1);
+
+    /// <summary>The IP addresses of the certificate, for clients of HTTPS.</summary>
+    public IReadOnlyList<IPAddress> Addresses { get; init; } = [];
 
     /// <summary>Renews the certificate whenever it is due, until stopping.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -76,13 +80,18 @@ public sealed partial class ServerCertificate(
             using var present = KeyPair.FromPem(text, text);
             return present.NotAfter.ToUniversalTime() - now < RemainderMin
                 || CertificateTrust.FromPem(ca.Certificate.ExportCertificatePem()) is not { } trust
-                || names.Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);
+                || names
+                    .Concat(Addresses.Select(TextOf))
+                    .Any(name => trust.FaultOf(present, [], CertificatePurpose.Server, name, now) is not null);
         }
         catch (Exception unusable) when (unusable is FileNotFoundException or CryptographicException)
         {
             return true;
         }
     }
+
+    // Without the zone of an IPv6 address, which a certificate cannot contain.
+    private static string TextOf(IPAddress address) => new IPAddress(address.GetAddressBytes()).ToString();
 
     private async Task IssueAsync(AgentCA ca, DateTimeOffset now)
     {
@@ -91,6 +100,7 @@ public sealed partial class ServerCertificate(
             Days = Days,
             CommonName = "Praetor server",
             DnsNames = names,
+            Addresses = Addresses,
             Purposes = [CertificatePurpose.Server, CertificatePurpose.Client],
         };
         using var issued = ca.Issue(options, now - ClockMargin);

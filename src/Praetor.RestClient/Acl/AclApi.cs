@@ -3,6 +3,7 @@ using System.Text;
 using System.Text.Json;
 using Praetor.Model.Acl;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Acl;
@@ -36,6 +37,25 @@ public sealed class AclApi
     public async Task<bool> LacksTokenAsync(CancellationToken cancellationToken) =>
         (await _transport.SendAsync(ApiRequest.Get("/v1/acl/token/self"), cancellationToken)).Status
         is HttpStatusCode.Forbidden;
+
+    /// <summary>
+    /// The token with an accessor; null if it does not exist. An agent reports an unknown token of the client in the
+    /// same way, so the result is also null then.
+    /// </summary>
+    public async Task<AclToken?> FindTokenAsync(string accessor, CancellationToken cancellationToken)
+    {
+        var response = await _transport.SendAsync(ApiRequest.Get(Tokens.PathOf(accessor)), cancellationToken);
+        return
+            response.Status != HttpStatusCode.OK
+            && response.Text.Contains(WellKnownErrors.AclNotFound, StringComparison.Ordinal)
+            ? null
+            : response.Record<AclToken>().Value;
+    }
+
+    /// <summary>Whether ACLs are enabled. Needs no permissions.</summary>
+    public async Task<bool> IsEnabledAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get("/v1/acl/token/self"), cancellationToken)).Status
+            is not HttpStatusCode.Unauthorized;
 
     /// <summary>Creates the first management token. For an empty secret the server generates one.</summary>
     public async Task<AclToken> BootstrapAsync(string secret, CancellationToken cancellationToken)

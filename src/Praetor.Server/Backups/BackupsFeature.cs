@@ -2,10 +2,12 @@ using Praetor.Server.Snapshots;
 
 namespace Praetor.Server.Backups;
 
-/// <summary>Adds the leader task that takes scheduled backups.</summary>
+/// <summary>Adds the leader task that takes scheduled backups, and the methods for its plan.</summary>
 internal static class BackupsFeature
 {
-    public static void AddTo(ServerCore core, SnapshotHandlers snapshots) =>
+    public static void AddTo(ServerCore core, SnapshotHandlers snapshots)
+    {
+        new BackupPlanHandlers(core.Proposals, core.Queries, core.Directory, core.Settings).AddTo(core.Methods);
         new LeaderBackups(
             snapshots,
             core.Proposals,
@@ -14,4 +16,5 @@ internal static class BackupsFeature
             core.Seams,
             core.Logger<LeaderBackups>()
         ).AddTo(core.LeaderTasks);
+    }
 }

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.Logging;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Storage;
+using Praetor.Foundation.Text;
 using Praetor.Links.Backups;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
@@ -7,11 +9,12 @@ using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
 using Praetor.Server.Snapshots;
 using Praetor.State;
+using Praetor.State.Watches;
 
 namespace Praetor.Server.Backups;
 
 /// <summary>
-/// The leader's task to take the backups of the configuration's block <c>backups</c>. It needs no token.
+/// The leader's task to take the backups of <see cref="BackupPlans.Of"/>. It needs no token.
 /// </summary>
 internal sealed partial class LeaderBackups(
     SnapshotHandlers snapshots,
@@ -22,6 +25,9 @@ internal sealed partial class LeaderBackups(
     ILogger<LeaderBackups> logger
 ) : IBackupSource
 {
+    // Kept from term to term, because a store knows which of its operations still hang.
+    private (BackupPlace Place, IBackupStore Files)? _opened;
+
     /// <summary>
     /// The last good backup of a leader or of a snapshot agent; null if there is none. From any thread.
     /// </summary>
@@ -30,10 +36,9 @@ internal sealed partial class LeaderBackups(
 
     public void AddTo(LeaderTasks tasks)
     {
-        if (settings.Backups is { } plan && seams.BackupStore is { } files)
+        if (seams.BackupStoreOf is { } storeOf)
         {
-            var job = new BackupJob(plan, files, this, seams.Time);
-            tasks.Add("backups", term => job.RunAsync(LastIn(store), failuresMax: 0, term));
+            tasks.Add("backups", term => FollowPlansAsync(storeOf, term));
         }
     }
 
@@ -78,6 +83,54 @@ internal sealed partial class LeaderBackups(
     }
 
     void IBackupSource.Warn(string failure) => LogFailed(logger, failure);
+
+    /// <summary>Runs a job for the current plan, and replaces the job whenever the plan changes.</summary>
+    private async Task FollowPlansAsync(Func<BackupPlace, IBackupStore> storeOf, CancellationToken term)
+    {
+        while (true)
+        {
+            using var watch = new WatchSet();
+            using var outdated = CancellationTokenSource.CreateLinkedTokenSource(term);
+            var job = BackupPlans.Of(settings, store.View(), watch) is { } plan
+                ? RunJobAsync(plan, storeOf, outdated)
+                : Task.CompletedTask;
+            await watch.WaitAsync(outdated.Token);
+            outdated.Cancel();
+            await job;
+            term.ThrowIfCancellationRequested();
+        }
+    }
+
+    private async Task RunJobAsync(
+        BackupPlan plan,
+        Func<BackupPlace, IBackupStore> storeOf,
+        CancellationTokenSource outdated
+    )
+    {
+        try
+        {
+            var files = _opened is { } opened && opened.Place == plan.Place ? opened.Files : storeOf(plan.Place);
+            _opened = (plan.Place, files);
+            LogPlan(logger, plan.Place, GoDuration.From(plan.Interval));
+            await new BackupJob(plan, files, this, seams.Time).RunAsync(LastIn(store), failuresMax: 0, outdated.Token);
+        }
+        catch (OperationCanceledException) when (outdated.IsCancellationRequested)
+        {
+            // The plan has changed, or the term has ended.
+        }
+        finally
+        {
+            // After an unexpected exception, the caller must stop waiting for a change, and observe the exception.
+            outdated.Cancel();
+        }
+    }
+
+    [LoggerMessage(
+        EventId = 5973,
+        Level = LogLevel.Information,
+        Message = "The leader takes automatic backups: location={Location} interval={Interval}"
+    )]
+    private static partial void LogPlan(ILogger logger, BackupPlace location, GoDuration interval);
 
     [LoggerMessage(EventId = 5971, Level = LogLevel.Information, Message = "Saved and verified the backup {Address}")]
     private static partial void LogSaved(ILogger logger, string address);

@@ -41,6 +41,7 @@ internal sealed class AgentReportHandler(
             return error;
         }
 
+        var plan = BackupPlans.Of(settings, store.View(), watch: null);
         var backup = LeaderBackups.LastIn(store);
         return report with
         {
@@ -50,7 +51,7 @@ internal sealed class AgentReportHandler(
                 {
                     Nanoseconds = 0,
                 },
-            BackupInterval = GoDuration.From(settings.Backups?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
+            BackupInterval = GoDuration.From(plan?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
             StateBytes = quota.Bytes,
             StateQuotaBytes = quota.BytesMax,
             ContradictedIndex = raft.View.ContradictedIndex.Value,

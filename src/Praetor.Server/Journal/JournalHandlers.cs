@@ -13,6 +13,7 @@ internal sealed class JournalHandlers(
     JournalRecorder journal,
     Proposals proposals,
     BlockingQuery queries,
+    ServerDirectory servers,
     ServerSettings settings,
     TimeProvider time
 )
@@ -114,7 +115,30 @@ internal sealed class JournalHandlers(
         }
 
         var prefixes = request.Prefixes with { Except = request.Prefixes.Except ?? settings.Journal.Prefixes.Except };
+        if (OverriddenKey(prefixes) is { } key)
+        {
+            return RpcError.Invalid(
+                $"the leader's configuration sets {key}, which takes precedence. Remove that setting from the servers, or store the same list"
+            );
+        }
+
         var command = new SystemMetadataRequest { Op = "upsert", Entry = new KeptKeys(prefixes).ToMetadata() };
-        return await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
+        return servers.RejectionOfSettings()
+            ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
+    }
+
+    /// <summary>The configuration key that would override these prefixes; null if there is none.</summary>
+    private string? OverriddenKey(JournalPrefixes wanted)
+    {
+        var applied = settings.Journal.Over(wanted);
+        if (!IsSame(applied.Keep, wanted.Keep))
+        {
+            return "journal.keep_values";
+        }
+
+        return IsSame(applied.Except, wanted.Except) ? null : "journal.except_values";
+
+        static bool IsSame(IReadOnlyList<string>? left, IReadOnlyList<string>? right) =>
+            (left ?? []).ToHashSet(StringComparer.Ordinal).SetEquals(right ?? []);
     }
 }

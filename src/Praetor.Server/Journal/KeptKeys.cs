@@ -33,7 +33,7 @@ internal sealed class KeptKeys(JournalPrefixes prefixes)
             return new(
                 stored is null
                     ? settings.Prefixes
-                    : GoJson.Decode<JournalPrefixes>(Encoding.UTF8.GetBytes(stored.Value))
+                    : settings.Over(GoJson.Decode<JournalPrefixes>(Encoding.UTF8.GetBytes(stored.Value)))
             );
         }
         catch (JsonFormatException)

@@ -4,6 +4,7 @@ using Praetor.Consensus.Transport;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
 using Praetor.State.Operations;
 
 namespace Praetor.Server.Requests;
@@ -50,6 +51,14 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
     /// </summary>
     public bool HasServerWithoutFeatures() =>
         LogReaders().Any(static known => known.Server.Version is { } version && version < FeatureFlags.KnownSince);
+
+    /// <summary>Why a setting cannot be stored in the system metadata now; null if it can.</summary>
+    public RpcError? RejectionOfSettings() =>
+        HasServerWithoutFeatures()
+            ? RpcError.Invalid(
+                $"the cluster cannot store this setting while it has a server older than Consul {FeatureFlags.KnownSince}. Upgrade that server, or use the configuration files"
+            )
+            : null;
 
     /// <summary>
     /// The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.

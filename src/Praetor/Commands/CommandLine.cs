@@ -36,6 +36,7 @@ internal static class CommandLine
                 () => new MigrateCheckCommand(new ConfigFiles(), new MachineNetwork())
             ),
             new CommandEntry("registrator", "Registers the services of containers", () => new RegistratorCommand()),
+            new CommandEntry("settings dns", "Sets what DNS may read", () => new SettingsDnsCommand()),
             new CommandEntry(
                 "template",
                 "Renders files from templates and keeps them up to date",

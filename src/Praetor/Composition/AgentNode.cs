@@ -125,6 +125,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
         agent.Run(_background, _stopping.Token);
         RunRenewal(role, agent);
+        await machine.FollowDnsTokenAsync(agent, _background, _stopping.Token);
         _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
         _reload = StartReloads(agent, certificates);
         RunProcessLoops(role, _interfaces);

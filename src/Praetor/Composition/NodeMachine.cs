@@ -1,5 +1,8 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
+using Praetor.Agent;
 using Praetor.Agent.Membership;
+using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
@@ -13,6 +16,9 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
 {
     private readonly ServerCertificate? _certificate = CAKeyOf(config) is { } key
         ? new(config.Tls.Rpc, key, NamesOf(config.Node), TimeProvider.System, loggers.CreateLogger<ServerCertificate>())
+        {
+            Addresses = [.. new[] { config.Addresses.Advertise, config.Addresses.Bind }.Where(IsSpecific).Distinct()],
+        }
         : null;
 
     public KnownServers Servers { get; } = new(disk, TimeProvider.System, loggers.CreateLogger<KnownServers>());
@@ -44,14 +50,34 @@ internal sealed class NodeMachine(AgentConfig config, IDisk disk, ILoggerFactory
         }
     }
 
+    /// <summary>Must complete before DNS listens.</summary>
+    public async Task FollowDnsTokenAsync(LocalAgent agent, Background background, CancellationToken stopping)
+    {
+        if (config.Machines.UsesClusterDnsToken)
+        {
+            var logger = loggers.CreateLogger<ClusterDnsToken>();
+            var token = new ClusterDnsToken(config.Node.Name, agent.TokenStore, agent.Server, disk, logger);
+            await token.LoadAsync(stopping);
+            background.Run("dns-token", ended => token.RunAsync(new Jitter(new Random()), agent.Time, ended), stopping);
+        }
+    }
+
+    private static bool IsSpecific(IPAddress address) =>
+        !address.Equals(IPAddress.Any) && !address.Equals(IPAddress.IPv6Any);
+
+    /// <summary>The first three names are for other agents, and the last two for clients of HTTPS.</summary>
     private static string[] NamesOf(NodeConfig node)
     {
-        var shared = $"server.{node.Datacenter}.{node.Domain.TrimEnd('.')}";
-        return
+        var domain = node.Domain.TrimEnd('.');
+        var shared = $"server.{node.Datacenter}.{domain}";
+        string[] names =
         [
-            .. new[] { shared, $"{node.Name}.{shared}", NameForJoins(node.Datacenter) }.Distinct(
-                StringComparer.Ordinal
-            ),
+            shared,
+            $"{node.Name}.{shared}",
+            NameForJoins(node.Datacenter),
+            node.Name,
+            $"{node.Name}.node.{domain}",
         ];
+        return [.. names.Distinct(StringComparer.Ordinal)];
     }
 }

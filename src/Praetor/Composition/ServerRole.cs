@@ -235,7 +235,7 @@ internal sealed class ServerRole : IAgentRole
             Files = new ConfigFiles(),
             AwsLogin = AwsBearerToken.CreateAsync,
             Certificates = new X509Issuer(),
-            BackupStore = config.Backups is { } plan ? BackupStores.Of(plan.Place) : null,
+            BackupStoreOf = place => BackupStores.Of(place.WithKeyOf(config.BackupCredentials)),
             Reads = Reads,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,

@@ -41,8 +41,9 @@ internal sealed class InitCommand : SetUpCommand
     protected override string Description =>
         """
             Sets up this machine as the first server of a new cluster. The cluster uses
-            TLS, gossip encryption, and ACLs that deny by default. The command prints the
-            management token, and the commands that add other machines.
+            TLS, gossip encryption, and ACLs that deny by default. DNS gets a read-only
+            token, and the servers serve the web UI over HTTPS on port 8501. The command
+            prints the management token, and the commands that add other machines.
 
                 $ praetor init -bind 10.0.0.11
             """;
@@ -133,6 +134,7 @@ internal sealed class InitCommand : SetUpCommand
                 "Machine that ran init"
             );
             await client.Acl.Tokens.CreateAsync(own with { SecretID = admission.AgentToken }, cancellationToken);
+            await new DnsSetting(client).TurnOnAsync(policy: "", cancellationToken);
             await client.ConfigEntries.WriteAsync(MeshEntry.ToArray(), index: null, cancellationToken);
             return await ReportAsync(files, management, new Invitations(client, caCertificates), cancellationToken);
         }
@@ -174,6 +176,15 @@ internal sealed class InitCommand : SetUpCommand
                 praetor join {clients.Text}
 
             Both join tokens expire in an hour. To create new ones, run `praetor machine invite`.
+
+            The web UI: {files.WebUiAddress() ?? "turned off by another configuration file"}
+            Its certificate is signed by the CA in {Path.Combine(files.ConfigFolder, Invitations.CAFile)}.
+
+            Next steps:
+                praetor status                                  # check the cluster
+                praetor settings backups /var/backups/consul    # take a backup every hour
+                praetor resolver enable                         # resolve service names on a host
+                praetor services add web -port 8080 -mesh       # add a service on its host
             """;
     }
 }

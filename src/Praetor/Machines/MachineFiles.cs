@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
@@ -142,6 +143,19 @@ internal sealed record MachineFiles
         }
     }
 
+    /// <summary>The URL of a server's web UI in the written files; null if another file turns it off.</summary>
+    public string? WebUiAddress()
+    {
+        var config = Load();
+        if (!config.Ui.IsServed || config.Addresses.Https is not [{ EndPoint: { } listener }, ..])
+        {
+            return null;
+        }
+
+        var isWildcard = listener.Address.Equals(IPAddress.Any) || listener.Address.Equals(IPAddress.IPv6Any);
+        return $"https://{new IPEndPoint(isWildcard ? config.Addresses.Advertise : listener.Address, listener.Port)}/";
+    }
+
     private string? OverriddenIn(AgentConfig config, Admission admission)
     {
         if (config.Node.DataDirectory != DataFolder)
@@ -224,7 +238,10 @@ internal sealed record MachineFiles
             datacenter = {{QuoteWhole(admission.Datacenter)}}
             domain     = {{QuoteWhole(admission.Domain)}}
             retry_join = [{{string.Join(", ", (admission.Servers ?? []).Select(static it => QuoteWhole(it)))}}]
-            machines { remember_servers = true }
+            machines {
+              remember_servers      = true
+              use_cluster_dns_token = true
+            }
             ui_config { enabled = true }
             ports { grpc = 8502 }
             acl {
@@ -254,6 +271,17 @@ internal sealed record MachineFiles
                 key_file        = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
                 verify_incoming = true
               }
+              https {
+                cert_file = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
+                key_file  = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
+              }
+            }
+            # The web UI, the metrics and the rest of the API, for other hosts. ACLs apply to every request.
+            addresses { https = {{QuoteWhole(Bind)}} }
+            ports { https = 8501 }
+            telemetry {
+              prometheus_retention_time = "60s"
+              disable_hostname          = true
             }
 
             """;

@@ -32,7 +32,17 @@ public sealed class BackupBuildTests
         Assert.DoesNotContain("hush", $"{loaded.Config?.Backups}", StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void Access_key_alone_leaves_the_plan_to_the_cluster()
+    {
+        var config = Load("""{"s3": {"access_key_id": "i", "secret_access_key": "hush"}}""").Config;
+
+        Assert.Equal(new BackupPlace { AccessKeyId = "i", SecretAccessKey = "hush" }, config?.BackupCredentials);
+        Assert.Null(config?.Backups);
+    }
+
     [Theory]
+    [InlineData("""{"s3": {"access_key_id": "i"}}""", "both its ID and its secret")]
     [InlineData("""{"retain": 5}""", "specify a local path or an S3 bucket")]
     [InlineData("""{"local_path": "/b", "s3": {"bucket": "b"}}""", "specify either")]
     [InlineData("""{"local_path": "/b", "s3": {"server_side_encryption": true}}""", "require a bucket")]

@@ -1,4 +1,4 @@
-"""A cluster that used `init`, `join`, an order and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
+"""A cluster that used `init`, `join`, an order, a backup plan and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
 import glob, io, struct, tarfile
 
 from machines import *
@@ -30,6 +30,7 @@ agent.manage("PUT", "/v1/praetor/order", {"Action": "start-maintenance", "Node":
 check(until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out an order")
 ada = agent.token('key_prefix "" { policy = "write" }')
 agent.manage("PUT", "/v1/praetor/journal/prefixes", {"Keep": ["app/"]})
+agent.manage("PUT", "/v1/praetor/backup-plan", {"Location": temp(), "Interval": "1h"})
 for key, value in (("app/a", "former-value"), ("app/a", "2"), ("app/b", "purged-value"), ("app/b", "2"), ("other", "unnamed-value")):
     agent.put(f"/v1/kv/{key}", value, headers=header(ada))
 agent.manage("DELETE", "/v1/praetor/journal/kv/app/b")

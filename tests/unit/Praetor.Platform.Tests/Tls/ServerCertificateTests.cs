@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.Extensions.Logging;
 using Praetor.Certificates.Issuing;
@@ -38,6 +39,17 @@ public sealed class ServerCertificateTests : IDisposable
     }
 
     [Fact]
+    public async Task Certificate_is_renewed_once_for_a_new_address()
+    {
+        var key = NewCA();
+        var first = await RenewAsync(key, address: "10.0.0.1");
+        var second = await RenewAsync(key, address: "fe80::1%2");
+
+        Assert.NotEqual(first, second);
+        Assert.Equal(second, await RenewAsync(key, address: "fe80::1%2"));
+    }
+
+    [Fact]
     public async Task File_with_a_cut_key_is_written_again()
     {
         var key = NewCA();
@@ -69,15 +81,12 @@ public sealed class ServerCertificateTests : IDisposable
         return key.ExportECPrivateKeyPem();
     }
 
-    private async Task<string> RenewAsync(string key, string name = "server.dc1.consul")
+    private async Task<string> RenewAsync(string key, string name = "server.dc1.consul", string address = "10.0.0.1")
     {
-        await new ServerCertificate(
-            Files,
-            key,
-            [name],
-            _clock,
-            new LogRecorder().CreateLogger<ServerCertificate>()
-        ).RenewIfDueAsync();
+        await new ServerCertificate(Files, key, [name], _clock, new LogRecorder().CreateLogger<ServerCertificate>())
+        {
+            Addresses = [IPAddress.Parse(address)],
+        }.RenewIfDueAsync();
         var text = File.ReadAllText(Files.CertificateFile);
         using var pair = KeyPair.FromPem(text, text);
         return pair.SerialNumber;

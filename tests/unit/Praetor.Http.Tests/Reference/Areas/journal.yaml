@@ -46,7 +46,8 @@ operations:
     summary: Choose which values are kept
     description: >-
       Replaces both lists, which together can have 64 prefixes of up to 512 bytes. Without `Keep`, no value is kept.
-      Without `Except`, the exceptions from the configuration apply.
+      Without `Except`, the exceptions from the configuration apply. The request fails if a list differs from a
+      list that the leader's configuration sets, because the configuration takes precedence.
     permission: "`operator:write`."
     uses: [dc]
     body: JournalPrefixes

@@ -27,3 +27,25 @@ operations:
     exampleBody: "@backup.snap"
     responses:
       200: nothing; The request succeeded.
+
+  - id: getBackupPlan
+    call: GET /v1/praetor/backup-plan
+    summary: Read the backup plan
+    description: Returns the plan for automatic backups that the cluster stores. Consul does not have this endpoint.
+    permission: "`operator:read`."
+    uses: [dc, consistency]
+    responses:
+      200: BackupSettings; The plan.
+
+  - id: setBackupPlan
+    call: PUT /v1/praetor/backup-plan
+    summary: Replace the backup plan
+    description: >-
+      Replaces the plan for automatic backups. An empty object turns the backups off. A server whose configuration has
+      its own plan ignores the stored plan. Consul does not have this endpoint.
+    permission: "`acl:write`, because a backup contains all ACL tokens."
+    uses: [dc]
+    body: StoredBackupPlan
+    exampleBody: '{"Location": "/var/backups/consul", "Interval": "1h", "Retain": 30}'
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.

@@ -2,19 +2,19 @@ using System.Text;
 using Microsoft.Win32.SafeHandles;
 using Praetor.Foundation.Storage;
 
-namespace Praetor.Cli.Login;
+namespace Praetor.Cli.Running;
 
 /// <summary>
-/// The file that a login writes its secret to. Only its owner can read it, and a reader finds the old secret or the
-/// whole new one.
+/// Replaces a file, such as that of a token, so that a reader finds the old text or the whole new text.
 /// </summary>
-internal static class TokenSink
+internal static class WholeFile
 {
     /// <summary>Creates missing folders too.</summary>
-    /// <param name="sync">See <see cref="Running.CommandContext.SyncFile"/>.</param>
+    /// <param name="mode">The umask does not restrict a mode that lets other users read.</param>
+    /// <param name="sync">See <see cref="CommandContext.SyncFile"/>.</param>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The folder does not permit it.</exception>
-    public static void Write(string path, string secret, Action<SafeFileHandle> sync)
+    public static void Write(string path, string text, UnixFileMode mode, Action<SafeFileHandle> sync)
     {
         RefuseSpecialFile(new FileInfo(path));
         var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
@@ -24,7 +24,12 @@ internal static class TokenSink
         {
             using (var file = temporary.Open(options.WithMode(FileModes.Private)))
             {
-                file.Write(Encoding.UTF8.GetBytes(secret));
+                if (mode != FileModes.Private && !OperatingSystem.IsWindows())
+                {
+                    File.SetUnixFileMode(file.SafeFileHandle, mode);
+                }
+
+                file.Write(Encoding.UTF8.GetBytes(text));
                 file.Flush();
                 sync(file.SafeFileHandle);
             }

@@ -1,0 +1,114 @@
+using Microsoft.Win32.SafeHandles;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Storage;
+
+namespace Praetor.Cli.Hosts;
+
+/// <summary>
+/// The system files and services of the host on which a command runs. Paths are absolute, as users know them. Tests
+/// give it another root directory and other programs.
+/// </summary>
+internal sealed record HostSystem
+{
+    private const UnixFileMode Public = FileModes.Private | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
+    private const UnixFileMode Searchable =
+        UnixFileMode.UserExecute | UnixFileMode.GroupExecute | UnixFileMode.OtherExecute;
+
+    /// <summary>The text before each path; empty for the real host.</summary>
+    public string Root { get; init; } = "";
+
+    public required bool IsPrivileged { get; init; }
+
+    /// <summary>Runs a program to its end. A signal does not cancel it, so that no step is left half done.</summary>
+    public required Func<IReadOnlyList<string>, Task<ProgramRun>> RunAsync { get; init; }
+
+    public required Action<SafeFileHandle> SyncFile { get; init; }
+
+    public required TimeProvider Clock { get; init; }
+
+    public bool HasSystemd => Exists("/run/systemd/system");
+
+    public static HostSystem Of(CommandContext context) =>
+        new()
+        {
+            IsPrivileged = Environment.IsPrivilegedProcess,
+            RunAsync = command => ProgramRun.OfAsync(context, command, "", CancellationToken.None),
+            SyncFile = context.SyncFile,
+            Clock = context.Clock,
+        };
+
+    /// <param name="purpose">What needs root, such as <c>change the resolver</c>.</param>
+    /// <exception cref="CommandException">The user is not root.</exception>
+    public void RequireRoot(string purpose)
+    {
+        if (!IsPrivileged)
+        {
+            throw new CommandException($"Only root can {purpose}. Run this command as root.");
+        }
+    }
+
+    public bool Exists(string path) => Path.Exists(Root + path);
+
+    public bool IsLink(string path) => new FileInfo(Root + path).LinkTarget is not null;
+
+    /// <summary>Null if the file does not exist.</summary>
+    public string? Read(string path) => File.Exists(Root + path) ? File.ReadAllText(Root + path) : null;
+
+    /// <summary>Writes a file that all users can read. A null text deletes the file.</summary>
+    public void Write(string path, string? text)
+    {
+        if (text is not null)
+        {
+            Write(path, text, Public);
+        }
+        else if (Exists(path))
+        {
+            File.Delete(Root + path);
+        }
+    }
+
+    /// <summary>Writes a file that only its owner can read.</summary>
+    public void WriteSecret(string path, string text) => Write(path, text, FileModes.Private);
+
+    /// <exception cref="CommandException">systemctl has failed.</exception>
+    public async Task SystemctlAsync(params string[] arguments)
+    {
+        if ((await RunAsync(["systemctl", .. arguments])).Fault is { } fault)
+        {
+            throw new CommandException(fault);
+        }
+    }
+
+    /// <summary>Tests a condition four times a second; false if it is still false after the timeout.</summary>
+    public async Task<bool> WaitUntilAsync(
+        Func<Task<bool>> condition,
+        TimeSpan timeout,
+        CancellationToken cancellationToken
+    )
+    {
+        var began = Clock.GetTimestamp();
+        while (!await condition())
+        {
+            if (Clock.GetElapsedTime(began) >= timeout)
+            {
+                return false;
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(250), Clock, cancellationToken);
+        }
+
+        return true;
+    }
+
+    private void Write(string path, string text, UnixFileMode mode)
+    {
+        // A resolver reads its directory as its own user, so root's umask must not close a new directory.
+        if (new FileInfo(Root + path).Directory is { Exists: false } directory && !OperatingSystem.IsWindows())
+        {
+            directory.Create();
+            directory.UnixFileMode = Public | Searchable;
+        }
+
+        WholeFile.Write(Root + path, text, mode, SyncFile);
+    }
+}

@@ -1,0 +1,40 @@
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Resolver;
+
+/// <summary>Undoes <c>resolver enable</c>: <c>resolver disable</c>.</summary>
+internal sealed class ResolverDisableCommand : Command
+{
+    protected override string Usage => "praetor resolver disable";
+
+    protected override string Description =>
+        """
+            Removes everything that "resolver enable" has added to the configuration of
+            this host, and restarts the resolver. Run it as root.
+
+                $ praetor resolver disable
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        RefuseMoreThan(0, arguments);
+        try
+        {
+            context.Output.WriteLine(
+                await new HostResolver(HostSystem.Of(context)).DisableAsync()
+                    ? "This host's resolver no longer forwards queries to the agent."
+                    : "Nothing was changed, because \"resolver enable\" has not configured this host."
+            );
+            return ExitCodes.Success;
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            throw new CommandException($"Error changing the resolver's configuration: {failure.Message}");
+        }
+    }
+}

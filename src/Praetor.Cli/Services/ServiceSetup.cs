@@ -1,0 +1,204 @@
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Output;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Ids;
+using Praetor.Foundation.Text;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Services;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>
+/// Creates and removes the three parts of a service instance: its ACL token, its registration and its sidecar. Each
+/// part is found by the instance's ID, so a removal also cleans up after a process that was killed.
+/// </summary>
+internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
+{
+    private readonly SidecarUnit _sidecar = new(host, id);
+
+    /// <summary>How long a sidecar may need to pass its health check, which runs every ten seconds.</summary>
+    public TimeSpan StartTimeMax { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <returns>The report for the user.</returns>
+    /// <exception cref="CommandException">A step has failed, and the earlier steps were undone.</exception>
+    public Task<string> AddAsync(NewService service, CancellationToken cancellationToken) =>
+        Rollback.RunAsync(rollback => AddAsync(service, rollback, cancellationToken), $"praetor services remove {id}");
+
+    /// <summary>Deregisters first, so that clients stop using the instance before its sidecar stops.</summary>
+    /// <param name="report">Gets a line for each part that was removed.</param>
+    /// <param name="cancellationToken">Cancels the requests.</param>
+    public async Task RemoveAsync(Action<string> report, CancellationToken cancellationToken)
+    {
+        var found = await FindAsync(cancellationToken);
+        if (found.Registration is { } other && other.Meta?.ContainsKey(NewService.MetaKey) != true)
+        {
+            throw new CommandException(
+                $"`praetor services add` did not register {id}. Use `praetor services deregister`, or delete the file that defines the service."
+            );
+        }
+
+        if (found is { Registration: null, HasToken: false } && !_sidecar.Exists)
+        {
+            throw new CommandException($"{found.Node} has no service {id}.");
+        }
+
+        if (_sidecar.Exists)
+        {
+            host.RequireRoot("stop a sidecar");
+        }
+
+        if (found.Registration is not null)
+        {
+            await client.Agent.DeregisterServiceAsync(id, cancellationToken);
+            report($"Deregistered {id} from {found.Node}.");
+        }
+
+        if (_sidecar.Exists)
+        {
+            await _sidecar.RemoveAsync();
+            report($"Stopped and disabled {_sidecar.Name}.");
+        }
+
+        if (found.HasToken)
+        {
+            await client.Acl.Tokens.DeleteAsync(found.Accessor, cancellationToken);
+            report($"Deleted the ACL token {found.Accessor}.");
+        }
+    }
+
+    private async Task<string> AddAsync(NewService service, Rollback rollback, CancellationToken cancellationToken)
+    {
+        var found = await FindAsync(cancellationToken);
+        if (found.Registration is not null || found.HasToken || _sidecar.Exists)
+        {
+            throw new CommandException(
+                $"{found.Node} already has a registration, an ACL token or a sidecar for {id}. To replace them, first run `praetor services remove {id}`. To add another instance, pass -id."
+            );
+        }
+
+        if (service.IsInMesh)
+        {
+            _sidecar.Verify(service.Upstreams);
+        }
+
+        // The requests that change something are not cancelled, or they could take effect after their undo.
+        var secret = found.Accessor.Length > 0 ? await CreateTokenAsync(service, found, rollback) : "";
+        rollback.Add(DeregisterIfPresentAsync);
+        await client
+            .Agent.RegisterServiceAsync(service.Definition(secret), CancellationToken.None)
+            .OrFailAsync("Error registering the service");
+        if (service.IsInMesh)
+        {
+            rollback.Add(_sidecar.RemoveAsync);
+            await _sidecar.StartAsync(secret);
+            if (!await host.WaitUntilAsync(() => IsSidecarUpAsync(cancellationToken), StartTimeMax, cancellationToken))
+            {
+                throw new CommandException(
+                    $"The sidecar did not start to listen. To see why, run `journalctl -u {_sidecar.Name}`."
+                );
+            }
+        }
+
+        var check = (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}");
+        return ReportOf(service, found, check);
+    }
+
+    private async Task<Parts> FindAsync(CancellationToken cancellationToken)
+    {
+        var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
+        var registration = (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault(id);
+        var parts = new Parts(agent.NodeName, registration);
+        if (!await client.Acl.IsEnabledAsync(cancellationToken))
+        {
+            return parts;
+        }
+
+        var accessor = UuidText.Derive($"service/{agent.Datacenter}/{NameCase.Lower(agent.NodeName)}/{id}");
+        var token = await client.Acl.FindTokenAsync(accessor, cancellationToken);
+        return parts with { Accessor = accessor, HasToken = token is not null };
+    }
+
+    private async Task<string> CreateTokenAsync(NewService service, Parts parts, Rollback rollback)
+    {
+        // A global token, so that the sidecar can fail over to other datacenters.
+        var token = new AclToken
+        {
+            AccessorID = parts.Accessor,
+            // .NET takes its 122 bits from the system's cryptographic generator.
+            SecretID = Guid.NewGuid().ToString(),
+            Description = $"Service {id} on {parts.Node}, from `praetor services add`",
+            ServiceIdentities = [new() { ServiceName = service.Name }],
+        };
+        rollback.Add(async () =>
+        {
+            // A token with another secret belongs to a command that ran at the same time.
+            if ((await client.Acl.FindTokenAsync(parts.Accessor, CancellationToken.None))?.SecretID == token.SecretID)
+            {
+                await client.Acl.Tokens.DeleteAsync(parts.Accessor, CancellationToken.None);
+            }
+        });
+        await client.Acl.Tokens.CreateAsync(token, CancellationToken.None).OrFailAsync("Error creating the ACL token");
+        return token.SecretID;
+    }
+
+    private async Task DeregisterIfPresentAsync()
+    {
+        if ((await client.Agent.ServicesAsync(CancellationToken.None)).ContainsKey(id))
+        {
+            await client.Agent.DeregisterServiceAsync(id, CancellationToken.None);
+        }
+    }
+
+    /// <summary>
+    /// The first check of a sidecar connects to its port. The second repeats the health of the service, which may not
+    /// be running yet.
+    /// </summary>
+    private async Task<bool> IsSidecarUpAsync(CancellationToken cancellationToken) =>
+        (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}-sidecar-proxy:1")
+            is { Status: "passing" };
+
+    private string ReportOf(NewService service, Parts parts, HealthCheck? check)
+    {
+        List<string> lines = [$"Added the service {service.Name} on {parts.Node}."];
+        if (parts.Accessor.Length > 0)
+        {
+            lines.Add($"  Token:     {parts.Accessor}, with the service identity {service.Name}");
+        }
+
+        if (check is not null)
+        {
+            lines.Add($"  Check:     {StateOf(check)}");
+        }
+
+        if (service.IsInMesh)
+        {
+            lines.Add($"  Sidecar:   {_sidecar.Name} is listening");
+        }
+
+        lines.AddRange(
+            service.Upstreams.Select(it =>
+                $"  Upstream:  {it.Service} at 127.0.0.1:{it.Port}. To allow the calls, run `praetor intention create {service.Name} {it.Service}`."
+            )
+        );
+        return string.Join('\n', lines);
+    }
+
+    private static string StateOf(HealthCheck check) =>
+        check switch
+        {
+            { Status: "passing" } => "passing",
+            { Output: "" } => "has not run yet. To see its result, run `praetor health`.",
+            _ => $"{check.Status}: {Columns.Printable(check.Output.Split('\n')[0])}",
+        };
+
+    /// <summary>What exists of the instance on the agent and the servers.</summary>
+    private sealed record Parts(string Node, AgentService? Registration)
+    {
+        /// <summary>The accessor that the instance's token has or would have; empty without ACLs.</summary>
+        public string Accessor { get; init; } = "";
+
+        public bool HasToken { get; init; }
+    }
+}

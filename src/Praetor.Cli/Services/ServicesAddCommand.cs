@@ -1,0 +1,102 @@
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>Creates the token, the registration and the sidecar of a service: <c>services add</c>.</summary>
+internal sealed class ServicesAddCommand : ApiCommand
+{
+    private readonly GoFlag<string> _id;
+    private readonly GoFlag<long> _port;
+    private readonly GoFlag<string> _check;
+    private readonly GoFlag<bool> _mesh;
+    private readonly GoFlag<IReadOnlyList<string>> _upstreams;
+
+    public ServicesAddCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
+        _port = Flags.AddInteger("port", 0, "The port on which the service listens.");
+        _check = Flags.AddString(
+            "check",
+            "",
+            "The `URL` of a health check that runs every 10 seconds: http://, https:// or tcp://HOST:PORT."
+        );
+        _mesh = Flags.AddBool("mesh", false, "Starts a sidecar proxy as a systemd service. This requires root.");
+        _upstreams = Flags.AddList(
+            "upstream",
+            "A service that this service calls, and the local port for those calls, as `name:port`. May be repeated."
+        );
+    }
+
+    protected override string Usage => "praetor services add NAME [options]";
+
+    protected override string Description =>
+        """
+            Sets up a service that runs on this host. The command creates an ACL token for
+            the service, and registers the service with the agent. With -mesh, it also
+            starts a sidecar proxy. All of this survives a restart of the host. If a step
+            fails, the command undoes the earlier steps.
+
+            With ACLs, the command requires acl:write, agent:read, and service:write for
+            the service and its sidecar.
+
+                $ praetor services add db -port 5432 -check tcp://localhost:5432 -mesh
+                $ praetor services add web -port 8080 -mesh -upstream db:5432
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments.Count == 0)
+        {
+            return FailWithHelp(context, "Pass the name of the service.");
+        }
+
+        // Unlike in Consul's commands, the flags may follow the name.
+        if (ExitCodeOfFlags(context, [.. arguments.Skip(1)]) is { } exit)
+        {
+            return exit;
+        }
+
+        RefuseMoreThan(1, [arguments[0], .. Flags.Arguments]);
+        var service = ServiceOf(arguments[0]);
+        if (service.Fault() is { } fault)
+        {
+            return Fail(context, fault);
+        }
+
+        using var signal = new EndSignal(context, cancellationToken);
+        return await RequestAsync(
+            context,
+            "Error adding the service",
+            async client =>
+            {
+                var setup = new ServiceSetup(client, HostSystem.Of(context), service.Id);
+                context.Output.WriteLine(await setup.AddAsync(service, signal.Token));
+                return ExitCodes.Success;
+            }
+        );
+    }
+
+    private NewService ServiceOf(string name) =>
+        new()
+        {
+            Name = name,
+            Id = _id.Value.Length > 0 ? _id.Value : name,
+            Port = _port.Value,
+            Check = _check.Value,
+            IsInMesh = _mesh.Value,
+            Upstreams =
+            [
+                .. _upstreams.Value.Select(static it =>
+                    NewService.Upstream.Of(it)
+                    ?? throw new CommandException($"-upstream must have the form NAME:PORT, but is {it}.")
+                ),
+            ],
+        };
+}

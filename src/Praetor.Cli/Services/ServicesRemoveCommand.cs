@@ -1,0 +1,44 @@
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>Undoes <c>services add</c>: <c>services remove</c>.</summary>
+internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
+{
+    protected override string Usage => "praetor services remove [options] ID";
+
+    protected override string Description =>
+        """
+            Undoes "services add" on this host. The command deregisters the service, stops
+            its sidecar, and deletes its ACL token. The ID is the service name, unless you
+            passed -id. If a step fails, run the command again.
+
+                $ praetor services remove web
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    ) =>
+        arguments is not [var id] || !NewService.IsName(id)
+            ? Task.FromResult(FailWithHelp(context, "Pass the ID of one service that \"services add\" has set up."))
+            : RequestAsync(
+                context,
+                "Error removing the service",
+                async client =>
+                {
+                    try
+                    {
+                        var setup = new ServiceSetup(client, HostSystem.Of(context), id);
+                        await setup.RemoveAsync(context.Output.WriteLine, cancellationToken);
+                        return ExitCodes.Success;
+                    }
+                    catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+                    {
+                        return Fail(context, $"Error removing the service: {failure.Message}");
+                    }
+                }
+            );
+}

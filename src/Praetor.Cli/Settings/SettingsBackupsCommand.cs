@@ -1,0 +1,109 @@
+using Praetor.Cli.Running;
+using Praetor.Cli.Snapshots;
+using Praetor.Foundation.Flags;
+using Praetor.Links.Backups;
+using Praetor.Model.Settings;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Settings;
+
+/// <summary>Replaces the backup plan that the cluster stores: <c>settings backups</c>.</summary>
+internal sealed class SettingsBackupsCommand : ApiCommand
+{
+    private readonly GoFlag<string> _interval;
+    private readonly GoFlag<long> _retain;
+    private readonly GoFlag<bool> _encrypts;
+    private readonly GoFlag<string> _kmsKey;
+    private readonly S3Flags _s3;
+
+    public SettingsBackupsCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _interval = Flags.AddString("interval", "1h", "The `duration` between backups.");
+        _retain = Flags.AddInteger("retain", 30, "The number of backups to keep. 0 keeps all backups.");
+        _encrypts = Flags.AddBool(
+            "aws-s3-server-side-encryption",
+            false,
+            "Asks the object store to encrypt the backups with a key that it manages."
+        );
+        _kmsKey = Flags.AddString(
+            "aws-s3-kms-key",
+            "",
+            "Asks the object store to encrypt the backups with this AWS KMS key."
+        );
+        _s3 = new S3Flags(Flags, hasCredentials: false);
+    }
+
+    protected override string Usage => "praetor settings backups [options] DIRECTORY|s3://BUCKET/PREFIX|off";
+
+    protected override string Description =>
+        """
+            Replaces the plan for automatic backups, which the leader follows. A directory
+            is a path on the servers. The cluster does not store credentials, so each
+            server needs its own credentials for S3. This command requires acl:write,
+            because a backup contains all ACL tokens.
+
+                $ praetor settings backups /var/backups/consul
+                $ praetor settings backups -interval 6h -aws-s3-region eu-west-1 s3://backups/dc1
+                $ praetor settings backups off
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments is not [{ Length: > 0 } location] || (location == "off" && OwnFlags.Any(static it => it.IsSet)))
+        {
+            return Task.FromResult(
+                FailWithHelp(context, "Pass either one location after the options, or only \"off\".")
+            );
+        }
+
+        var plan = location == "off" ? StoredBackupPlan.Empty : PlanAt(location);
+        return plan.Fault() is { } fault
+            ? throw new CommandException($"Invalid backup plan: {fault}")
+            : RequestAsync(
+                context,
+                "Error changing the backup plan",
+                client => StoreAsync(context, client, plan, cancellationToken)
+            );
+    }
+
+    private static async Task<int> StoreAsync(
+        CommandContext context,
+        ApiClient client,
+        StoredBackupPlan plan,
+        CancellationToken cancellationToken
+    )
+    {
+        await client.Settings.SetBackupsAsync(plan, cancellationToken);
+        context.Output.WriteLine(
+            SettingsText.Of(
+                await client
+                    .Settings.BackupsAsync(cancellationToken)
+                    .OrFailAsync("The plan is stored, but could not be read back")
+            )
+        );
+        context.Output.WriteLine(
+            plan.Location.Length > 0
+                ? "To see when the last backup succeeded, run `praetor status`."
+                : $"To stop the warning about late backups, run `praetor kv delete {GoodBackup.Key}`."
+        );
+        return ExitCodes.Success;
+    }
+
+    private StoredBackupPlan PlanAt(string location) =>
+        new()
+        {
+            Location = location,
+            Interval = _interval.Value,
+            Retain = int.CreateSaturating(_retain.Value),
+            Region = _s3.Access.Region,
+            Endpoint = _s3.Access.Endpoint,
+            ForcePathStyle = _s3.Access.ForcesPathStyle,
+            ServerSideEncryption = _encrypts.Value,
+            KmsKey = _kmsKey.Value,
+        };
+}

@@ -1,0 +1,19 @@
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Settings;
+
+/// <summary>The entries of the command table below <c>settings</c>. The executable adds <c>settings dns</c>.</summary>
+internal static class SettingsCommands
+{
+    public static IEnumerable<CommandEntry> All(GroupEntry group) =>
+        [
+            group(
+                "settings",
+                "Changes the settings that the cluster stores",
+                "Changes the settings that the cluster stores. An agent's own configuration takes precedence."
+            ),
+            new("settings backups", "Sets the plan for automatic backups", () => new SettingsBackupsCommand()),
+            new("settings journal", "Sets the keys whose old values are kept", () => new SettingsJournalCommand()),
+            new("settings show", "Shows the settings", () => new SettingsShowCommand()),
+        ];
+}

@@ -1,0 +1,62 @@
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.Model.Journal;
+
+namespace Praetor.Cli.Settings;
+
+/// <summary>Replaces the prefixes whose old values the journal keeps: <c>settings journal</c>.</summary>
+internal sealed class SettingsJournalCommand : ApiCommand
+{
+    private readonly GoFlag<IReadOnlyList<string>> _keep;
+    private readonly GoFlag<IReadOnlyList<string>> _except;
+
+    public SettingsJournalCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _keep = Flags.AddList(
+            "keep",
+            "A KV `prefix` whose old values are kept. The empty prefix matches every key. May be repeated."
+        );
+        _except = Flags.AddList(
+            "except",
+            "A KV `prefix` whose old values are not kept. May be repeated. The default is vault/."
+        );
+    }
+
+    protected override string Usage => "praetor settings journal [options] [off]";
+
+    protected override string Description =>
+        """
+            Replaces the list of KV prefixes for which the journal keeps old values. The
+            servers immediately discard the old values of all other keys. With "off", the
+            journal keeps no old values. This command requires operator:write.
+
+                $ praetor settings journal -keep config/ -except config/secrets/
+                $ praetor settings journal off
+            """;
+
+    protected override Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        var isOff = arguments is ["off"] && !_keep.IsSet && !_except.IsSet;
+        if (!isOff && (arguments.Count > 0 || !_keep.IsSet))
+        {
+            return Task.FromResult(FailWithHelp(context, "Pass either at least one -keep, or only \"off\"."));
+        }
+
+        var prefixes = new JournalPrefixes { Keep = _keep.Value, Except = _except.IsSet ? _except.Value : null };
+        return RequestAsync(
+            context,
+            "Error changing the journal's prefixes",
+            async client =>
+            {
+                await client.Settings.SetJournalAsync(prefixes, cancellationToken);
+                context.Output.WriteLine(SettingsText.Of(await client.Settings.JournalAsync(cancellationToken)));
+                return ExitCodes.Success;
+            }
+        );
+    }
+}

@@ -1,0 +1,33 @@
+using Praetor.Foundation.Text;
+using Praetor.Model.Journal;
+using Praetor.Model.Settings;
+
+namespace Praetor.Cli.Settings;
+
+/// <summary>Describes each setting in one line, both after a change and in <c>settings show</c>.</summary>
+internal static class SettingsText
+{
+    public static string Of(BackupSettings backups)
+    {
+        var plan = backups.Plan;
+        var kept = plan.Retain == 0 ? "all" : $"the last {plan.Retain}";
+        var stored = plan.Location.Length == 0 ? "off" : $"every {plan.Interval} to {plan.Location}, keeping {kept}";
+        return backups.LocalLocation.Length == 0
+            ? $"Backups: {stored}"
+            : $"Backups: {stored}. The leader's configuration overrides this with backups to {backups.LocalLocation}";
+    }
+
+    public static string Of(JournalPrefixes prefixes)
+    {
+        if (prefixes.Keep is null or [])
+        {
+            return "Journal: keeps no old values";
+        }
+
+        var exceptions = prefixes.Except is null or [] ? "" : $", except under {ListOf(prefixes.Except)}";
+        return $"Journal: keeps old values under {ListOf(prefixes.Keep)}{exceptions}";
+    }
+
+    private static string ListOf(IEnumerable<string> prefixes) =>
+        string.Join(' ', prefixes.Select(static it => GoQuote.QuoteWhole(it)));
+}

@@ -1,0 +1,64 @@
+using Praetor.Foundation.Wire;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Json;
+using Praetor.Model.Rpc;
+using Praetor.Model.Settings;
+
+namespace Praetor.Http.Settings;
+
+/// <summary>The backup plan that the cluster stores: <c>/v1/praetor/backup-plan</c>.</summary>
+internal sealed class SettingsEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route(
+                "/v1/praetor/backup-plan",
+                ["GET", "PUT"],
+                exchange => exchange.Method == "PUT" ? SetAsync(exchange) : GetAsync(exchange)
+            ),
+        ];
+
+    private ValueTask GetAsync(ApiExchange exchange) =>
+        Reads.ReadAsync(
+            exchange,
+            agent,
+            SettingsMethods.GetBackupPlan,
+            static datacenter => new DCSpecificRequest { Datacenter = datacenter },
+            MetaHeaders.Set,
+            static (it, reply) => it.RespondWithJsonAsync(reply.Settings)
+        );
+
+    private async ValueTask SetAsync(ApiExchange exchange)
+    {
+        var body = await exchange.ReadBodyAsync(LargeBodies.SmallMax);
+        if (body.Bytes is null)
+        {
+            await exchange.RespondTooLargeAsync(body, LargeBodies.SmallMax);
+            return;
+        }
+
+        try
+        {
+            var plan = GoJson.Decode<StoredBackupPlan>(body.Bytes);
+            await (plan.Fault() is { } fault ? exchange.RespondBadRequestAsync(fault) : StoreAsync(exchange, plan));
+        }
+        catch (JsonFormatException bad)
+        {
+            await exchange.RespondBadRequestAsync($"Request decode failed: {bad.Message}");
+        }
+    }
+
+    private async ValueTask StoreAsync(ApiExchange exchange, StoredBackupPlan plan)
+    {
+        var request = new BackupPlanRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Plan = plan,
+        };
+        var result = await agent.Server.CallAsync(SettingsMethods.SetBackupPlan, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+}

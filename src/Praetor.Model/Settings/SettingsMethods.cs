@@ -1,0 +1,50 @@
+using Praetor.Foundation.Wire;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Model.Settings;
+
+/// <summary>The methods for the settings that the cluster stores. Consul's servers do not have them.</summary>
+public static class SettingsMethods
+{
+    internal static readonly MethodFamily Family = new();
+
+    /// <summary>Gives an agent the secret of <see cref="DnsAccess"/>. It is a blocking query.</summary>
+    public static readonly RpcMethod<NodeSpecificRequest, DnsTokenReply> GetDnsToken = Family.Add<
+        NodeSpecificRequest,
+        DnsTokenReply
+    >("Praetor.GetDnsToken");
+
+    public static readonly RpcMethod<DCSpecificRequest, BackupSettingsReply> GetBackupPlan = Family.Add<
+        DCSpecificRequest,
+        BackupSettingsReply
+    >("Praetor.GetBackupPlan");
+
+    public static readonly RpcMethod<BackupPlanRequest, EmptyReply> SetBackupPlan = Family.Add<
+        BackupPlanRequest,
+        EmptyReply
+    >("Praetor.SetBackupPlan");
+}
+
+[WireRecord]
+public sealed partial record DnsTokenReply : QueryMeta
+{
+    /// <summary>Empty if the cluster has no DNS token, or if <see cref="Fault"/> is set.</summary>
+    public string Secret { get; init; } = "";
+
+    /// <summary>Why the servers withhold the token; empty if they do not.</summary>
+    public string Fault { get; init; } = "";
+}
+
+[WireRecord]
+public sealed partial record BackupSettingsReply : QueryMeta
+{
+    public BackupSettings Settings { get; init; } = BackupSettings.Empty;
+}
+
+[WireRecord]
+public sealed partial record BackupPlanRequest : WriteRequest, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public StoredBackupPlan Plan { get; init; } = StoredBackupPlan.Empty;
+}

@@ -1,0 +1,33 @@
+using Praetor.Model.Journal;
+using Praetor.Model.Json;
+using Praetor.Model.Settings;
+using Praetor.RestClient.Requests;
+
+namespace Praetor.RestClient.Settings;
+
+/// <summary>Reads and replaces the backup plan and the journal's prefixes, which the cluster stores.</summary>
+public sealed class SettingsApi
+{
+    private const string BackupPath = "/v1/praetor/backup-plan";
+    private const string JournalPath = "/v1/praetor/journal/prefixes";
+
+    private readonly ApiTransport _transport;
+
+    internal SettingsApi(ApiTransport transport) => _transport = transport;
+
+    public async Task<BackupSettings> BackupsAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(BackupPath), cancellationToken)).Record<BackupSettings>().Value;
+
+    public Task SetBackupsAsync(StoredBackupPlan plan, CancellationToken cancellationToken) =>
+        PutAsync(BackupPath, GoJson.Encode(plan, GoJson.Compact), cancellationToken);
+
+    /// <summary>The prefixes that apply on the leader.</summary>
+    public async Task<JournalPrefixes> JournalAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Get(JournalPath), cancellationToken)).Record<JournalPrefixes>().Value;
+
+    public Task SetJournalAsync(JournalPrefixes prefixes, CancellationToken cancellationToken) =>
+        PutAsync(JournalPath, GoJson.Encode(prefixes, GoJson.Compact), cancellationToken);
+
+    private async Task PutAsync(string path, byte[] body, CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Put(path, body), cancellationToken)).RequireOk();
+}

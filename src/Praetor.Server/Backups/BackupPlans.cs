@@ -1,0 +1,43 @@
+using System.Text;
+using Praetor.Foundation.Backups;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Json;
+using Praetor.Model.Operations;
+using Praetor.Model.Settings;
+using Praetor.State;
+using Praetor.State.Watches;
+
+namespace Praetor.Server.Backups;
+
+/// <summary>Reads the backup plan that the cluster stores, and decides which plan a server follows.</summary>
+internal static class BackupPlans
+{
+    // Consul stores and restores an entry of the system metadata without reading it, and has no API that writes one.
+    // In the KV store, every token with a broad key rule could redirect the backups, which contain all secrets.
+    private const string MetadataKey = "praetor-backup-plan";
+
+    /// <summary>The plan of the server's configuration, or else the stored plan; null for no backups.</summary>
+    public static BackupPlan? Of(ServerSettings settings, StateView state, WatchSet? watch) =>
+        settings.Backups ?? StoredIn(state, watch).Plan.ToPlan();
+
+    public static (ulong Index, StoredBackupPlan Plan) StoredIn(StateView state, WatchSet? watch)
+    {
+        var (index, entry) = state.SystemMetadata(watch, MetadataKey);
+        try
+        {
+            return (index, GoJson.Decode<StoredBackupPlan>(Encoding.UTF8.GetBytes(entry?.Value ?? "{}")));
+        }
+        catch (JsonFormatException)
+        {
+            // A restored archive can hold anything. `praetor settings show` then reports that backups are off.
+            return (index, StoredBackupPlan.Empty);
+        }
+    }
+
+    public static SystemMetadataRequest CommandOf(StoredBackupPlan plan) =>
+        new()
+        {
+            Op = plan.Location.Length > 0 ? "upsert" : "delete",
+            Entry = new() { Key = MetadataKey, Value = Encoding.UTF8.GetString(GoJson.Encode(plan, GoJson.Compact)) },
+        };
+}

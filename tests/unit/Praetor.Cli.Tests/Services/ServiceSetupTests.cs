@@ -1,0 +1,184 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
+using Praetor.Cli.Services;
+using Praetor.Cli.Tests.Hosts;
+using Praetor.Cli.Tests.Running;
+using Praetor.RestClient;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Services;
+
+/// <summary><c>services add</c> and <c>services remove</c> leave all parts of a service or none.</summary>
+public sealed class ServiceSetupTests : IDisposable
+{
+    private const string TokenFile = "/etc/consul-proxy/web.token";
+
+    private static readonly NewService Web = new()
+    {
+        Name = "web",
+        Id = "web",
+        Port = 8080,
+        IsInMesh = true,
+    };
+
+    private readonly TestHost _host = new();
+    private readonly OneServiceAgent _agent = new();
+    private readonly ApiClient _client;
+
+    public ServiceSetupTests()
+    {
+        _client = new ApiClient(new ClientSettings(), _agent);
+        _host.System.Write("/run/systemd/system/present", "");
+        _host.System.Write("/usr/lib/systemd/system/consul-sidecar@.service", "");
+    }
+
+    private ServiceSetup Setup => new(_client, _host.System, "web") { StartTimeMax = TimeSpan.Zero };
+
+    [Fact]
+    public async Task Agent_and_sidecar_get_the_token_of_the_service_and_removal_undoes_all()
+    {
+        var report = await AddAsync();
+
+        var secret = $"{_agent.Token?["SecretID"]}";
+        Assert.Equal(secret, $"{_agent.Registration?["Token"]}");
+        Assert.Equal($"{secret}\n", _host.System.Read(TokenFile));
+        Assert.DoesNotContain(secret, report, StringComparison.Ordinal);
+        await RemoveAsync();
+        Assert.Equal(
+            ["systemctl enable --now consul-sidecar@web", "systemctl disable --now consul-sidecar@web"],
+            _host.Commands
+        );
+        AssertNothingIsLeft();
+    }
+
+    [Theory]
+    [InlineData("PUT /v1/acl/token")]
+    [InlineData("PUT /v1/agent/service/register")]
+    [InlineData("systemctl enable")]
+    [InlineData("GET /v1/agent/checks")]
+    [InlineData("sidecar")]
+    public async Task Step_that_fails_after_its_effect_leaves_nothing(string step)
+    {
+        _agent.Failing = step;
+        _host.Failing.Add(step);
+
+        var failure = await Assert.ThrowsAsync<CommandException>(AddAsync);
+
+        Assert.EndsWith("Nothing was changed.", failure.Message, StringComparison.Ordinal);
+        AssertNothingIsLeft();
+    }
+
+    [Fact]
+    public async Task Failed_undo_names_the_command_that_finishes_it()
+    {
+        _host.Failing.Add("systemctl");
+        var failure = await Assert.ThrowsAsync<CommandException>(AddAsync);
+        _host.Failing.Clear();
+
+        Assert.Contains("`praetor services remove web`", failure.Message, StringComparison.Ordinal);
+        await RemoveAsync();
+        AssertNothingIsLeft();
+    }
+
+    [Fact]
+    public async Task Service_that_was_registered_in_another_way_is_neither_replaced_nor_removed()
+    {
+        var other = _agent.Registration = new JsonObject { ["Meta"] = new JsonObject() };
+
+        await Assert.ThrowsAsync<CommandException>(AddAsync);
+        await Assert.ThrowsAsync<CommandException>(RemoveAsync);
+
+        Assert.Same(other, _agent.Registration);
+    }
+
+    [Theory]
+    [InlineData("../web", "lowercase letters")]
+    [InlineData("web -id a.b", "lowercase letters")]
+    [InlineData("web -port 65536", "-port")]
+    [InlineData("web -check localhost:80", "-check")]
+    [InlineData("web -check tcp://localhost", "-check")]
+    [InlineData("web -upstream db:5432", "requires -mesh")]
+    [InlineData("web -mesh -upstream db", "NAME:PORT")]
+    [InlineData("web -mesh -upstream db:80", "at least 1024")]
+    [InlineData("web -mesh -port 5432 -upstream db:5432", "different ports")]
+    [InlineData("a-name-of-more-than-26-letters -mesh", "shorter -id")]
+    [InlineData("web -mesh db", "Too many arguments")]
+    public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
+    {
+        var run = await CliRun.OfAsync(["services", "add", .. line.Split(' ')]);
+
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+        Assert.Empty(run.Agent.Surprises);
+    }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        _agent.Dispose();
+        _host.Dispose();
+    }
+
+    private Task<string> AddAsync() => Setup.AddAsync(Web, TestContext.Current.CancellationToken);
+
+    private Task RemoveAsync() => Setup.RemoveAsync(static _ => { }, TestContext.Current.CancellationToken);
+
+    private void AssertNothingIsLeft()
+    {
+        Assert.Null(_agent.Token);
+        Assert.Null(_agent.Registration);
+        Assert.False(_host.System.Exists(TokenFile));
+    }
+
+    /// <summary>An agent that stores one token and one service.</summary>
+    private sealed class OneServiceAgent : HttpMessageHandler
+    {
+        public JsonNode? Token { get; private set; }
+
+        public JsonNode? Registration { get; set; }
+
+        /// <summary>A request that fails after its effect, or "sidecar" for a sidecar that never listens.</summary>
+        public string Failing { get; set; } = "";
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            var call = $"{request.Method} {request.RequestUri?.AbsolutePath}";
+            var sent = request.Content is { } content ? await content.ReadAsStringAsync(cancellationToken) : "";
+            var body = Apply(call, sent);
+            return new(body is null || call == Failing ? HttpStatusCode.Forbidden : HttpStatusCode.OK)
+            {
+                Content = new StringContent(body ?? "ACL not found"),
+            };
+        }
+
+        private string? Apply(string call, string sent)
+        {
+            switch (call.Split('/'))
+            {
+                case [.., "agent", "self"]:
+                    return """{"Config": {"NodeName": "c1", "Datacenter": "dc1"}}""";
+                case [.., "services"]:
+                    return Registration is null ? "{}" : $$"""{"web": {"Meta": {{Registration["Meta"]}} } }""";
+                case [.., "checks"]:
+                    return Failing == "sidecar" ? "{}" : """{"service:web-sidecar-proxy:1": {"Status": "passing"}}""";
+                case [.., "register"]:
+                    Registration = JsonNode.Parse(sent);
+                    return "";
+                case [.., "deregister", "web"]:
+                    Registration = null;
+                    return "";
+                case ["PUT ", .., "token"]:
+                    Token = JsonNode.Parse(sent);
+                    return sent;
+                case ["DELETE ", .., "token", _]:
+                    Token = null;
+                    return "true";
+                default:
+                    return Token?.ToJsonString();
+            }
+        }
+    }
+}

@@ -1,0 +1,245 @@
+using System.Threading.Channels;
+using Praetor.Foundation.Backups;
+using Praetor.Model.Acl;
+using Praetor.Model.Journal;
+using Praetor.Model.Rpc;
+using Praetor.Model.Settings;
+using Praetor.Platform.ObjectStores;
+using Praetor.Server.Tests.Running;
+using Xunit;
+
+namespace Praetor.Server.Tests.Machines;
+
+/// <summary>Who may read and change the cluster's settings, and when a configuration overrides them.</summary>
+public sealed class ClusterSettingsTests : IAsyncLifetime
+{
+    private const string Management = "11111111-2222-4333-8444-555555555555";
+    private const string ReadsServices = """service_prefix "" { policy = "read" }""";
+    private const string WritesAllButAcls = """
+        key_prefix "" { policy = "write" }
+        node_prefix "" { policy = "write" }
+        service_prefix "" { policy = "write" }
+        agent_prefix "" { policy = "write" }
+        operator = "write"
+        acl = "read"
+        """;
+
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory();
+    private readonly Channel<BackupPlace> _opened = Channel.CreateUnbounded<BackupPlace>();
+    private RunningServer _server = null!; // Set before each test.
+    private int _policies;
+
+    [Fact]
+    public async Task Only_an_agent_gets_the_DNS_token()
+    {
+        var dns = await TokenAsync(ReadsServices, DnsAccess.Accessor);
+        var service = await StoreAsync(new() { ServiceIdentities = [new() { ServiceName = "c1" }] });
+
+        Assert.Equal(dns.SecretID, (await DnsTokenAsync(await AgentAsync("c1"))).Value.Secret);
+        foreach (var other in new[] { "", service.SecretID, dns.SecretID, await AgentAsync("c2") })
+        {
+            Assert.StartsWith("Permission denied", (await DnsTokenAsync(other)).Error?.Text, StringComparison.Ordinal);
+        }
+    }
+
+    [Theory]
+    [InlineData("""service "web" { policy = "write" }""")]
+    [InlineData("""service "web" { policy = "read", intentions = "write" }""")]
+    [InlineData("""key_prefix "" { policy = "read" }""")]
+    [InlineData("""acl = "read" """)]
+    public async Task DNS_token_with_more_permissions_is_withheld(string rules)
+    {
+        await TokenAsync(rules, DnsAccess.Accessor);
+
+        var reply = (await DnsTokenAsync(await AgentAsync("c1"))).Value;
+
+        Assert.Equal("", reply.Secret);
+        Assert.Contains("allows more", reply.Fault, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DNS_token_with_an_identity_is_withheld()
+    {
+        await StoreAsync(new() { AccessorID = DnsAccess.Accessor, ServiceIdentities = [new() { ServiceName = "a" }] });
+
+        Assert.Equal("", (await DnsTokenAsync(await AgentAsync("c1"))).Value.Secret);
+    }
+
+    [Fact]
+    public async Task Waiting_agent_gets_a_new_DNS_token()
+    {
+        var agent = await AgentAsync("c1");
+        var policy = await PolicyAsync(ReadsServices);
+        var waiting = DnsTokenAsync(agent, (await DnsTokenAsync(agent)).Value.Index);
+
+        var dns = await StoreAsync(new() { AccessorID = DnsAccess.Accessor, Policies = [policy] });
+
+        Assert.Equal(dns.SecretID, (await waiting).Value.Secret);
+    }
+
+    [Fact]
+    public async Task Token_that_cannot_save_a_snapshot_cannot_redirect_the_backups()
+    {
+        var broad = (await TokenAsync(WritesAllButAcls)).SecretID;
+
+        Assert.Contains("acl:write", (await SetPlanAsync(PlanAt("a"), broad))?.Text, StringComparison.Ordinal);
+        Assert.Equal(StoredBackupPlan.Empty, (await BackupsAsync()).Plan);
+        Assert.NotNull(
+            (await _server.TryAsync(SettingsMethods.GetBackupPlan, new() { Token = await AgentAsync("c1") })).Error
+        );
+    }
+
+    [Theory]
+    [InlineData("backups", "1h", "", "absolute path")]
+    [InlineData("/b", "0s", "", "at least 1s")]
+    [InlineData("/b", "often", "", "a duration")]
+    [InlineData("/b\n", "1h", "", "control character")]
+    [InlineData("s3://", "1h", "", "an S3 bucket")]
+    [InlineData("s3://b", "1h", "https://key:secret@store", "credentials")]
+    [InlineData("", "1h", "", "needs a location")]
+    public async Task Invalid_plan_is_rejected(string location, string interval, string endpoint, string error)
+    {
+        var plan = new StoredBackupPlan
+        {
+            Location = location,
+            Interval = interval,
+            Endpoint = endpoint,
+        };
+
+        Assert.Contains(error, (await SetPlanAsync(plan))?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Leader_follows_each_new_plan()
+    {
+        foreach (var plan in new[] { PlanAt("first"), PlanAt("second") })
+        {
+            Assert.Null(await SetPlanAsync(plan));
+            Assert.Equal(plan.Location, (await NextOpenedAsync()).Folder);
+        }
+
+        Assert.Null(await SetPlanAsync(StoredBackupPlan.Empty));
+        Assert.Equal(StoredBackupPlan.Empty, (await BackupsAsync()).Plan);
+    }
+
+    [Fact]
+    public async Task Configuration_takes_precedence()
+    {
+        var local = PlanAt("local");
+        var prefixes = new JournalPrefixes { Except = ["secret/"] };
+        await _server.DisposeAsync();
+        await StartAsync(
+            RunningServer.Settings with
+            {
+                Backups = local.ToPlan(),
+                Journal = new(1 << 20, TimeSpan.FromDays(1), prefixes) { Local = prefixes },
+            }
+        );
+
+        Assert.Null(await SetPlanAsync(PlanAt("stored")));
+        Assert.Equal($"{local.Location}/", (await BackupsAsync()).LocalLocation);
+        Assert.Equal(local.Location, (await NextOpenedAsync()).Folder);
+        Assert.Null(await SetPrefixesAsync(new() { Keep = [""] }));
+        Assert.Contains(
+            "journal.except_values",
+            (await SetPrefixesAsync(new() { Keep = [""], Except = [] }))?.Text,
+            StringComparison.Ordinal
+        );
+    }
+
+    /// <summary>Bug: the journal's prefixes were written in a log entry at which Consul 1.7 crashes.</summary>
+    [Fact]
+    public async Task Nothing_is_stored_while_a_server_is_too_old()
+    {
+        var tags = RunningServer.Tags("dc1");
+        tags["build"] = "1.7.3:8b4a3d95";
+        await _server.Lan.SetTagsAsync(tags, CancellationToken.None);
+
+        Assert.Contains("older than", (await SetPlanAsync(PlanAt("a")))?.Text, StringComparison.Ordinal);
+        Assert.Contains("older than", (await SetPrefixesAsync(new()))?.Text, StringComparison.Ordinal);
+    }
+
+    public async ValueTask InitializeAsync() => await StartAsync(RunningServer.Settings);
+
+    public async ValueTask DisposeAsync()
+    {
+        await _server.DisposeAsync();
+        _directory.Delete(recursive: true);
+    }
+
+    private async Task StartAsync(ServerSettings settings)
+    {
+        _server = await RunningServer.StartEncryptedAsync(
+            settings with
+            {
+                Acl = new()
+                {
+                    Enabled = true,
+                    DefaultPolicy = "deny",
+                    InitialManagement = Management,
+                },
+            },
+            seams => seams with { BackupStoreOf = Open }
+        );
+        await _server.AwaitFirstRoundAsync(Management);
+    }
+
+    private IBackupStore Open(BackupPlace place)
+    {
+        _opened.Writer.TryWrite(place);
+        return BackupStores.Of(place);
+    }
+
+    private async Task<BackupPlace> NextOpenedAsync()
+    {
+        using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+        return await _opened.Reader.ReadAsync(timeout.Token);
+    }
+
+    private StoredBackupPlan PlanAt(string name) =>
+        new() { Location = Path.Combine(_directory.FullName, name), Interval = "1h" };
+
+    private async Task<RpcError?> SetPlanAsync(StoredBackupPlan plan, string token = Management) =>
+        (await _server.TryAsync(SettingsMethods.SetBackupPlan, new() { Token = token, Plan = plan })).Error;
+
+    private async Task<RpcError?> SetPrefixesAsync(JournalPrefixes prefixes) =>
+        (await _server.TryAsync(JournalMethods.SetPrefixes, new() { Token = Management, Prefixes = prefixes })).Error;
+
+    private async Task<BackupSettings> BackupsAsync() =>
+        (await _server.CallAsync(SettingsMethods.GetBackupPlan, new() { Token = Management })).Settings;
+
+    private async Task<RpcResult<DnsTokenReply>> DnsTokenAsync(string token, ulong index = 0) =>
+        await _server.TryAsync(
+            SettingsMethods.GetDnsToken,
+            new()
+            {
+                Token = token,
+                Node = "c1",
+                MinQueryIndex = index,
+            }
+        );
+
+    private async Task<string> AgentAsync(string node) =>
+        (await StoreAsync(new() { NodeIdentities = [new() { NodeName = node, Datacenter = "dc1" }] })).SecretID;
+
+    private async Task<AclLink> PolicyAsync(string rules)
+    {
+        var policy = new AclPolicy { Name = $"policy-{++_policies}", Rules = rules };
+        await _server.CallAsync(AclMethods.PolicySet, new() { Token = Management, Policy = policy });
+        return new() { Name = policy.Name };
+    }
+
+    private async Task<AclToken> TokenAsync(string rules, string accessor = "") =>
+        await StoreAsync(new() { AccessorID = accessor, Policies = [await PolicyAsync(rules)] });
+
+    private Task<AclToken> StoreAsync(AclToken token) =>
+        _server.CallAsync(
+            AclMethods.TokenSet,
+            new()
+            {
+                Token = Management,
+                AclToken = token,
+                Create = true,
+            }
+        );
+}
