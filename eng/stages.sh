@@ -161,7 +161,7 @@ stage_packages() {
 # The guides and other tasks of operators. Each agent has a network namespace.
 stage_walkthroughs() {
   require_namespaces --net --mount --pid --fork
-  eng/setup.sh go clients other-tools mesh s3 firewalls clocks
+  eng/setup.sh go clients other-tools mesh s3 firewalls clocks packages
   use_go_partner
   use_native_executable
   for walk in tests/end-to-end/walkthroughs/*.sh; do

@@ -121,6 +121,17 @@ eventually "a server of Praetor is elected" leader "${others[@]}"
 run "$real" "$kept"
 everything_works "Praetor leads a server of Consul"
 
+# The cluster's settings are system metadata, which Praetor writes only if all servers have at least 1.12.
+settings() { on "${others[0]}" consul settings "$@"; }
+rejected() { ! settings "$@"; }
+if "$real" version | grep -qE '^Consul v1\.([789]|1[01])\.'; then
+  eventually "a backup plan is rejected for the old server's sake" output 'older than Consul' rejected backups "$work/backups"
+  eventually "and so are the journal's prefixes" output 'older than Consul' rejected journal -keep kept/
+else
+  eventually "the cluster stores a backup plan" settings backups "$work/backups"
+  has_plan=yes
+fi
+
 touch finished
 wait "$load"
 eventually "no acknowledged write is lost" count "$(cat acknowledged)" '^load/' on c1 consul kv get -keys load/
@@ -138,3 +149,4 @@ everything_works "all servers are back with Consul"
 for host in s1 s2 s3; do replace "$host" "$binary"; done
 everything_works "all servers have moved"
 eventually "their state is the same" on c2 consul operator state-hash
+[ -z "${has_plan:-}" ] || eventually "the servers of Consul have kept the backup plan" output "$work/backups" settings show

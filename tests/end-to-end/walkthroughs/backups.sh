@@ -29,12 +29,13 @@ at s1 consul kv put KEY kept
 for n in {1..40}; do head -c 500000 /dev/urandom | on s1 consul kv put "large/$n" - >/dev/null; done
 
 guide docs/howto/take-backups.md
-follow "s1 s2 s3" server_side_encryption 's/"1h"/"5s"/; s/= 30/= 3/
-  s|region .*|&\nendpoint = "http://10.0.0.30:8333"\nforce_path_style = true\naccess_key_id = "key"\nsecret_access_key = "secret"|'
+follow "s1 s2 s3" access_key_id 's/"AKIA.*"/"key"/; s/"SECRET"/"secret"/'
 for host in s1 s2 s3; do
   follow "$host" 'systemctl restart'
   eventually "$host is back" voters "$host"
 done
+follow s2 'settings backups -' 's/1h/5s/; s/retain 30/retain 3/; s|-aws-s3-region|-aws-s3-endpoint http://10.0.0.30:8333 -aws-s3-force-path-style &|'
+not_run 'settings backups /var' # packages-to-mesh.sh runs this command.
 eventually "three backups are kept" count 3 '^s3://backups/dc1/consul-' list
 follow s2 'kv get consul-snapshot'
 eventually "they are encrypted" output '[Ee]ncryption: AES256' s3 "/dc1/$(list | awk 'END { sub(".*/", "", $1); print $1 }')" -I
@@ -68,7 +69,7 @@ fails at s1 consul snapshot agent -interval 0 -retain 1 -local-path /opt/small
 echo "ok: a full disk leaves the old backup, and nothing else"
 
 for host in s1 s2 s3; do at "$host" systemctl stop consul; done
-for host in s1 s2 s3; do at "$host" sh -c 'rm -r /opt/consul/* /etc/consul.d/backups.hcl'; done
+for host in s1 s2 s3; do at "$host" sh -c 'rm -r /opt/consul/*'; done
 for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters s1
 follow s3 'snapshot restore' "s|-aws-s3-region|$reach &|"

@@ -11,7 +11,8 @@ cp -r "$root/deploy" "$work/files/"
 ln -s "$binary" "$work/files/praetor"
 touch "$work/followed"
 
-# machines NAME=ADDRESS ...: makes the machines. Their processes end with the test.
+# machines NAME=ADDRESS ...: makes the machines. Their processes end with the test. Each gets its own copy of the directories in
+# own_directories too.
 machines() {
   hosts "$@"
   local host
@@ -21,13 +22,13 @@ machines() {
     # shellcheck disable=SC2016
     on "$host" unshare --mount --pid --kill-child --mount-proc bash -ec '
       mount -t tmpfs tmpfs "$0"
-      for folder in /etc /opt /usr/bin /var/lib /var/log; do
+      for folder in /etc /opt /usr/bin /var/lib /var/log $1; do
         mkdir -p "$0/upper$folder" "$0/work$folder"
         mount -t overlay overlay -o "lowerdir=$folder,upperdir=$0/upper$folder,workdir=$0/work$folder" "$folder"
       done
       mount -t tmpfs tmpfs /run
       touch "$0.ready"
-      sleep infinity & wait' "$work/$host" &
+      sleep infinity & wait' "$work/$host" "${own_directories:-}" &
     started+=($!)
     echo $! >"$work/$host.machine"
     disown # or bash reports the kill at the end

@@ -86,6 +86,8 @@ eventually "the cluster is healthy" healthy
 followed
 
 guide docs/howto/resolve-consul-names.md
+not_run 'resolver enable' # packages-to-mesh.sh runs these two commands.
+not_run 'resolver disable'
 follow c1 '# /etc/dnsmasq.d/consul.conf'
 eventually "the service is back in DNS" output '^10.0.0.21$' at c1 dig +short @127.0.0.1 -p 8600 web.service.consul
 output '^10.0.0.21 ' follow c1 'getent hosts'

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Stands for systemctl on the machines of guides.bash: starts, stops and reloads a service. The agent gets the user and the command of the
-installed unit, and its start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
-import contextlib, os, pathlib, select, signal, socket, subprocess, sys
+"""Stands for systemctl on the machines of guides.bash: starts, stops and reloads a service. A service gets the user, the credential and the
+command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
+import contextlib, os, pathlib, select, signal, socket, subprocess, sys, zlib
 
 # As Debian's units run them.
 OTHERS = {
@@ -11,8 +11,22 @@ OTHERS = {
 TIMEOUT_SECONDS = 90  # systemd's default
 
 
+def installed(name):
+    template, at, instance = name.partition("@")
+    path = next(it for root in ("/etc", "/usr/lib") if (it := pathlib.Path(f"{root}/systemd/system/{template}{at}.service")).exists())
+    credentials = pathlib.Path(f"/run/credentials/{name}")
+    text = path.read_text().replace("%i", instance).replace("%d", str(credentials)).replace("$OPTIONS", "")
+    unit = dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
+    if "DynamicUser" in unit:
+        # As without libnss-systemd: a number that follows from the name, and no account.
+        unit["User"] = unit["Group"] = 61184 + zlib.crc32(unit["User"].encode()) % 4336
+        credential, source = unit["LoadCredential"].split(":")
+        subprocess.run(["install", "-D", "-m", "0400", "-o", str(unit["User"]), source, credentials / credential], check=True)
+    return unit
+
+
 def start(name, pid_file):
-    unit = OTHERS.get(name) or dict(line.strip().split("=", 1) for line in open(f"/etc/systemd/system/{name}.service") if "=" in line)
+    unit = OTHERS.get(name) or installed(name)
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notices, open(os.environ["SERVICE_LOG"], "a") as log:
         notices.bind("\0notify")
         notices.settimeout(TIMEOUT_SECONDS)
@@ -37,12 +51,16 @@ def stop(pid_file):
 
 def main(verb, name=None):
     pid_file = pathlib.Path(f"/run/{name}.pid")
+    if verb == "is-active":
+        sys.exit(0 if pid_file.exists() else 3)
+    if verb == "try-restart" and pid_file.exists():
+        verb = "restart"
     if verb == "reload":
         os.kill(int(pid_file.read_text()), signal.SIGHUP)
-    if verb in ("stop", "restart"):
+    if verb in ("stop", "restart", "disable"):
         stop(pid_file)
     if verb in ("start", "restart", "enable"):
         start(name, pid_file)
 
 
-main(*(word for word in sys.argv[1:] if word != "--now"))
+main(*(word for word in sys.argv[1:] if not word.startswith("--")))
