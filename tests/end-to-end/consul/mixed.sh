@@ -124,7 +124,7 @@ everything_works "Praetor leads a server of Consul"
 # The cluster's settings are system metadata, which Praetor writes only if all servers have at least 1.12.
 settings() { on "${others[0]}" consul settings "$@"; }
 rejected() { ! settings "$@"; }
-if "$real" version | grep -qE '^Consul v1\.([789]|1[01])\.'; then
+if output "^$kept .* alive +server +1\\.([789]|1[01])\\." on c1 "$real" members >/dev/null; then
   eventually "a backup plan is rejected for the old server's sake" output 'older than Consul' rejected backups "$work/backups"
   eventually "and so are the journal's prefixes" output 'older than Consul' rejected journal -keep kept/
 else
