@@ -7,8 +7,8 @@ namespace Praetor.Agent.Diagnosis;
 internal static class ProblemFindings
 {
     private const string SetDnsToken =
-        "Create an ACL token with service:read and node:read for the names that DNS should resolve, and run on each "
-        + "affected node: praetor acl set-agent-token dns TOKEN";
+        "If the node was set up with `init` or `join`, run `praetor settings dns on`. Otherwise, create an ACL token "
+        + "with service:read and node:read, and run on each affected node: praetor acl set-agent-token dns TOKEN";
 
     public static IEnumerable<Finding> Of(IEnumerable<AgentProblem> problems) =>
         problems
