@@ -38,7 +38,10 @@ public static partial class ReferencePage
 
     private static string OwnDirectory([CallerFilePath] string file = "") => Path.GetDirectoryName(file)!;
 
-    // A word, without the punctuation around it, that starts like a flag or contains _, *, <, ${ or ://.
-    [GeneratedRegex("""(?<=^|[\s(])(?=-[a-z]|[^\s("`]*([_*<]|\$\{|://))\S+?(?=[.,:;)]*(\s|$))""")]
+    // Either a whole quoted example that contains _, or a word that starts like a flag or contains _, *, <, ${ or ://.
+    // The punctuation around it is not included.
+    [GeneratedRegex(
+        """(?<=^|[\s(])('[^'`]*_[^'`]*'|"[^"`]*_[^"`]*"|(?=-[a-z]|[^\s("`]*([_*<]|\$\{|://))\S+?)(?=[.,:;)]*(\s|$))"""
+    )]
     private static partial Regex Code();
 }
