@@ -55,7 +55,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
     private readonly GoFlag<long> _resync = flags.AddInteger(
         "resync",
         0,
-        "Seconds between inspections of all containers. 0 means 60 seconds."
+        "Seconds between inspections of all containers. The default is 0, which means 60 seconds."
     );
     private readonly GoFlag<bool> _cleanup = flags.AddBool(
         "cleanup",

@@ -28,8 +28,9 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
         + "  Renders templates with data from Consul, Vault and Nomad, keeps the files up\n"
         + "  to date, and runs commands when they change. It replaces consul-template,\n"
         + "  and also runs through a link of that name.\n\n"
-        + "      $ praetor template -template \"nginx.tpl:nginx.conf:nginx -s reload\"\n\n"
-        + GoFlagUsage.Describe("Options", new RendererFlags().All);
+        + GoFlagUsage.Describe("Command Options", new RendererFlags().All)
+        + "Examples\n\n"
+        + "      $ praetor template -template \"nginx.tpl:nginx.conf:nginx -s reload\"\n";
 
     /// <summary>The names of its flags, without dashes.</summary>
     public static IEnumerable<string> FlagNames => new RendererFlags().All.Select(static flag => flag.Name);

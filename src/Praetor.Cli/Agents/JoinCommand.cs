@@ -13,16 +13,20 @@ internal sealed class JoinCommand : ApiCommand
         : base(HttpFlagKinds.Client) =>
         _wan = Flags.AddBool("wan", false, "Joins the WAN gossip pool, which contains the servers of all datacenters.");
 
-    protected override string Usage => "praetor join [options] ADDRESS...";
+    protected override string Usage => "praetor join [options] TOKEN | ADDRESS...";
 
     protected override string Description =>
         """
-            Tells the agent to join the cluster of the agents at the given addresses. The
-            command succeeds if at least one address can be reached.
+            With a join token from "praetor init" or "praetor machine invite", sets up
+            this machine as a member of that cluster and starts its agent. This form is
+            short for "praetor machine join", whose help describes its flags and their
+            defaults. It accepts -bind, -config-dir, -data-dir, -node and -start instead
+            of the flags below.
 
-            If you pass a join token instead of an address, this command runs "praetor
-            machine join".
+            With addresses, tells a running agent to join the cluster of the agents at
+            those addresses. The command succeeds if at least one address can be reached.
 
+                $ praetor join "$JOIN_TOKEN"
                 $ praetor join 10.0.0.11 10.0.0.12
             """;
 

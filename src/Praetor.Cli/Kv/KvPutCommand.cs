@@ -30,7 +30,7 @@ internal sealed class KvPutCommand : ApiCommand
         _flags = Flags.AddUnsigned(
             "flags",
             0,
-            "A number to store with the value. Applications can use it for any purpose."
+            "A number to store with the value. Applications can use it for any purpose. The default is 0."
         );
         _base64 = Flags.AddBool("base64", false, "Decodes DATA from base64 before writing it.");
         _acquire = Flags.AddBool(

@@ -40,7 +40,11 @@ internal sealed class LockCommand : ApiCommand
         _name = Flags.AddString("name", "", "The name of the session. The default names the command and the prefix.");
         _passStdin = Flags.AddBool("pass-stdin", false, "Passes standard input to the child command.");
         _shell = Flags.AddBool("shell", true, "Runs the command in a shell. Pass -shell=false to run it directly.");
-        _timeout = Flags.AddDuration("timeout", GoDuration.Zero, "How long to wait for the lock. 0 means no limit.");
+        _timeout = Flags.AddDuration(
+            "timeout",
+            GoDuration.Zero,
+            "How long to wait for the lock. The default is 0, which means no limit."
+        );
         _try = Flags.AddDuration("try", GoDuration.Zero, "The old name of -timeout.");
         _verbose = Flags.AddBool("verbose", false, "Shows each step.");
     }

@@ -41,7 +41,8 @@ internal sealed class KeyringCommand : ApiCommand
         _relayFactor = Flags.AddInteger(
             "relay-factor",
             0,
-            "Each member also relays its response through this number of other members, from 0 to 5."
+            "Each member also relays its response through this number of other members, from 0 to 5. The default "
+                + "is 0."
         );
         _remove = Flags.AddString("remove", "", "Removes this key, which must not be the primary one.");
         _use = Flags.AddString(

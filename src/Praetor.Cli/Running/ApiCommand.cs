@@ -13,9 +13,6 @@ public abstract class ApiCommand : Command
     /// <summary>The read options that the shared flags set.</summary>
     protected ReadOptions Reading => _http.Reading;
 
-    /// <summary>The flags that this command does not share with the others.</summary>
-    protected IEnumerable<GoFlag> OwnFlags => Flags.Flags.Where(flag => !_http.Has(flag.Name));
-
     /// <summary>
     /// Connects to the agent and runs the request. If it fails, prints the error after the given text.
     /// </summary>
@@ -58,6 +55,5 @@ public abstract class ApiCommand : Command
     /// <exception cref="ApiException">The file cannot be read.</exception>
     protected ApiClient ConnectWith(CommandContext context, string tokenFile) => _http.Connect(context, tokenFile);
 
-    private protected override IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> Sections() =>
-        [("HTTP API Options", Flags.Flags.Where(flag => _http.Has(flag.Name))), ("Command Options", OwnFlags)];
+    private protected override bool IsShared(GoFlag flag) => _http.Has(flag.Name);
 }

@@ -10,10 +10,13 @@ public abstract class Command : ICommand
     /// <summary>The flags it understands; subclasses declare them when they are made.</summary>
     protected GoFlagSet Flags { get; } = new();
 
+    /// <summary>The flags that this command does not share with the others.</summary>
+    protected IEnumerable<GoFlag> OwnFlags => Flags.Flags.Where(flag => !IsShared(flag));
+
     /// <summary>The first line of the help: <c>praetor kv get [options] KEY</c>.</summary>
     protected abstract string Usage { get; }
 
-    /// <summary>What it does, for the help: sentences, wrapped and indented by two.</summary>
+    /// <summary>What it does, for the help: wrapped sentences, and then examples, indented by four.</summary>
     protected abstract string Description { get; }
 
     /// <summary>
@@ -22,7 +25,7 @@ public abstract class Command : ICommand
     protected virtual bool RepeatsFlagError => false;
 
     /// <inheritdoc/>
-    public string Help => CommandHelp.Of(Usage, Description, Sections());
+    public string Help => CommandHelp.Of(Usage, Description, OwnFlags, Flags.Flags.Where(IsShared));
 
     /// <inheritdoc/>
     public IEnumerable<string> FlagNames => Flags.Flags.Select(static flag => flag.Name);
@@ -71,9 +74,8 @@ public abstract class Command : ICommand
         CancellationToken cancellationToken
     );
 
-    /// <summary>The sections of the help, with the flags of each.</summary>
-    private protected virtual IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> Sections() =>
-        [("Command Options", Flags.Flags)];
+    /// <summary>Whether the flag is one of the connection flags that many commands share.</summary>
+    private protected virtual bool IsShared(GoFlag flag) => false;
 
     /// <exception cref="CommandException">
     /// There are more arguments; flags after the first argument count as arguments.

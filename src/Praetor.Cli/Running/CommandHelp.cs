@@ -1,31 +1,44 @@
-using System.Text;
 using Praetor.Foundation.Flags;
 
 namespace Praetor.Cli.Running;
 
-/// <summary>Lays out help texts: the usage line, what the command does, and the flags in sections.</summary>
-internal static class CommandHelp
+/// <summary>
+/// Lays out help texts: the usage line, what the command does, its own flags, its examples, and the shared flags.
+/// eng/man.sh and the generator of the command reference read this layout.
+/// </summary>
+public static class CommandHelp
 {
+    private const string ExampleStart = "\n\n    $ ";
+
     /// <summary>The help of a command with flags.</summary>
+    /// <param name="usage">The first line, without <c>Usage:</c>.</param>
+    /// <param name="description">Wrapped sentences, followed by the examples, which are indented by four.</param>
+    /// <param name="ownFlags">The flags that the command does not share with others.</param>
+    /// <param name="httpFlags">The flags that select the agent and the credentials.</param>
     public static string Of(
         string usage,
         string description,
-        IEnumerable<(string Title, IEnumerable<GoFlag> Flags)> sections
+        IEnumerable<GoFlag> ownFlags,
+        IEnumerable<GoFlag> httpFlags
     )
     {
-        var text = new StringBuilder($"Usage: {usage}\n\n{Indent(description)}\n");
-        foreach (var (title, flags) in sections.Where(section => section.Flags.Any()))
-        {
-            text.Append('\n').Append(GoFlagUsage.Describe(title, flags).TrimEnd('\n')).Append('\n');
-        }
-
-        return text.ToString();
+        var text = description.ReplaceLineEndings("\n");
+        var start = text.IndexOf(ExampleStart, StringComparison.Ordinal);
+        var prose = start < 0 ? text : text[..start];
+        var examples = start < 0 ? "" : $"\nExamples\n\n{Indent(text[start..].TrimStart('\n'))}\n";
+        return $"Usage: {usage}\n\n{Indent(prose)}\n"
+            + Section("Command Options", [.. ownFlags])
+            + examples
+            + Section("HTTP API Options", [.. httpFlags]);
     }
 
     /// <summary>Every line moved right by two, which is how Consul sets running text.</summary>
-    public static string Indent(string text) =>
+    internal static string Indent(string text) =>
         "  "
         + text.ReplaceLineEndings("\n")
             .Replace("\n", "\n  ", StringComparison.Ordinal)
             .Replace("\n  \n", "\n\n", StringComparison.Ordinal);
+
+    private static string Section(string title, List<GoFlag> flags) =>
+        flags.Count == 0 ? "" : $"\n{GoFlagUsage.Describe(title, flags).TrimEnd('\n')}\n";
 }

@@ -75,7 +75,8 @@ internal static class NodeKeys
     public static readonly ConfigKey<string> DataDirectory = Keys.Text(
             "data_dir",
             "",
-            "The directory in which the agent stores the state that must survive a restart."
+            "The directory in which the agent stores the state that must survive a restart. It has no default, and "
+                + "is required unless you pass -dev."
         )
         .Flag("data-dir")
         .HasEffect();

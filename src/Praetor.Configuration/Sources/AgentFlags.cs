@@ -45,7 +45,8 @@ public sealed class AgentFlags
         Set.AddReader(
             "config-dir",
             "value",
-            "Loads all .hcl and .json files of this directory, sorted by name. May be repeated.",
+            "Loads all .hcl and .json files of this directory, sorted by name. May be repeated. By default, the "
+                + "agent loads no directory.",
             TakePath
         );
         _format = Set.AddString(
@@ -115,8 +116,14 @@ public sealed class AgentFlags
             key is ConfigKey<bool> ? ""
                 : key.Collects ? "value"
                 : key.TypeName,
-            key.Help,
+            HelpOf(key),
             Take
         );
     }
+
+    /// <summary>The key's help with its default, unless the help already explains the default.</summary>
+    private static string HelpOf(ConfigKey key) =>
+        key.DefaultText is "" or "false" || key.Help.Contains("The default", StringComparison.Ordinal)
+            ? key.Help
+            : $"{key.Help} The default is {key.DefaultText.TrimEnd('.')}.";
 }

@@ -26,7 +26,7 @@ public static class GoFlagUsage
             }
 
             text.Append('\n');
-            var addsDefault = flag.DefaultText.Length > 0 && !help.Contains("default", StringComparison.Ordinal);
+            var addsDefault = flag.DefaultText.Length > 0 && !help.Contains(" default", StringComparison.Ordinal);
             AppendWrapped(text, addsDefault ? $"{help} The default is {flag.DefaultText}." : help);
             text.Append('\n');
         }

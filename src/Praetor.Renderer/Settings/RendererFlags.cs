@@ -68,7 +68,7 @@ internal sealed partial class RendererFlags
         {
             var first = settings.First();
             var kind = first.Kind == SettingKind.Boolean ? "" : first.Kind.ToString().ToLowerInvariant();
-            var help = first.Help + (first.Default.Length > 0 ? $" The default is {first.Default}." : "");
+            var help = HelpOf(first);
             Add(settings.Key, kind, help, text => settings.ToList().ForEach(it => Values.Set(it.Key, it.Parse(text))));
         }
     }
@@ -109,6 +109,14 @@ internal sealed partial class RendererFlags
             );
         }
     }
+
+    private static string HelpOf(Setting setting) =>
+        setting switch
+        {
+            { Default.Length: > 0 } => $"{setting.Help} The default is {setting.Default}.",
+            { Kind: SettingKind.Integer or SettingKind.Duration } => $"{setting.Help} The default is 0.",
+            _ => setting.Help,
+        };
 
     private void Add(string name, string kind, string help, Action<string> take) =>
         _set.AddReader(

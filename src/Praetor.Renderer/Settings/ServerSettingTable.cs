@@ -77,7 +77,7 @@ internal static class ServerSettingTable
                 "vault.renew_token",
                 SettingKind.Boolean,
                 "true",
-                "Renews the Vault token. The default is false if the token comes from Vault Agent."
+                "Renews the Vault token. A token from Vault Agent is renewed only if you set this explicitly."
             )
             {
                 Flags = "vault-renew-token",

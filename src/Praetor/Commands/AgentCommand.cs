@@ -15,24 +15,21 @@ namespace Praetor.Commands;
 /// <summary>Runs the agent until it is stopped: <c>agent</c>.</summary>
 internal sealed class AgentCommand : ICommand
 {
-    private const string Introduction = """
-        Usage: praetor agent [options]
+    private const string Description = """
+        Runs an agent until it is stopped. The agent is a client agent unless you
+        pass -server or -dev. Most flags override a setting of the configuration
+        files. A flag's default applies if no file has that setting. The -dev flag
+        changes some of the defaults.
 
-          Runs an agent until it is stopped. The agent is a client agent unless you
-          pass -server or -dev. Most flags override a setting of the configuration
-          files.
-
-              $ praetor agent -dev
-              $ praetor agent -config-dir /etc/consul.d
-
-        Command Options
+            $ praetor agent -dev
+            $ praetor agent -config-dir /etc/consul.d
         """;
 
     // Only while the agent stops. Together they are below the 30 s after which Kubernetes kills a process.
     private static readonly TimeSpan LogCheckInterval = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan LogHangMax = TimeSpan.FromSeconds(10);
 
-    public string Help => GoFlagUsage.Describe(Introduction.ReplaceLineEndings("\n"), new AgentFlags().Set.Flags);
+    public string Help => CommandHelp.Of("praetor agent [options]", Description, new AgentFlags().Set.Flags, []);
 
     public IEnumerable<string> FlagNames => new AgentFlags().Set.Flags.Select(static flag => flag.Name);
 

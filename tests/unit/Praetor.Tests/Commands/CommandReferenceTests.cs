@@ -18,6 +18,24 @@ public sealed partial class CommandReferenceTests
 
     private static readonly CommandTable Table = CommandLine.CreateTable();
 
+    // Without one of these flags, there is no value or no limit, or a stored value stays as it is.
+    private static readonly string[] NumbersWithoutDefault =
+    [
+        "envoy-ready-bind-port",
+        "expires-ttl",
+        "last-contact-threshold",
+        "max-token-ttl",
+        "max-trailing-logs",
+        "min-quorum",
+        "modify-index",
+        "port",
+        "proxy-inbound-port",
+        "server-memory-mb",
+        "server-stabilization-time",
+        "since",
+        "try",
+    ];
+
     [Fact]
     public void The_overview_is_up_to_date()
     {
@@ -69,7 +87,7 @@ public sealed partial class CommandReferenceTests
     [Fact]
     public void Each_command_documents_its_flags_and_has_an_example_with_valid_flags() =>
         Assert.All(
-            AllBelow("").Where(it => !Table.Below(it.Name).Any()),
+            Runnable(),
             command =>
             {
                 var help = HelpOf(command);
@@ -82,6 +100,83 @@ public sealed partial class CommandReferenceTests
                 Assert.Empty(used.Select(it => it.Value).Except(declared));
             }
         );
+
+    [Fact]
+    public void Each_help_shows_its_own_flags_then_its_examples_and_the_connection_flags_last() =>
+        Assert.All(
+            Runnable(),
+            command =>
+            {
+                var help = HelpOf(command);
+                var blocks = command.Make().Help.TrimEnd().Split("\n\n").Skip(1).ToList();
+                string[] titles =
+                [
+                    help.OwnFlags.Count > 0 ? "Command Options" : "",
+                    "Examples",
+                    help.HttpFlags.Count > 0 ? HttpTitle : "",
+                ];
+
+                Assert.Equal(titles.Where(it => it.Length > 0), blocks.Where(it => !it.StartsWith(' ')));
+                Assert.Equal(blocks.IndexOf("Examples") + 1, blocks.FindIndex(IsExample));
+                Assert.DoesNotContain(help.OwnFlags, it => it.Name == "http-addr");
+            }
+        );
+
+    [Fact]
+    public void Each_number_duration_and_agent_directory_gives_its_default()
+    {
+        var silent =
+            from command in Runnable()
+            from flag in HelpOf(command).OwnFlags
+            where NeedsDefault(flag) && !flag.Description.Contains(" default", StringComparison.Ordinal)
+            select $"{command.Name} -{flag.Name}";
+
+        Assert.Empty(silent);
+    }
+
+    [Theory]
+    [InlineData("agent", "http-port", "The default is 8500.")]
+    [InlineData("agent", "domain", "The default is consul.")]
+    [InlineData("agent", "grpc-tls-port", "The default on servers is 8503. -1 disables the listener.")]
+    [InlineData("connect envoy", "admin-access-log-path", "The default is /dev/null.")]
+    [InlineData("init", "config-dir", "The default is /etc/consul.d.")]
+    [InlineData("machine join", "data-dir", "The default is /opt/consul.")]
+    [InlineData("machine invite", "ttl", "The default is 1h0m0s.")]
+    public void The_help_of_a_flag_ends_with_its_default(string command, string flag, string expected)
+    {
+        var flags = HelpOf(Named(command)).OwnFlags;
+
+        Assert.EndsWith(expected, flags.Single(it => it.Name == flag).Description, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_help_of_join_names_each_flag_that_goes_with_a_join_token()
+    {
+        var text = string.Join(' ', HelpOf(Named("join")).Paragraphs);
+        var named = UsedFlag().Matches(text).SelectMany(it => it.Groups["name"].Captures).Select(it => it.Value);
+
+        Assert.Equal(Named("machine join").Make().FlagNames, named);
+    }
+
+    [Theory]
+    [InlineData("Such as 'node_name = \"a\"'.", "Such as `'node_name = \"a\"'`.")]
+    [InlineData("Run \"praetor kv get a_b\" first.", "Run `\"praetor kv get a_b\"` first.")]
+    [InlineData("The agent's log_level, or the servers' level.", "The agent's `log_level`, or the servers' level.")]
+    [InlineData("Use \"a\" for node_name or \"b\".", "Use \"a\" for `node_name` or \"b\".")]
+    public void A_quoted_example_with_an_underscore_becomes_code_as_a_whole(string help, string expected) =>
+        Assert.Equal(expected, ProseOf(help));
+
+    private static bool NeedsDefault(Flag flag) =>
+        flag.Name is "config-dir" or "data-dir"
+        || (
+            flag.Value is "=<int>" or "=<uint>" or "=<integer>" or "=<float>" or "=<duration>"
+            && !NumbersWithoutDefault.Contains(flag.Name)
+            && !flag.Description.StartsWith("Has no effect", StringComparison.Ordinal)
+        );
+
+    private static CommandEntry Named(string name) => AllBelow("").Single(it => it.Name == name);
+
+    private static IEnumerable<CommandEntry> Runnable() => AllBelow("").Where(it => !Table.Below(it.Name).Any());
 
     private static IEnumerable<CommandEntry> AllBelow(string group) =>
         Table.Below(group).SelectMany(it => AllBelow(it.Name).Prepend(it));
@@ -161,7 +256,7 @@ public sealed partial class CommandReferenceTests
     private static partial Regex FlagBlock();
 
     // The first alternative skips quoted arguments.
-    [GeneratedRegex("\"[^\"]*\"| -(?<name>[a-z][a-z0-9-]*)")]
+    [GeneratedRegex("\"[^\"]*\"| -(?<name>[a-z][a-z0-9_-]*)")]
     private static partial Regex UsedFlag();
 
     private sealed record Flag(string Name, string Value, string Description);
