@@ -20,6 +20,8 @@ ln -s praetor "$files/usr/bin/consul"
 install -D -m 0644 -t "$files/usr/lib/systemd/system" deploy/systemd/*.service
 install -D -m 0644 -t "$share/praetor" deploy/package/consul.hcl deploy/package/after-install.sh deploy/package/before-remove.sh
 install -D -m 0644 LICENSE "$share/doc/praetor/copyright"
+eng/man.sh "$files/usr/bin/praetor" "$share/man/man1"
+ln -s praetor.1.gz "$share/man/man1/consul.1.gz"
 mkdir -p "$completions"
 for name in consul praetor; do
   echo "complete -o default -C /usr/bin/praetor $name" >"$completions/$name"

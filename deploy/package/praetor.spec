@@ -35,4 +35,5 @@ sh /usr/share/praetor/before-remove.sh "$1"
 /usr/share/bash-completion/completions/consul
 /usr/share/bash-completion/completions/praetor
 /usr/share/doc/praetor
+/usr/share/man/man1/*.1.gz
 /usr/share/praetor

@@ -31,23 +31,28 @@ check() {
   echo "ok: $1"
 }
 
-machine dpkg -i /package.deb >/dev/null
+# Without triggers, because man-db would index every man page of the machine.
+machine dpkg --no-triggers -i /package.deb >/dev/null
 check "the command is there under both names" machine sh -c 'consul version >/dev/null && praetor version >/dev/null'
 check "the agent's user owns the configuration" test "$(machine stat -c '%U %a' /etc/consul.d/consul.hcl)" = "consul 640"
 check "the configuration is valid" machine consul validate -quiet /etc/consul.d
 check "the units for proxies are there" test -e usr/lib/systemd/system/consul-sidecar@.service -a -e usr/lib/systemd/system/consul-gateway@.service
 check "only the agent's user can read backups" test "$(machine stat -c '%U %a' /var/backups/consul)" = "consul 700"
 check "bash completes commands" test "$(machine bash -c '. /usr/share/bash-completion/completions/consul && COMP_LINE="consul kv g" consul')" = get
+manual() { zgrep -qF -- "$2" "usr/share/man/man1/$1.1.gz"; }
+check "the man page of the program refers to its commands" manual consul 'praetor\-kv (1)'
+check "the man page of a subcommand has its flags" manual praetor-acl-token-create '\-expires\-ttl'
+check "the man page of a command has its examples" manual praetor-init '$ praetor init \-bind'
 
 echo 'datacenter = "mine"' >>etc/consul.d/consul.hcl
 touch opt/consul/data
-machine dpkg -i /package.deb >/dev/null
+machine dpkg --no-triggers -i /package.deb >/dev/null
 check "an upgrade keeps the configuration" grep -q mine etc/consul.d/consul.hcl
 
-machine dpkg -r praetor >/dev/null
+machine dpkg --no-triggers -r praetor >/dev/null
 check "the command is gone after the removal" test ! -e usr/bin/praetor
 check "the configuration is kept" test -e etc/consul.d/consul.hcl
 
-machine dpkg -P praetor >/dev/null
+machine dpkg --no-triggers -P praetor >/dev/null
 check "the configuration is gone after the purge" test ! -e etc/consul.d
 check "the data is kept" test -e opt/consul/data

@@ -10,7 +10,7 @@ install -D "$binary" "$work/packages/praetor"
 "$root/eng/package.sh" "$work/packages" >/dev/null
 for host in $all; do
   at "$host" mkdir -p /run/systemd/system
-  at "$host" dpkg -i "$work"/packages/praetor_*.deb >/dev/null
+  at "$host" dpkg --no-triggers -i "$work"/packages/praetor_*.deb >/dev/null
 done
 
 # What the tutorial expects on the clients: a resolver, and an application that listens on loopback.
