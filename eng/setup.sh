@@ -81,6 +81,11 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
   proxy-partners)
     need h2load nghttp2-client
     need faketime faketime
+    need nginx nginx-light
+    need curl curl
+    need gunicorn gunicorn
+    need ab apache2-utils
+    need redis-server redis-server
     need chromium chromium
     programs+=(consul traefik grpcurl)
     dashboard=artifacts/programs/aspire-dashboard

@@ -7,6 +7,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Network;
 using Praetor.Http.Routing;
 
 namespace Praetor.Http.Serving;
@@ -151,7 +152,14 @@ public sealed class HttpServer : IAsyncDisposable
             HttpsHandshake.AddTo(listen, https, _queue);
         }
 
-        listen.Use(FirstRequestReader.Wrap);
+        listen.Use(static serve =>
+            connection =>
+            {
+                var input = new FirstRequestReader(connection.Transport.Input, encodesTarget: true);
+                connection.Transport = new DuplexPipe(input, connection.Transport.Output);
+                return serve(connection);
+            }
+        );
     }
 
     public async ValueTask DisposeAsync()

@@ -43,8 +43,11 @@ internal sealed record HeaderEdit(HeaderAction Action, string Name, StringValues
     /// <summary>Whether the proxy neither copies this header to an HTTP service nor lets a service change it.</summary>
     public static bool IsProtected(string name) => name.StartsWith(':') || ProtectedNames.Contains(name);
 
-    /// <summary>CGI and many frameworks give an application <c>x_user</c> and <c>x-user</c> under one name.</summary>
-    public static string CanonicalNameOf(string name) => name.Replace('_', '-').ToLowerInvariant();
+    /// <summary>
+    /// CGI and many frameworks give an application <c>x_user</c>, <c>x.user</c> and <c>x-user</c> under one name.
+    /// </summary>
+    public static string CanonicalNameOf(string name) =>
+        string.Concat(name.Select(static it => char.IsAsciiLetterOrDigit(it) ? char.ToLowerInvariant(it) : '-'));
 
     public void ApplyToResponse(IHeaderDictionary headers)
     {

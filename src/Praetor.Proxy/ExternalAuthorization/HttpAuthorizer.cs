@@ -1,10 +1,12 @@
 using Envoy.Type.Matcher.V3;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Primitives;
+using Praetor.Proxy.Clusters;
 using Praetor.Proxy.Http;
 using Praetor.Proxy.Matching;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
+using Praetor.Proxy.Upstreams;
 using HeaderValue = Envoy.Config.Core.V3.HeaderValue;
 using HttpService = Envoy.Extensions.Filters.Http.ExtAuthz.V3.HttpService;
 
@@ -22,6 +24,7 @@ internal sealed class HttpAuthorizer : Authorizer
     private readonly string? _host;
     private readonly TextCondition _goesToService;
     private readonly TextCondition _setsRequestHeader;
+    private readonly TextCondition _setsCanonicalHeader;
     private readonly TextCondition _appendsRequestHeader;
     private readonly TextCondition _goesToAllowedClient;
     private readonly TextCondition _goesToDeniedClient;
@@ -47,6 +50,7 @@ internal sealed class HttpAuthorizer : Authorizer
         _host = settings.AuthorizationRequest?.HeadersToAdd.LastOrDefault(IsHost)?.Value;
         _goesToService = ConditionOf(settings.AuthorizationRequest?.AllowedHeaders, "authorization");
         _setsRequestHeader = ConditionOf(response.AllowedUpstreamHeaders);
+        _setsCanonicalHeader = ConditionOf(CanonicalOf(response.AllowedUpstreamHeaders));
         _appendsRequestHeader = ConditionOf(response.AllowedUpstreamHeadersToAppend);
         _goesToAllowedClient = ConditionOf(response.AllowedClientHeadersOnSuccess);
         _goesToDeniedClient = response.AllowedClientHeaders is null
@@ -61,6 +65,19 @@ internal sealed class HttpAuthorizer : Authorizer
     )
     {
         var call = (HttpCall)traffic;
+        try
+        {
+            return await CallOnceAsync(call, body, cancellationToken);
+        }
+        catch (HttpRequestException closed) when (closed.InnerException is IOException and not DialException)
+        {
+            // The service may have closed an idle connection just as the check was sent. A check changes nothing.
+            return await CallOnceAsync(call, body, cancellationToken);
+        }
+    }
+
+    private async Task<Verdict> CallOnceAsync(HttpCall call, BufferedBody? body, CancellationToken cancellationToken)
+    {
         using var request = RequestOf(call, body);
         if (request.Headers.Host is null || (_pathPrefix.Length > 0 && CanLeavePrefix(call.Request.Path)))
         {
@@ -105,6 +122,20 @@ internal sealed class HttpAuthorizer : Authorizer
         return (name, request) => always.Contains(name) || patterns.Any(matches => matches(name, request));
     }
 
+    /// <summary>The same patterns for canonical names. A regular expression stays as it is.</summary>
+    private static ListStringMatcher CanonicalOf(ListStringMatcher? list) =>
+        new() { Patterns = { list?.Patterns.Select(CanonicalOf) ?? [] } };
+
+    private static StringMatcher CanonicalOf(StringMatcher pattern) =>
+        pattern switch
+        {
+            { HasExact: true } => new() { Exact = HeaderEdit.CanonicalNameOf(pattern.Exact) },
+            { HasPrefix: true } => new() { Prefix = HeaderEdit.CanonicalNameOf(pattern.Prefix) },
+            { HasSuffix: true } => new() { Suffix = HeaderEdit.CanonicalNameOf(pattern.Suffix) },
+            { HasContains: true } => new() { Contains = HeaderEdit.CanonicalNameOf(pattern.Contains) },
+            _ => pattern,
+        };
+
     /// <summary>
     /// Without this check, <c>/check</c> and the client's <c>/../health</c> could reach an endpoint of the service that
     /// always responds with status 200. Servers differ in what they decode, so every spelling of the segment counts.
@@ -117,7 +148,9 @@ internal sealed class HttpAuthorizer : Authorizer
         var headers = new HeaderDictionary();
         foreach (var (name, values) in call.Request.Headers)
         {
-            if (!HeaderEdit.IsProtected(name) && _goesToService(name.ToLowerInvariant(), call.Request))
+            // Without Connection, the header Upgrade only tells the service that the client asks for a WebSocket.
+            var mayCopy = !HeaderEdit.IsProtected(name) || name.Equals("Upgrade", StringComparison.OrdinalIgnoreCase);
+            if (mayCopy && _goesToService(name.ToLowerInvariant(), call.Request))
             {
                 headers[name] = values;
             }
@@ -135,6 +168,11 @@ internal sealed class HttpAuthorizer : Authorizer
         {
             Content = new ReadOnlyMemoryContent(body?.Bytes ?? default),
         };
+        if (body is not null && !OutgoingRequest.ExpectsBody(call.Request.Method))
+        {
+            request.Headers.ConnectionClose = true;
+        }
+
         foreach (var (name, values) in headers)
         {
             // .NET keeps headers such as Content-Type with the content.
@@ -168,19 +206,21 @@ internal sealed class HttpAuthorizer : Authorizer
             name.ToLowerInvariant() is not ("x-forwarded-client-cert" or "x-forwarded-proto" or "x-request-id")
             && (
                 _setsRequestHeader(name.ToLowerInvariant(), request)
-                || _setsRequestHeader(HeaderEdit.CanonicalNameOf(name), request)
+                || _setsCanonicalHeader(HeaderEdit.CanonicalNameOf(name), request)
             )
         );
         var unwanted = response[RemovalHeader]
             .ToString()
             .Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
         response.Remove(RemovalHeader);
+        var canonical = unwanted.Select(HeaderEdit.CanonicalNameOf).ToHashSet();
+        var spellings = request.Headers.Keys.Where(name => canonical.Contains(HeaderEdit.CanonicalNameOf(name)));
         return
         [
             .. forged.Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
             .. EditsOf(HeaderAction.Set, response, _setsRequestHeader, request),
             .. EditsOf(HeaderAction.Append, response, _appendsRequestHeader, request),
-            .. unwanted.Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
+            .. unwanted.Concat(spellings).Select(static name => new HeaderEdit(HeaderAction.Remove, name)),
         ];
     }
 

@@ -124,7 +124,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
     {
         if (Response.StatusCode == StatusCodes.Status101SwitchingProtocols)
         {
-            await new WebSocketTunnel(_call.Context, exchange, idle).RunAsync();
+            await new WebSocketTunnel(_call, exchange, idle).RunAsync();
             return;
         }
 

@@ -118,12 +118,10 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
     public bool TryRetry(bool isCovered)
     {
         _retry?.Dispose();
-        _retry =
-            isCovered && _retries < route.Retries?.CountMax && Body?.CanRewind != false
-                ? call.Cluster?.Breaker.AdmitRetry()
-                : null;
-        if (_retry is not { IsAcquired: true })
+        _retry = isCovered && _retries < route.Retries?.CountMax ? call.Cluster?.Breaker.AdmitRetry() : null;
+        if (_retry is not { IsAcquired: true } || Body?.TryHold() == false)
         {
+            _retry?.Dispose();
             return false;
         }
 

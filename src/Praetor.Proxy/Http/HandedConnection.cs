@@ -34,6 +34,15 @@ internal sealed class HandedConnection : DefaultConnectionContext
     /// <summary>Completes when Kestrel no longer uses it.</summary>
     public Task Ended => _ended.Task;
 
+    /// <summary>How many bytes the client has sent after Kestrel stopped reading.</summary>
+    public long BytesDiscarded { get; private set; }
+
+    public ValueTask DiscardAsync(ReadOnlyMemory<byte> bytes)
+    {
+        BytesDiscarded += bytes.Length;
+        return ValueTask.CompletedTask;
+    }
+
     /// <summary>Has Kestrel cancel the open requests.</summary>
     public void ClientLeft() =>
         ThreadPool.UnsafeQueueUserWorkItem(static source => source.Cancel(), _closed, preferLocal: false);

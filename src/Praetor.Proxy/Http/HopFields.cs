@@ -19,8 +19,11 @@ internal static class HopFields
 
     // On a Unix socket, gRPC for Python and C++ sends the socket's escaped path as the host, and gRPC for Java sends
     // the plain path. Kestrel rejects both. gRPC for Go sends `localhost`.
-    private static readonly Encoding Host = new EditingEncoding(static text =>
-        text.StartsWith('/') || text.Contains("%2F", StringComparison.OrdinalIgnoreCase) ? "localhost" : text
+    private static readonly Encoding Authority = new EditingEncoding(static text =>
+        (text.StartsWith('/') || text.Contains("%2F", StringComparison.OrdinalIgnoreCase))
+        && !text.Contains(':', StringComparison.Ordinal)
+            ? "localhost"
+            : text
     );
 
     /// <summary>The headers that apply to one connection even if <c>Connection</c> does not name them.</summary>
@@ -70,7 +73,7 @@ internal static class HopFields
             return Length;
         }
 
-        return name == ":authority" || name.Equals("Host", StringComparison.OrdinalIgnoreCase) ? Host : Encoding.Latin1;
+        return name == ":authority" ? Authority : Encoding.Latin1;
     }
 
     private static string[] TokensOf(string list) =>

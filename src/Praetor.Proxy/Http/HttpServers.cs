@@ -3,6 +3,7 @@ using System.Collections.Concurrent;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Http;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Network;
 using Praetor.Proxy.Listeners;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Streams;
@@ -17,8 +18,10 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     /// <summary>How long a connection without a request stays open, as in Envoy.</summary>
     public static readonly TimeSpan IdleTimeMax = TimeSpan.FromHours(1);
 
-    // How long the rest of a refused request is read, since a close with unread bytes would reset the refusal away.
-    private static readonly TimeSpan LingerMax = TimeSpan.FromSeconds(1);
+    // A close with unread bytes resets the connection, and the client may then lose its response. So the proxy reads
+    // the rest of a rejected upload, until the client has been quiet for an interval. The total limit is that of nginx.
+    private static readonly TimeSpan LingerInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LingerMax = TimeSpan.FromSeconds(30);
 
     // A Kestrel has one protocol without ALPN, and one limit. Each is started for its first connection.
     private readonly ConcurrentDictionary<(bool IsHttp2, int HeadersKiB), Lazy<HttpServer>> _servers = [];
@@ -39,7 +42,10 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 useSynchronizationContext: false
             )
         );
-        var handed = new HandedConnection(downstream, input.Reader, handler);
+
+        // Only outbound listeners accept HTTP/1.0, in which nginx sends a POST without a length.
+        var reader = downstream.IsInbound ? input.Reader : new FirstRequestReader(input.Reader, encodesTarget: false);
+        var handed = new HandedConnection(downstream, reader, handler);
         var reading = ReadAsync(downstream.Connection.Stream, input.Writer, handed);
         try
         {
@@ -49,11 +55,11 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 .Value.ServeAsync(handed);
             await input.Reader.CompleteAsync();
             await downstream.Connection.EndSendingAsync().WaitAsync(LingerMax, time, CancellationToken.None);
-            await reading.WaitAsync(LingerMax, time, CancellationToken.None);
+            await LingerAsync(handed, reading);
         }
         catch (TimeoutException)
         {
-            // The client keeps its side open.
+            // The client does not read the end of the connection.
         }
         finally
         {
@@ -71,9 +77,31 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         }
     }
 
+    /// <summary>Waits while the client is still sending, or has yet to receive the response.</summary>
+    private async Task LingerAsync(HandedConnection handed, Task reading)
+    {
+        var began = time.GetTimestamp();
+        long discarded;
+        do
+        {
+            discarded = handed.BytesDiscarded;
+            await reading
+                .WaitAsync(LingerInterval, time, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        } while (
+            !reading.IsCompleted
+            && time.GetElapsedTime(began) < LingerMax
+            && (
+                handed.BytesDiscarded > discarded
+                || TcpState.Of(handed.Downstream.Connection.Socket).HasUndeliveredBytes
+            )
+        );
+    }
+
     /// <summary>Reads ahead of Kestrel, which so learns that a client has left while it waits for an answer.</summary>
     private static async Task ReadAsync(Stream stream, PipeWriter pipe, HandedConnection handed)
     {
+        var hasHalfClosed = false;
         try
         {
             while (true)
@@ -83,13 +111,15 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 var count = await stream.ReadAsync(pipe.GetMemory(), CancellationToken.None);
                 if (count == 0)
                 {
+                    // A WebSocket still has to pass on what the client has sent.
+                    hasHalfClosed = handed.Downstream.IsTunnel;
                     break;
                 }
 
                 pipe.Advance(count);
                 if ((await pipe.FlushAsync(CancellationToken.None)).IsCompleted)
                 {
-                    await stream.CopyToAsync(Stream.Null, bufferSize: 4096, CancellationToken.None);
+                    await StreamCopy.RunAsync(stream, handed.DiscardAsync, flush: null, CancellationToken.None);
                     break;
                 }
             }
@@ -101,7 +131,10 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
         finally
         {
             await pipe.CompleteAsync();
-            handed.ClientLeft();
+            if (!hasHalfClosed)
+            {
+                handed.ClientLeft();
+            }
         }
     }
 

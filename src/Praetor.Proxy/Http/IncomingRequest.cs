@@ -77,6 +77,12 @@ internal static class IncomingRequest
             );
         }
 
+        // HopFields may have added `keep-alive` to a list, which in HTTP/1.0 would keep the connection open.
+        if (request.Headers.Connection.ToString().Contains(',', StringComparison.Ordinal))
+        {
+            call.Downstream.Retire();
+        }
+
         // HTTP/1.0 has no upgrades (RFC 9110, section 7.8), and does not require a host.
         request.Headers.Remove("Upgrade");
         request.Headers.TryAdd("Host", call.Downstream.Destination is IPEndPoint dialed ? $"{dialed}" : "localhost");
@@ -153,6 +159,8 @@ internal static class IncomingRequest
             && protocol.Equals("websocket", StringComparison.OrdinalIgnoreCase);
         if (call.IsWebSocket)
         {
+            // HTTP/2 has no such header. Intentions and filters must see the request that the application will get.
+            headers.Upgrade = "websocket";
             return null;
         }
 

@@ -23,6 +23,10 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
     private readonly int _keptLengthMax = route.Retries is null ? ResentLengthMax : RetriedLengthMax;
 
+    // Guards the release of _kept. A retry is decided while the last attempt may still be uploading on another thread.
+    private readonly Lock _gate = new();
+    private bool _isHeld;
+
     // Null if no attempt can follow, and when the body has become too long.
     private ArrayBufferWriter<byte>? _kept = route.Retries is null && !mayBeResent ? null : new(KeptLengthFirst);
     private int _position;
@@ -51,8 +55,29 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
     /// <summary>Whether the body can be rewound and, as far as is known, has at most 64 KiB.</summary>
     public bool IsSmall => CanRewind && (DeclaredLength ?? _lengthRead) <= ResentLengthMax;
 
+    /// <summary>
+    /// Keeps all bytes until <see cref="Rewind"/>, even if an upload that is still running exceeds the limit. Returns
+    /// false if it is too late for that.
+    /// </summary>
+    public bool TryHold()
+    {
+        lock (_gate)
+        {
+            return _isHeld = CanRewind;
+        }
+    }
+
     /// <summary>Makes the next read start at the beginning. No read may be in progress.</summary>
-    public void Rewind() => _position = 0;
+    public void Rewind()
+    {
+        if (_kept is null)
+        {
+            throw new InvalidOperationException("The start of the request body is gone.");
+        }
+
+        _position = 0;
+        _isHeld = false;
+    }
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -66,7 +91,10 @@ internal sealed class RequestBody(Stream body, HttpCall call, RouteEntry route, 
 
         if (_kept?.WrittenCount > _keptLengthMax && _position == _kept.WrittenCount && _reading is null)
         {
-            _kept = null;
+            lock (_gate)
+            {
+                _kept = _isHeld ? _kept : null;
+            }
         }
 
         try

@@ -11,7 +11,7 @@ namespace Praetor.Proxy.Http;
 /// Relays a WebSocket. Each side may use the upgrade of HTTP/1.1 (RFC 6455) or the extended CONNECT of HTTP/2
 /// (RFC 8441). Only HTTP/1.1 has a key in its handshake, so the proxy supplies the half that is missing.
 /// </summary>
-internal sealed class WebSocketTunnel(HttpContext context, IExchange exchange, IdleTimeout idle)
+internal sealed class WebSocketTunnel(HttpCall call, IExchange exchange, IdleTimeout idle)
 {
     // RFC 6455, section 1.3.
     private const string KeySuffix = "258EAFA5-E914-47DA-95CA-C5AB0DC85B11";
@@ -73,6 +73,7 @@ internal sealed class WebSocketTunnel(HttpContext context, IExchange exchange, I
 
     private async Task<Stream> AcceptAsync()
     {
+        var context = call.Context;
         var headers = context.Response.Headers;
         headers.ContentLength = null;
         if (context.Features.Get<IHttpExtendedConnectFeature>() is { IsExtendedConnect: true } connect)
@@ -93,6 +94,7 @@ internal sealed class WebSocketTunnel(HttpContext context, IExchange exchange, I
 #pragma warning restore CA5350
         }
 
+        call.Downstream.IsTunnel = true;
         return await context.Features.GetRequiredFeature<IHttpUpgradeFeature>().UpgradeAsync();
     }
 
@@ -102,6 +104,7 @@ internal sealed class WebSocketTunnel(HttpContext context, IExchange exchange, I
         {
             await StreamCopy.RunAsync(client, WriteAsync, flush: null, idle.Token);
             _hasClientClosed = true;
+            await exchange.EndSendingAsync();
             idle.Cancel();
         }
         catch (Exception ended) when (Connection.HasEnded(ended))

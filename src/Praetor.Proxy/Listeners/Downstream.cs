@@ -43,6 +43,9 @@ internal sealed class Downstream(Connection connection, EndPoint listener)
     /// <inheritdoc cref="ListenerTable.IsInbound"/>
     public bool IsInbound { get; set; }
 
+    /// <summary>Whether an HTTP/1.1 request has upgraded the whole connection to a WebSocket.</summary>
+    public bool IsTunnel { get; set; }
+
     public DownstreamIdentity Identity { get; set; } = DownstreamIdentity.Anonymous;
 
     /// <summary>The newest chain that it fits; null before the handshake has ended.</summary>

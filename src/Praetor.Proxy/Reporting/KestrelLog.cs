@@ -26,7 +26,8 @@ internal sealed class KestrelLog(ProxyLog log) : ILoggerFactory, ILogger
     )
     {
         if (
-            exception is not null
+            // A client that leaves during its upload was not rejected.
+            exception is { Message: not "Unexpected end of request content." }
             && eventId.Name is "ConnectionBadRequest" or "Http2ConnectionError" or "Http2StreamError"
         )
         {

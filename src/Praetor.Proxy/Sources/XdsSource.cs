@@ -19,6 +19,9 @@ namespace Praetor.Proxy.Sources;
 /// </summary>
 public sealed class XdsSource(string id, string service) : ProxySource(id, service)
 {
+    // With this text, Praetor and Consul close the stream if they cannot apply the extension although it is required.
+    private const string AuthorizationFailure = "failed to patch xDS resources in the \"builtin/ext-authz\" extension";
+
     // A transparent proxy gets a cluster, with its leaf and the roots, for each service of the mesh in one message.
     private const int MessageLengthMax = 256 << 20;
 
@@ -55,10 +58,16 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
             var began = time.GetTimestamp();
             var reason = await StreamAsync(tables, log, time, stopping);
             stopping.ThrowIfCancellationRequested();
-            log.Failed(
-                "source",
-                $"cannot get configuration from {Agent}, so the proxy keeps using its last configuration: {reason}"
-            );
+            var consequence = "keeps using its last configuration";
+            if (reason.Contains(AuthorizationFailure, StringComparison.Ordinal))
+            {
+                // The last listeners would neither ask the authorization service nor get newer intentions.
+                var listeners = tables.Held.Keys.Where(static it => it.Type == TypeUrls.Listeners);
+                tables.Apply(TypeUrls.Listeners, [], [.. listeners.Select(static it => it.Name)]);
+                consequence = "has closed its listeners";
+            }
+
+            log.Failed("source", $"cannot get configuration from {Agent}, so the proxy {consequence}: {reason}");
             failures = time.GetElapsedTime(began) > ResponseTimeMax ? 1 : failures;
             await Task.Delay(Retries.After(failures), time, stopping);
         }

@@ -11,6 +11,9 @@ namespace Praetor.Proxy.Streams;
 /// </summary>
 internal sealed class Connection : IDisposable
 {
+    private static readonly TimeSpan DeliveryTimeMax = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan DeliveryPollInterval = TimeSpan.FromMilliseconds(20);
+
     private readonly SocketStream _plain;
 
     public Connection(Socket socket)
@@ -59,6 +62,39 @@ internal sealed class Connection : IDisposable
         }
 
         Socket.Shutdown(SocketShutdown.Send);
+    }
+
+    /// <summary>
+    /// Waits up to 30 s until the peer has acknowledged everything that was written, because a reset would discard the
+    /// rest. A cancellation ends the wait without an exception.
+    /// </summary>
+    public async Task WaitForDeliveryAsync(TimeProvider time, CancellationToken cancellationToken)
+    {
+        var began = time.GetTimestamp();
+        while (
+            !cancellationToken.IsCancellationRequested
+            && TcpState.Of(Socket).HasUndeliveredBytes
+            && time.GetElapsedTime(began) < DeliveryTimeMax
+        )
+        {
+            await Task.Delay(DeliveryPollInterval, time, cancellationToken)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Like <see cref="Abort"/>, but the peer always sees a reset and not a normal close.</summary>
+    public void Reset()
+    {
+        try
+        {
+            Socket.LingerState = new LingerOption(enable: true, seconds: 0);
+        }
+        catch (Exception ended) when (HasEnded(ended))
+        {
+            // The connection is already closed.
+        }
+
+        Abort();
     }
 
     /// <summary>Closes the socket, so that the reads and writes in progress fail.</summary>

@@ -17,10 +17,6 @@ namespace Praetor.Proxy.Tcp;
 /// </remarks>
 internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports reports, TimeProvider time)
 {
-    // A reset discards the bytes that the kernel has not yet delivered, so it waits for them at most this long.
-    private static readonly TimeSpan DeliveryTimeMax = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan DeliveryPollInterval = TimeSpan.FromMilliseconds(10);
-
     /// <summary>
     /// Runs until both directions have ended. Returns why no host was reached or the connection has failed, or null.
     /// </summary>
@@ -147,14 +143,8 @@ internal sealed class TcpRelay(Traffic traffic, TcpTable table, TrafficReports r
     /// </summary>
     private async Task ResetAfterDeliveryAsync(Side alive, IdleTimeout idle)
     {
-        var began = time.GetTimestamp();
-        while (TcpState.Of(alive.Connection.Socket).HasUndeliveredBytes && time.GetElapsedTime(began) < DeliveryTimeMax)
-        {
-            // A cancellation also closes the socket, which ends this loop.
-            await Task.Delay(DeliveryPollInterval, time, idle.Token)
-                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ForceYielding);
-        }
-
+        await alive.Connection.WaitForDeliveryAsync(time, idle.Token);
+        alive.Connection.Reset();
         idle.Cancel();
     }
 

@@ -21,7 +21,9 @@ internal sealed class HostClient : IDisposable
 
     private readonly Lazy<HttpMessageInvoker> _client = new(NewClient);
 
-    /// <summary>Sends a request in exactly its HTTP version, and returns when the response headers have arrived.</summary>
+    /// <summary>
+    /// Sends a request in exactly its HTTP version, and returns when the response headers have arrived.
+    /// </summary>
     /// <param name="target">The path and the query string.</param>
     /// <exception cref="HttpRequestException">
     /// The request has failed. The inner exception is a <see cref="DialException"/> if the host cannot be reached.

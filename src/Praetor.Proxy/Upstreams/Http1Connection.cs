@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.IO.Pipelines;
+using System.Net.Security;
 using Praetor.Proxy.Streams;
 
 namespace Praetor.Proxy.Upstreams;
@@ -22,9 +23,17 @@ internal sealed class Http1Connection(Connection transport) : IDisposable
 
     public Connection Transport => transport;
 
+    /// <summary>
+    /// Whether the connection has no TLS. It then leads to an application and not to another proxy. An application may
+    /// mishandle rare messages, and a new connection to it is cheap.
+    /// </summary>
+    public bool IsPlain => transport.Stream is not SslStream;
+
     public PipeWriter Output { get; } = PipeWriter.Create(transport.Stream, Writing);
 
-    /// <summary>Whether the upstream has sent nothing beyond what was parsed, and has not closed the connection.</summary>
+    /// <summary>
+    /// Whether the upstream has sent nothing beyond what was parsed, and has not closed the connection.
+    /// </summary>
     public bool IsClean => _unparsed.IsEmpty && !_hasEnded;
 
     /// <summary>

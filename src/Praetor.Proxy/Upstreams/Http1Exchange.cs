@@ -8,8 +8,13 @@ namespace Praetor.Proxy.Upstreams;
 /// An exchange in HTTP/1.1, on a connection from the pool or on a new one. .NET's own client is not used, because it
 /// reads the response only after it has sent the whole request.
 /// </summary>
-internal sealed class Http1Exchange(OutgoingRequest request, Host host, Http1Pool pool, CancellationToken cancelled)
-    : IExchange
+internal sealed class Http1Exchange(
+    OutgoingRequest request,
+    Host host,
+    Http1Pool pool,
+    TimeProvider time,
+    CancellationToken cancelled
+) : IExchange
 {
     private Http1Transfer? _transfer;
 
@@ -45,6 +50,12 @@ internal sealed class Http1Exchange(OutgoingRequest request, Host host, Http1Poo
 
     public ValueTask WriteAsync(ReadOnlyMemory<byte> bytes) =>
         Current.Connection.Transport.Stream.WriteAsync(bytes, CancellationToken.None);
+
+    public async Task EndSendingAsync()
+    {
+        await Current.Connection.Transport.EndSendingAsync();
+        await Current.Connection.Transport.WaitForDeliveryAsync(time, cancelled);
+    }
 
     // Envoy drops the trailers of HTTP/1.1 too.
     public void CopyTrailersTo(IHeaderDictionary trailers) { }

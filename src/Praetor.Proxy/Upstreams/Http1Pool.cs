@@ -30,7 +30,9 @@ internal sealed class Http1Pool : IDisposable
         _sweep = time.CreateTimer(_ => Sweep(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>Removes the connection that was used last, so that unneeded ones expire. Null if there is none.</summary>
+    /// <summary>
+    /// Removes the connection that was used last, so that unneeded ones expire. Null if there is none.
+    /// </summary>
     public Http1Connection? Take(Host host)
     {
         lock (_gate)

@@ -17,7 +17,11 @@ internal sealed class Http1Transfer(
     CancellationToken cancelled
 )
 {
-    private readonly RequestWriter _writer = new(request, connection.Output);
+    private readonly RequestWriter _writer = new(request, connection.Output)
+    {
+        ClosesConnection =
+            connection.IsPlain && request.Body is not null && !OutgoingRequest.ExpectsBody(request.Method),
+    };
     private readonly ResponseParser _parser = new(responseHeaders, request.Method == "HEAD");
     private readonly CancellationTokenSource? _upload = request.Body is null
         ? null
@@ -84,6 +88,8 @@ internal sealed class Http1Transfer(
             _isSent
             && !_wasResponseEarly
             && !request.IsWebSocket
+            && !_writer.ClosesConnection
+            && !(connection.IsPlain && _parser.OmitsAnnouncedBody)
             && _parser.AllowsReuse
             && connection.IsClean
             && !cancelled.IsCancellationRequested;

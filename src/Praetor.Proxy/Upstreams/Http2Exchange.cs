@@ -7,12 +7,8 @@ using Praetor.Proxy.Clusters;
 namespace Praetor.Proxy.Upstreams;
 
 /// <summary>An exchange on one HTTP/2 stream of .NET's HTTP client, which is full duplex for that version.</summary>
-internal sealed class Http2Exchange(
-    OutgoingRequest request,
-    Host host,
-    HostClient client,
-    CancellationToken cancelled
-) : IExchange
+internal sealed class Http2Exchange(OutgoingRequest request, Host host, HostClient client, CancellationToken cancelled)
+    : IExchange
 {
     // The default size of a frame (RFC 9113, section 4.2).
     private const int BufferLength = 16 * 1024;
@@ -68,6 +64,9 @@ internal sealed class Http2Exchange(
         await _stream.FlushAsync(_ended.Token);
     }
 
+    // Each write has been flushed, and resetting the stream leaves the connection open.
+    public Task EndSendingAsync() => Task.CompletedTask;
+
     public void CopyTrailersTo(IHeaderDictionary trailers)
     {
         if (_response is not null)
@@ -115,9 +114,13 @@ internal sealed class Http2Exchange(
             // RFC 8441, section 5.
             _message.Headers.Protocol = "websocket";
         }
-        else if (request.Body is not null || request.Length is not null)
+        else if (request.Body is { } body)
         {
-            _message.Content = NewContent();
+            _message.Content = _content = new Http2RequestContent(body, _ended.Token);
+        }
+        else if (request.Length is not null)
+        {
+            _message.Content = new ByteArrayContent([]);
         }
 
         foreach (var (name, value) in request.ForwardedHeaders())
@@ -125,19 +128,9 @@ internal sealed class Http2Exchange(
             // .NET keeps headers such as Content-Type with the content.
             if (!_message.Headers.TryAddWithoutValidation(name, value) && !request.IsWebSocket)
             {
-                (_message.Content ??= NewContent()).Headers.TryAddWithoutValidation(name, value);
+                (_message.Content ??= new ByteArrayContent([])).Headers.TryAddWithoutValidation(name, value);
             }
         }
-    }
-
-    private HttpContent NewContent()
-    {
-        if (request.Body is not { } body)
-        {
-            return new ByteArrayContent([]);
-        }
-
-        return _content = new Http2RequestContent(body, _ended.Token);
     }
 
     private IOException Translate(HttpRequestException failure)

@@ -33,6 +33,11 @@ internal interface IExchange : IAsyncDisposable
     /// <summary>Sends bytes on a WebSocket. It may run at the same time as <see cref="ReadAsync"/>.</summary>
     ValueTask WriteAsync(ReadOnlyMemory<byte> bytes);
 
+    /// <summary>
+    /// Ends the sending half of a WebSocket, and waits until the upstream has received what was sent.
+    /// </summary>
+    Task EndSendingAsync();
+
     /// <summary>Adds the trailers of the response to a dictionary, after the body has been read to its end.</summary>
     void CopyTrailersTo(IHeaderDictionary trailers);
 }

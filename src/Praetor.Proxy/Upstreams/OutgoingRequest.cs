@@ -45,9 +45,15 @@ internal sealed class OutgoingRequest
                 return Body.DeclaredLength;
             }
 
-            return Headers.ContentLength is not null || Method is "POST" or "PUT" or "PATCH" ? 0 : null;
+            return Headers.ContentLength is not null || ExpectsBody(Method) ? 0 : null;
         }
     }
+
+    /// <summary>
+    /// Whether a method normally has a body. A server may ignore the body of another method, and take that body for the
+    /// next request on the connection.
+    /// </summary>
+    public static bool ExpectsBody(string method) => method is "POST" or "PUT" or "PATCH";
 
     /// <summary>Whether sending a request twice has the effect of sending it once (RFC 9110, section 9.2.2).</summary>
     public static bool IsIdempotent(string method) =>

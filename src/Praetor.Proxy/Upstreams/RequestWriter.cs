@@ -15,9 +15,13 @@ internal sealed class RequestWriter(OutgoingRequest request, PipeWriter output)
     private volatile bool _hasWrittenAll;
 
     /// <summary>
-    /// True from just before the last bytes are sent. A response that arrives earlier cannot depend on the whole request.
+    /// True from just before the last bytes are sent. A response that arrives earlier cannot depend on the whole
+    /// request.
     /// </summary>
     public bool HasWrittenAll => _hasWrittenAll;
+
+    /// <summary>Whether the request asks the upstream to close the connection after its response.</summary>
+    public bool ClosesConnection { get; init; }
 
     /// <summary>Writes the request line and the headers into the output, but does not send them yet.</summary>
     /// <exception cref="FormatException">The target or a header contains a character that is not allowed.</exception>
@@ -33,6 +37,11 @@ internal sealed class RequestWriter(OutgoingRequest request, PipeWriter output)
         foreach (var (name, value) in request.ForwardedHeaders())
         {
             WriteLine(name, ": ", value);
+        }
+
+        if (ClosesConnection)
+        {
+            WriteLine("Connection: close");
         }
 
         if (request.IsWebSocket)
@@ -52,7 +61,9 @@ internal sealed class RequestWriter(OutgoingRequest request, PipeWriter output)
     }
 
     /// <summary>Sends the head, and then each piece of the body as it arrives from the client.</summary>
-    /// <param name="cancellationToken">Ends a wait for the client. To end a wait for the upstream, close the socket.</param>
+    /// <param name="cancellationToken">
+    /// Ends a wait for the client. To end a wait for the upstream, close the socket.
+    /// </param>
     public async Task SendAsync(CancellationToken cancellationToken)
     {
         if (request.Body is { } body)

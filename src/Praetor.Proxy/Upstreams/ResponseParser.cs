@@ -34,7 +34,8 @@ internal enum ResponsePart
 /// <param name="isHeadRequest">Whether the method of the request is HEAD, whose response has no body.</param>
 internal sealed class ResponseParser(IHeaderDictionary headers, bool isHeadRequest)
 {
-    // For the head, and for each chunk's size line. The last chunk shares the limit with the trailers. Envoy has 60 KiB.
+    // For the head, and for each chunk's size line. The last chunk shares the limit with the trailers. Envoy has 60
+    // KiB.
     private const int LinesLengthMax = 64 * 1024;
 
     // Ten times Envoy's limit. Adding a repeated header copies the earlier values.
@@ -66,6 +67,11 @@ internal sealed class ResponseParser(IHeaderDictionary headers, bool isHeadReque
     /// <summary>Whether the body has no length, so that the end of the connection completes the response.</summary>
     public bool EndsWithConnection { get; private set; }
 
+    /// <summary>
+    /// Whether the headers describe a body that the response does not have, as with HEAD or status 304.
+    /// </summary>
+    public bool OmitsAnnouncedBody { get; private set; }
+
     /// <summary>Whether the response is complete, and the connection can be trusted with another request.</summary>
     public bool AllowsReuse
     {
@@ -81,7 +87,9 @@ internal sealed class ResponseParser(IHeaderDictionary headers, bool isHeadReque
 
     /// <summary>Reads up to the next part of the response.</summary>
     /// <param name="input">The bytes that have arrived. The parser removes the bytes that it has consumed.</param>
-    /// <param name="body">A part of the input if the result is <see cref="ResponsePart.Body"/>, otherwise empty.</param>
+    /// <param name="body">
+    /// A part of the input if the result is <see cref="ResponsePart.Body"/>, otherwise empty.
+    /// </param>
     /// <exception cref="InvalidResponseException">The response is malformed or its head is too large.</exception>
     public ResponsePart Read(ref ReadOnlySequence<byte> input, out ReadOnlyMemory<byte> body)
     {
@@ -184,7 +192,9 @@ internal sealed class ResponseParser(IHeaderDictionary headers, bool isHeadReque
         }
     }
 
-    /// <summary>Reads <c>HTTP/1.1 200 OK</c>. The reason phrase is optional, and is dropped as Envoy drops it.</summary>
+    /// <summary>
+    /// Reads <c>HTTP/1.1 200 OK</c>. The reason phrase is optional, and is dropped as Envoy drops it.
+    /// </summary>
     private void TakeStatusLine(ReadOnlySpan<byte> line)
     {
         Require(
@@ -271,6 +281,7 @@ internal sealed class ResponseParser(IHeaderDictionary headers, bool isHeadReque
         }
         else if (Status != 101 && (isHeadRequest || Status is 204 or 304 || length == 0))
         {
+            OmitsAnnouncedBody = isFramed;
             _state = State.Ended;
         }
         else if (Status == 101 || !isFramed)

@@ -19,7 +19,7 @@ internal sealed class UpstreamClient(TimeProvider time) : IDisposable
     public IExchange NewExchange(OutgoingRequest request, Host host, bool speaksHttp2, CancellationToken cancelled) =>
         speaksHttp2
             ? new Http2Exchange(request, host, _http2, cancelled)
-            : new Http1Exchange(request, host, _http1, cancelled);
+            : new Http1Exchange(request, host, _http1, time, cancelled);
 
     public void Dispose()
     {

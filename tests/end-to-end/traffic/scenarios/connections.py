@@ -1,14 +1,6 @@
 """How the built-in proxy treats connections where Envoy's defaults, or .NET's, would fail users of Consul's own proxy."""
 from traffic import *
-import contextlib, glob, re, resource
-
-
-def head_of(sock):
-    """The head of an HTTP message, and nothing after it."""
-    head = b""
-    while not head.endswith(b"\r\n\r\n") and (byte := read(sock, 1)):
-        head += byte
-    return head
+import contextlib, glob, queue, re, resource
 
 
 def length_of(head):
@@ -69,6 +61,14 @@ def connections_http2_requests(t):
     client.send(reply.stream, b"ping")
     t.equal(client.finish(reply, lambda: reply.body).body, b"ping", "bytes go both ways")
     t.equal(len(api.backend.requests[-1].headers.get("sec-websocket-key")), 24, "the key that HTTP/1.1 requires")
+    agent.protocol("http")
+    agent.routes("api", ({"Header": [{"Name": "upgrade", "Exact": "websocket"}]}, {"Service": "absent"}))
+    def upgrades():
+        client = port.http2()
+        with client.sock:
+            reply = client.start("/chat", [(":protocol", "websocket")], "CONNECT", end=False)
+            return client.finish(reply, lambda: reply.status).status
+    t.until(upgrades, "a rule on the header Upgrade applies to an extended CONNECT", 503)
 
 
 @scenario
@@ -138,3 +138,36 @@ def connections_quiet_for_an_hour(t):
     web.start()
     sock = t.until(web.to("store").echoing, "an echo comes")
     t.check(not ended(sock, 34) and echoes(sock), "the connection works after 68 minutes")
+
+
+@scenario
+def connections_retry_during_an_upload(t):
+    "An upstream asks for a retry just as the upload outgrows the retry buffer. A second attempt has the whole body, or there is none."
+    first, lengths, sent = queue.Queue(), [], b"a" * (1 << 20)
+    def application(sock):
+        head, length = head_of(sock), 0
+        file = sock.makefile("rb")
+        while b"chunked" in head and (size := int(file.readline(), 16)):
+            length += len(file.read(size + 2)) - 2
+            if length == len(sent) and expects_first.acquire(blocking=False):
+                return first.put(sock) or read(sock)
+        if b"chunked" in head:
+            file.readline(), lengths.append(length)
+        sock.sendall(b"HTTP/1.1 200 OK\r\nx-who: api\r\nconnection: close\r\ncontent-length: 0\r\n\r\n")
+    agent, expects_first = t.agent(), threading.Semaphore(0)
+    agent.protocol("http")
+    agent.routes("api", ({"PathPrefix": "/"}, {"NumRetries": 1, "RetryOnStatusCodes": [409]}))
+    agent.native("api", tcp=application)
+    port = agent.service("web", ["api"]).to("api")
+    t.reaches(port, "api")
+    for round in range(30):
+        expects_first.release()
+        with port.connect() as sock, contextlib.suppress(OSError):
+            sock.sendall(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"100000\r\n" + sent + b"\r\n")
+            upstream = first.get(timeout=60)
+            steps = [(sock, b"4\r\nTAIL\r\n"), (upstream, b"HTTP/1.1 409 Again\r\ncontent-length: 0\r\n\r\n")]
+            for side, data in steps[::1 if round % 2 else -1]:
+                side.sendall(data)
+            time.sleep(0.02)
+            exchange(sock, b"3\r\nEND\r\n0\r\n\r\n")
+    t.equal(set(lengths), {len(sent) + 7}, "the lengths of the retried bodies")

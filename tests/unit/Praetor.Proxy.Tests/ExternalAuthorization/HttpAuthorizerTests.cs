@@ -8,7 +8,7 @@ namespace Praetor.Proxy.Tests.ExternalAuthorization;
 public sealed class HttpAuthorizerTests
 {
     private const string SetsUser =
-        "'authorizationResponse':{'allowedUpstreamHeaders':{'patterns':[{'exact':'X-User'}]}}";
+        "'authorizationResponse':{'allowedUpstreamHeaders':{'patterns':[{'exact':'X-User'},{'prefix':'x_real_'}]}}";
 
     /// <summary>The recording sets <c>failure_mode_allow</c>, which must not let a request pass.</summary>
     [Theory]
@@ -95,6 +95,9 @@ public sealed class HttpAuthorizerTests
     [InlineData("x-user: alice", "x-user: root", "x-user: alice")]
     [InlineData("x-user: alice", "Connection: x-user", "x-user: alice")]
     [InlineData("x-user: alice", "x_user: root", "x-user: alice")]
+    [InlineData("x-user: alice", "x.user: root", "x-user: alice")]
+    [InlineData("x-envoy-auth-headers-to-remove: x-old-user", "x_old_user: root", null)]
+    [InlineData("x-other: 1", "x-real-user: root", null)]
     [InlineData("x-other-user: alice", "X-USER: root", null)]
     [InlineData("x-envoy-auth-headers-to-remove: host, x-old-user", "x-old-user: root", null)]
     public async Task Client_cannot_forge_a_header_that_the_service_sets(string set, string sent, string? expected)
@@ -179,6 +182,36 @@ public sealed class HttpAuthorizerTests
             $"{Encoding.UTF8.GetString(it.Body)} {it.Headers["x-envoy-auth-partial-body"]}"
         );
         Assert.Equal(seen, bodies.SingleOrDefault());
+    }
+
+    [Theory]
+    [InlineData("GET", "close")]
+    [InlineData("POST", null)]
+    public async Task Body_that_the_service_may_ignore_is_the_last_on_its_connection(string method, string? expected)
+    {
+        await using var service = await TestAuthorizer.HttpAsync(401);
+        var config = Sidecar(service).With("ExtAuthz", "'withRequestBody':{'maxRequestBytes':4}");
+        await using var proxy = await TestProxy.StartAsync(config);
+        var client = await proxy.ConnectAsAsync("api");
+
+        await client.SendAsync($"{method} / HTTP/1.1\r\nHost: web\r\nContent-Length: 1\r\n\r\na");
+
+        Assert.Equal(expected, Assert.Single(service.Calls).Headers.GetValueOrDefault("connection"));
+    }
+
+    [Fact]
+    public async Task Service_can_see_that_a_request_asks_for_a_WebSocket()
+    {
+        await using var service = await TestAuthorizer.HttpAsync(401);
+        const string Settings = "'authorizationRequest':{'allowedHeaders':{'patterns':[{'exact':'upgrade'}]}}";
+        var config = Sidecar(service, Settings)
+            .With("HttpConnectionManager", "'upgradeConfigs':[{'upgradeType':'websocket'}]");
+        await using var proxy = await TestProxy.StartAsync(config);
+        var client = await proxy.ConnectAsAsync("api");
+
+        await proxy.AssertOutcomeAsync(401, await client.GetAsync("/", "Connection: upgrade", "Upgrade: websocket"));
+
+        Assert.Equal("websocket", Assert.Single(service.Calls).Headers["upgrade"]);
     }
 
     [Theory]

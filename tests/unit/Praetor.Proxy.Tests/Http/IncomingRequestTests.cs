@@ -14,6 +14,7 @@ public sealed class IncomingRequestTests
     [InlineData("get / HTTP/1.1\r\nHost: web\r\n\r\n", 400)]
     [InlineData("GET / HTTP/1.0\r\nHost: web\r\n\r\n", 426)]
     [InlineData("GET / HTTP/1.1\r\nHost:\r\n\r\n", 400)]
+    [InlineData("GET / HTTP/1.1\r\nHost: web:%2f\r\n\r\n", 400)]
     [InlineData("GET /a#b HTTP/1.1\r\nHost: web\r\n\r\n", 400)]
     [InlineData("CONNECT web:80 HTTP/1.1\r\nHost: web:80\r\n\r\n", 404)]
     [InlineData(Get + "x-a: b\vc\r\n\r\n", 400)]

@@ -4,7 +4,9 @@ using Xunit;
 
 namespace Praetor.Proxy.Tests.Upstreams;
 
-/// <summary>A running proxy uses its HTTP/1.1 connections to the application in both directions, and reuses them safely.</summary>
+/// <summary>
+/// A running proxy uses its HTTP/1.1 connections to the application in both directions, and reuses them safely.
+/// </summary>
 public sealed class Http1ExchangeTests
 {
     private const string Empty = "HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n";
@@ -25,6 +27,8 @@ public sealed class Http1ExchangeTests
     [InlineData(Empty, 1)]
     [InlineData("HTTP/1.1 200 OK\r\nConnection: close\r\nContent-Length: 0\r\n\r\n", 2)]
     [InlineData("HTTP/1.1 200 OK\nContent-Length: 0\n\n", 2)]
+    [InlineData("HTTP/1.1 304 Same\r\n\r\n", 1)]
+    [InlineData("HTTP/1.1 304 Same\r\nTransfer-Encoding: chunked\r\n\r\n", 2)]
     [InlineData(Empty + "HTTP/1.1 500 For the next client\r\nContent-Length: 0\r\n\r\n", 2)]
     public async Task Connection_is_reused_only_after_a_regular_response(string response, int connections)
     {
@@ -32,8 +36,26 @@ public sealed class Http1ExchangeTests
         proxy.Application.Respond = _ => response;
         var client = await proxy.ConnectAsAsync("api");
 
-        Assert.Equal((200, 200), (await client.GetAsync(), await client.GetAsync()));
+        var status = response.Contains("304", StringComparison.Ordinal) ? 304 : 200;
+        Assert.Equal((status, status), (await client.GetAsync(), await client.GetAsync()));
         Assert.Equal(connections, (await proxy.StopAsync()).Connections);
+    }
+
+    [Theory]
+    [InlineData("GET", 2)]
+    [InlineData("POST", 1)]
+    public async Task Body_that_the_application_may_ignore_is_the_last_on_its_connection(string method, int connections)
+    {
+        await using var proxy = await TestProxy.StartAsync(ProxyConfig.HttpSidecar());
+        proxy.Application.ReadsBodies = true;
+        var client = await proxy.ConnectAsAsync("api");
+
+        Assert.Equal(200, await client.SendAsync($"{method} / HTTP/1.1\r\nHost: web\r\nContent-Length: 1\r\n\r\na"));
+        Assert.Equal(200, await client.GetAsync());
+
+        var received = await proxy.StopAsync();
+        var closes = received.Requests[0].Contains("Connection: close", StringComparison.Ordinal);
+        Assert.Equal((connections, connections == 2), (received.Connections, closes));
     }
 
     [Fact]

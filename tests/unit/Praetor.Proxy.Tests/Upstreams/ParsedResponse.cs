@@ -7,7 +7,9 @@ namespace Praetor.Proxy.Tests.Upstreams;
 
 /// <summary>A complete response, as a parser has understood it. Each character stands for one byte.</summary>
 /// <param name="Headers">The values of all headers that begin with <c>x-</c>, as sorted lines.</param>
-/// <param name="Rest">The bytes after the response if the parser would reuse the connection, and otherwise null.</param>
+/// <param name="Rest">
+/// The bytes after the response if the parser would reuse the connection, and otherwise null.
+/// </param>
 internal sealed record ParsedResponse(int Status, string Headers, string Body, string? Rest)
 {
     /// <summary>Parses bytes that arrive in pieces and are followed by a close. Null if they are rejected.</summary>

@@ -5,13 +5,15 @@ using Xunit;
 
 namespace Praetor.Proxy.Tests.Upstreams;
 
-/// <summary>Compares the parser of HTTP/1.1 responses with the one in .NET's HTTP client, on damaged responses.</summary>
+/// <summary>
+/// Compares the parser of HTTP/1.1 responses with the one in .NET's HTTP client, on damaged responses.
+/// </summary>
 public sealed class ResponseParserFuzzTests
 {
     private static readonly string[] Corpus =
     [
         "HTTP/1.1 200 OK\r\nx-a: 1\r\nContent-Length: 5\r\nx-a: 2\r\n\r\nhello",
-        "HTTP/1.1 404 Not Found\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\nb\r\nand goodbye\r\n0\r\nx-sum: 1\r\n\r\n",
+        "HTTP/1.1 404 Not Found\r\nTransfer-Encoding: chunked\r\n\r\n5\r\nhello\r\nb\r\nand the end\r\n0\r\nx-sum: 1\r\n\r\n",
         "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n1;a=b\r\na\r\n0\r\n\r\nHTTP/1.1 200 OK\r\n\r\n",
         "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 201 Created\r\nContent-Length: 2\r\nContent-Length: 2\r\n\r\nabcd",
         "HTTP/1.0 200 OK\r\nx-folded: a\r\n b\r\nConnection: close\r\n\r\nuntil the end",
@@ -20,9 +22,9 @@ public sealed class ResponseParserFuzzTests
     ];
 
     /// <summary>
-    /// Either parser may reject more than the other. But whenever both accept a response, they must find the same status
-    /// and body. A response after which the proxy would reuse the connection must also be accepted by .NET, with the
-    /// same headers.
+    /// Either parser may reject more than the other. But whenever both accept a response, they must find the same
+    /// status and body. A response after which the proxy would reuse the connection must also be accepted by .NET, with
+    /// the same headers.
     /// </summary>
     [Fact]
     [FuzzTarget(typeof(ResponseParser))]

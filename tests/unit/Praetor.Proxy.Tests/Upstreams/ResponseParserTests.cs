@@ -3,7 +3,9 @@ using Xunit;
 
 namespace Praetor.Proxy.Tests.Upstreams;
 
-/// <summary>The parser of HTTP/1.1 responses follows RFC 9112, and trusts a connection only after a regular response.</summary>
+/// <summary>
+/// The parser of HTTP/1.1 responses follows RFC 9112, and trusts a connection only after a regular response.
+/// </summary>
 public sealed class ResponseParserTests
 {
     private const string Ok = "HTTP/1.1 200 OK\r\n";

@@ -1,15 +1,16 @@
 using System.Buffers;
 using System.IO.Pipelines;
-using Microsoft.AspNetCore.Connections;
 
-namespace Praetor.Http.Serving;
+namespace Praetor.Foundation.Network;
 
 /// <summary>
 /// The input of a connection, with the first request rewritten by <see cref="RequestHead"/>. Later requests pass
 /// unchanged: to find where they begin would need a second parser, and the clients concerned make a connection for each
 /// request.
 /// </summary>
-internal sealed class FirstRequestReader(PipeReader input) : PipeReader
+/// <param name="input">The bytes from the client.</param>
+/// <param name="encodesTarget">Whether a target that is not ASCII is rewritten too.</param>
+public sealed class FirstRequestReader(PipeReader input, bool encodesTarget) : PipeReader
 {
     // The longest head that nginx accepts by default. A longer one passes unchanged.
     private const int HeadMax = 32 * 1024;
@@ -19,15 +20,6 @@ internal sealed class FirstRequestReader(PipeReader input) : PipeReader
     // Whether the last read gave the rewritten head. Kestrel consumes or refuses a whole head at once, so it is given
     // only once.
     private bool _isRewritten;
-
-    /// <summary>Wraps what serves a connection.</summary>
-    public static ConnectionDelegate Wrap(ConnectionDelegate serve) =>
-        connection =>
-        {
-            var transport = connection.Transport;
-            connection.Transport = new DuplexPipe(new FirstRequestReader(transport.Input), transport.Output);
-            return serve(connection);
-        };
 
     public override ValueTask<ReadResult> ReadAsync(CancellationToken cancellationToken = default) =>
         _isInspected ? input.ReadAsync(cancellationToken) : InspectAsync(cancellationToken);
@@ -39,7 +31,7 @@ internal sealed class FirstRequestReader(PipeReader input) : PipeReader
         {
             var read = await input.ReadAsync(cancellationToken);
             // Kestrel cancels the read at a timeout and when it stops.
-            if (read.IsCanceled || read.IsCompleted || !RequestHead.MayBeRefused(read.Buffer.FirstSpan))
+            if (read.IsCanceled || read.IsCompleted || !RequestHead.MayBeRefused(read.Buffer.FirstSpan, encodesTarget))
             {
                 return read;
             }

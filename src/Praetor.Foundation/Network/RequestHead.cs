@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace Praetor.Http.Serving;
+namespace Praetor.Foundation.Network;
 
 /// <summary>
 /// Rewrites the head (request line and headers) of two kinds of requests that Go's server accepts and Kestrel refuses:
@@ -11,10 +11,10 @@ namespace Praetor.Http.Serving;
 internal static class RequestHead
 {
     /// <summary>Whether the bytes begin with a whole request line of one of the two kinds.</summary>
-    public static bool MayBeRefused(ReadOnlySpan<byte> received)
+    public static bool MayBeRefused(ReadOnlySpan<byte> received, bool encodesTarget)
     {
         var line = FirstLine(received);
-        return IsOldWrite(line) || (line.IndexOf(" HTTP/1."u8) > 0 && !Ascii.IsValid(line));
+        return Ascii.IsValid(line) ? IsOldWrite(line) : encodesTarget && line.IndexOf(" HTTP/1."u8) > 0;
     }
 
     /// <summary>The length of the head with the empty line that ends it; null if that has not arrived.</summary>
