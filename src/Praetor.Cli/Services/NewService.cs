@@ -66,6 +66,9 @@ internal sealed record NewService
         return FaultOfUpstreams();
     }
 
+    // The keys belong to Consul's API, and must not follow the names of these properties.
+#pragma warning disable CA1507
+
     /// <summary>The JSON of the registration.</summary>
     /// <param name="token">The secret with which the agent syncs the service; empty without ACLs.</param>
     public byte[] Definition(string token)
@@ -92,6 +95,8 @@ internal sealed record NewService
 
         return Encoding.UTF8.GetBytes(definition.ToJsonString());
     }
+
+#pragma warning restore CA1507
 
     private static JsonNode JsonOf(Upstream upstream) =>
         new JsonObject { ["DestinationName"] = upstream.Service, ["LocalBindPort"] = upstream.Port };
