@@ -54,7 +54,9 @@ internal static class ClusterFindings
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
     }
 
-    /// <summary>Adds the findings of <see cref="FindingSurvey"/> to those about the agents, and ranks them all.</summary>
+    /// <summary>
+    /// Adds the findings of <see cref="FindingSurvey"/> to those about the agents, and ranks them all.
+    /// </summary>
     public static ClusterStatus With(ClusterStatus status, IReadOnlyList<Finding> surveyed, bool isOwnTokenUnknown)
     {
         var sizes = surveyed

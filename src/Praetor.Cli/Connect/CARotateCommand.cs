@@ -16,6 +16,9 @@ internal sealed class CARotateCommand : ApiCommand
             leader generates a new private key and keeps all other CA settings. Traffic
             continues, because the old root certificate cross-signs the new one.
 
+            The key becomes part of the CA configuration, which every ACL token with
+            operator:write can read.
+
             If the CA uses Vault or your own root certificate, use
             `praetor connect ca set-config` instead.
 

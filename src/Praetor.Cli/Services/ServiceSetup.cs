@@ -32,7 +32,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
     public async Task RemoveAsync(Action<string> report, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
-        if (found.Registration is { } other && other.Meta?.ContainsKey(NewService.MetaKey) != true)
+
+        // A service can change its own metadata, but not the token that shows who has set the service up.
+        if (
+            found is { Registration: { } other, HasToken: false }
+            && other.Meta?.ContainsKey(NewService.MetaKey) != true
+        )
         {
             throw new CommandException(
                 $"`praetor services add` did not register {id}. Use `praetor services deregister`, or delete the file that defines the service."

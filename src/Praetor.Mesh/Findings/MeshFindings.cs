@@ -23,7 +23,8 @@ public static class MeshFindings
             Problem = $"{edge.Source} -> {edge.Destination}: {step.Text}",
             Detail = step.Detail,
             Remedy =
-                $"{step.Remedy}. To check each step, run: praetor troubleshoot call {edge.Source} {edge.Destination}",
+                $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
+                + $"{ShellWord.Of(edge.Source)} {ShellWord.Of(edge.Destination)}",
             Source = edge.Source,
             Service = edge.Destination,
         };

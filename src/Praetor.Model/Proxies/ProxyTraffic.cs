@@ -87,7 +87,9 @@ public sealed partial record CallCount
     /// <summary>The end of the last interval with a call, in seconds since 1970 by the proxy's clock.</summary>
     public long LastSeconds { get; init; }
 
-    /// <summary>The last cause that the proxy has logged for failed calls; empty if the application has failed.</summary>
+    /// <summary>
+    /// The last cause that the proxy has logged for failed calls; empty if the application has failed.
+    /// </summary>
     [WireField(OmitEmpty = true)]
     public string LastError { get; init; } = "";
 

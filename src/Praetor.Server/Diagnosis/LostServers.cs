@@ -43,7 +43,8 @@ internal static class LostServers
                 Kind = FindingKinds.ServerLost,
                 Problem = $"The server {vacancy.Since.Node} was lost at {Losses.TimeOf(vacancy.Since)}",
                 Detail = Invariant($"{servers.Healthy} of {total} servers remain: {outlook}"),
-                Remedy = $"Start or replace the server. If you have retired it, run: praetor status -dismiss {id}",
+                Remedy =
+                    $"Start or replace the server. If you have retired it, run: praetor status -dismiss {ShellWord.Of(id)}",
                 Node = vacancy.Since.Node,
                 Healthy = servers.Healthy,
                 Total = total,

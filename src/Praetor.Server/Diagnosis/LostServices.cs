@@ -76,7 +76,8 @@ internal static class LostServices
             Kind = FindingKinds.ServiceLost,
             Problem = $"{removal.Service} lost its last instance at {Losses.TimeOf(removal)}",
             Detail = why,
-            Remedy = $"Start an instance. If you have retired the service, run: praetor status -dismiss {id}",
+            Remedy =
+                $"Start an instance. If you have retired the service, run: praetor status -dismiss {ShellWord.Of(id)}",
             Service = removal.Service,
             Node = removal.Node,
             Since = Losses.TimeOf(removal),

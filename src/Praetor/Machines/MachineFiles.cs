@@ -137,9 +137,18 @@ internal sealed record MachineFiles
             Role,
             admission.AuthorityKey.Length > 0 ? ServerSettings() : "server = false\nauto_encrypt { tls = true }\n"
         );
-        if (OverriddenIn(Load(), admission) is { } key)
+        var config = Load();
+        if (OverriddenIn(config, admission) is { } key)
         {
             throw new CommandException($"Another file in {ConfigFolder} overrides {key} of {Settings}.");
+        }
+
+        if (config is { Node.Server: true, Acl.DefaultToken.Length: > 0 })
+        {
+            throw new CommandException(
+                $"Another file in {ConfigFolder} sets acl.tokens.default. Remove that setting, because every client "
+                    + "that reaches this server's HTTPS port would get that token."
+            );
         }
     }
 

@@ -133,7 +133,14 @@ public sealed record ProxyChoice
             SidecarFor.Length > 0
                 ? $"sidecar proxy registered for {SidecarFor}"
                 : $"{GatewayKind} {GatewayName}".TrimEnd() + " registered with this agent";
-        return services.Values.Where(IsChosen).Select(static it => it.ID).ToList() switch
+        var chosen = services.Values.Where(IsChosen).ToList();
+        if (chosen.Count > 1 && services.GetValueOrDefault(SidecarFor) is { } own)
+        {
+            // ACLs cover the name of a proxy's service but not its ID, so another service can claim this ID.
+            chosen.RemoveAll(it => !NameCase.Same(it.Proxy?.DestinationServiceName ?? "", own.Service));
+        }
+
+        return chosen.Select(static it => it.ID).ToList() switch
         {
             [var only] => only,
             [] => throw new CommandException($"No {what}"),

@@ -3,6 +3,9 @@ import glob, ssl, urllib.error, urllib.request
 
 from machines import *
 
+exposed = Machine(2, "exposed", {"acl": {"tokens": {"default": "left-over"}}}).set_up("init")
+check(exposed.returncode == 1 and "acl.tokens.default" in exposed.err, "a server may not have a default token", exposed.err)
+
 server, worker = Machine(0, "s1"), Machine(1, "worker")
 _, for_clients = server.init()
 check((got := worker.set_up("join", for_clients)).returncode == 0, "a client agent joins", got.err)

@@ -32,7 +32,9 @@ public sealed class ClusterFindingsTests
         Assert.Equal(kinds, KindsOf(status with { VotersExpected = expected }));
     }
 
-    /// <summary>Bug: the status of a cluster from <c>init</c> said "2 of 2" once autopilot had removed a server.</summary>
+    /// <summary>
+    /// Bug: the status of a cluster from <c>init</c> said "2 of 2" once autopilot had removed a server.
+    /// </summary>
     [Fact]
     public void Outage_ranks_above_a_risk_and_a_lost_server_counts_for_the_size()
     {

@@ -147,6 +147,27 @@ public sealed class EnvoyCommandTests
     }
 
     /// <summary>
+    /// Bug: a service could keep another service's sidecar from starting, by claiming that service's ID.
+    /// </summary>
+    [Fact]
+    public async Task Proxy_of_another_service_is_not_a_candidate()
+    {
+        const string Services = """
+            {"db":{"ID":"db","Service":"db"},
+             "a":{"ID":"a","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"db","DestinationServiceName":"db"}},
+             "b":{"ID":"b","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"db","DestinationServiceName":"web"}},
+             "c":{"ID":"c","Kind":"connect-proxy","Proxy":{"DestinationServiceID":"db","DestinationServiceName":"db"}}}
+            """;
+
+        var run = await CliRun.OfAsync(
+            ["connect", "envoy", "-sidecar-for=db"],
+            [new("GET /v1/agent/services", HttpStatusCode.OK, Services)]
+        );
+
+        Assert.Contains("IDs: a, c", run.Error, StringComparison.Ordinal);
+    }
+
+    /// <summary>
     /// Bug: Envoy exited with "DataSource cannot be empty" beside a development agent, which has both ports.
     /// </summary>
     [Theory]

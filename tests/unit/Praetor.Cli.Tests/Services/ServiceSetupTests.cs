@@ -92,6 +92,17 @@ public sealed class ServiceSetupTests : IDisposable
         Assert.Same(other, _agent.Registration);
     }
 
+    [Fact]
+    public async Task Service_cannot_prevent_its_removal_by_changing_its_metadata()
+    {
+        await AddAsync();
+        _agent.Registration = new JsonObject { ["Meta"] = new JsonObject() };
+
+        await RemoveAsync();
+
+        AssertNothingIsLeft();
+    }
+
     [Theory]
     [InlineData("../web", "lowercase letters")]
     [InlineData("web -id a.b", "lowercase letters")]

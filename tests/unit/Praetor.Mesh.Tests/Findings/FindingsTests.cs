@@ -72,6 +72,30 @@ public sealed class FindingsTests
         );
     }
 
+    /// <summary>
+    /// Bug: a proxy's report could put a command into the advice that an operator pastes into a shell.
+    /// </summary>
+    [Theory]
+    [InlineData("db", "web db")]
+    [InlineData("db$(id)", "web 'db$(id)'")]
+    [InlineData("a';id", @"web 'a'\'';id'")]
+    public void Names_in_a_suggested_command_are_quoted(string destination, string expected)
+    {
+        var edge = new EdgeTraffic
+        {
+            Source = "web",
+            Destination = destination,
+            Rate = 1,
+            FailedRate = 1,
+        };
+
+        Assert.EndsWith(
+            $"call {expected}",
+            Assert.Single(MeshFindings.OfCalls([edge])).Remedy,
+            StringComparison.Ordinal
+        );
+    }
+
     /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>
     [Fact]
     public void Proxy_that_rejects_its_configuration_is_the_first_step() =>
