@@ -183,6 +183,9 @@ public sealed class LocalAgent
     /// <inheritdoc cref="AntiEntropyLoop.Rejection"/>
     internal string? SyncRejection => _antiEntropy.Rejection;
 
+    /// <inheritdoc cref="AntiEntropyLoop.IsCutOff"/>
+    internal bool IsCutOff => _antiEntropy.IsCutOff;
+
     /// <summary>Registers the services and checks of configuration files, then those persisted on disk.</summary>
     /// <returns>Why one of them was refused; null if all are registered.</returns>
     /// <exception cref="Foundation.Storage.StorageException">The disk fails.</exception>

@@ -6,6 +6,7 @@ using Praetor.Acl.Tokens;
 using Praetor.Agent;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Wire;
 using Praetor.Grpc.Serving;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
@@ -44,9 +45,10 @@ public sealed class XdsServer
     private readonly LocalAgent _agent;
     private readonly ProxyReporter _reporter;
 
-    // Guards the field below.
+    // Guards the two fields below. The times are for proxies that are registered with this agent.
     private readonly Lock _gate = new();
     private readonly HashSet<ProxyStream> _streams = [];
+    private readonly Dictionary<string, GoTime> _disconnectedAt = new(StringComparer.Ordinal);
 
     private volatile TokenBucket? _updates;
     private long _statusChanges;
@@ -125,6 +127,7 @@ public sealed class XdsServer
             .Where(it => it.Node == NodeName)
             .Select(static it => it.ID)
             .ToHashSet(StringComparer.Ordinal);
+        var disconnectedAt = DisconnectionTimes();
         var absent =
             from entry in _agent.Local.View.LiveServices
             where entry.Service.Kind != ServiceKinds.Typical && !connected.Contains(entry.Service.ID)
@@ -135,6 +138,7 @@ public sealed class XdsServer
                 Service = new ProxyRegistration(entry.Service).Identity,
                 Kind = entry.Service.Kind,
                 State = ProxyStatus.Disconnected,
+                DisconnectedAt = disconnectedAt.GetValueOrDefault(entry.Service.ID, GoTime.Zero),
                 Notes = [],
             };
         return
@@ -161,6 +165,12 @@ public sealed class XdsServer
         lock (_gate)
         {
             _streams.Remove(stream);
+
+            // A stream names its service only after its token has been accepted.
+            if (stream.Status is { Service.Length: > 0 } status && status.Node == NodeName)
+            {
+                _disconnectedAt[status.ID] = GoTime.From(Time.GetUtcNow());
+            }
         }
 
         StatusChanged();
@@ -204,5 +214,20 @@ public sealed class XdsServer
         {
             Domains = Array.FindAll(domains, static it => it.Length > 0),
         };
+    }
+
+    /// <summary>Also forgets the proxies that have been deregistered.</summary>
+    private Dictionary<string, GoTime> DisconnectionTimes()
+    {
+        var view = _agent.Local.View;
+        lock (_gate)
+        {
+            foreach (var id in _disconnectedAt.Keys.Where(id => view.Service(id) is null).ToList())
+            {
+                _disconnectedAt.Remove(id);
+            }
+
+            return new(_disconnectedAt, StringComparer.Ordinal);
+        }
     }
 }

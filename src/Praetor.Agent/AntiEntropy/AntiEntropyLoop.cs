@@ -46,6 +46,7 @@ internal sealed partial class AntiEntropyLoop(
     private readonly long _started = time.GetTimestamp();
     private volatile bool _comparesSoon;
     private volatile string? _rejection;
+    private volatile bool _isCutOff;
     private TimeSpan _fullDue;
     private TimeSpan _retryDue;
     private int _failures;
@@ -67,6 +68,9 @@ internal sealed partial class AntiEntropyLoop(
     /// otherwise null. From any thread.
     /// </summary>
     public string? Rejection => _rejection;
+
+    /// <summary>Whether the last sync was a retry, and reached no server. Any thread may read it.</summary>
+    public bool IsCutOff => _isCutOff;
 
     private TimeSpan Now => time.GetElapsedTime(_started);
 
@@ -173,6 +177,7 @@ internal sealed partial class AntiEntropyLoop(
                 ? await _writer.WriteChangesAsync(stopping)
                 : null;
         error ??= outcome?.Unreachable;
+        _isCutOff = _failures > 0 && error?.Kind == RpcErrorKind.Unavailable;
         var retry = SyncTiming.Retry(members(), random);
         if (error is null)
         {

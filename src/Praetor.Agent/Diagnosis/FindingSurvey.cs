@@ -46,7 +46,7 @@ public static class FindingSurvey
             var own = await OwnProblems.OfAsync(agent, cancellationToken);
             problems = problems
                 .Where(it => it.Node != agent.Config.Node.Name)
-                .Concat(own.Where(permissions.CanReadProblem));
+                .Concat(own.Concat(CutOffAgents.ProblemsOf(agent)).Where(permissions.CanReadProblem));
         }
 
         return FindingKinds.Ranked([.. reply.Findings ?? [], .. ProblemFindings.Of(problems)]);

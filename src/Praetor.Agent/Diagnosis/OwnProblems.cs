@@ -35,13 +35,18 @@ internal static class OwnProblems
         var services =
             from entry in view.LiveServices
             where entry.Rejection.Length > 0
-            select Rejected(entry.Service.Service, entry.Rejection);
+            select Rejected(NameOf(entry), entry.Rejection);
         var checks =
             from entry in view.LiveChecks
             where entry.Rejection.Length > 0
-            select Rejected(entry.Check.ServiceName, $"check {entry.Check.CheckID}: {entry.Rejection}");
+            let name = view.Service(entry.Check.ServiceID) is { } owner ? NameOf(owner) : entry.Check.ServiceName
+            select Rejected(name, $"check {entry.Check.CheckID}: {entry.Rejection}");
         return services.Concat(checks).DistinctBy(static it => it.Service, StringComparer.Ordinal);
     }
+
+    /// <summary>A sidecar counts as a part of its service.</summary>
+    private static string NameOf(ServiceEntry entry) =>
+        entry.Service.Proxy.DestinationServiceName is { Length: > 0 } name ? name : entry.Service.Service;
 
     private static AgentProblem Rejected(string service, string reason) =>
         new()

@@ -13,7 +13,14 @@ internal static class ProblemFindings
     public static IEnumerable<Finding> Of(IEnumerable<AgentProblem> problems) =>
         problems
             .GroupBy(static it => (it.Kind, it.Service))
-            .Select(static same => same.Key.Kind == AgentProblem.Rejected ? OfRejected([.. same]) : OfDns([.. same]));
+            .Select(static same =>
+                same.Key.Kind switch
+                {
+                    AgentProblem.Rejected => OfRejected([.. same]),
+                    AgentProblem.CutOff => OfCutOff([.. same]),
+                    _ => OfDns([.. same]),
+                }
+            );
 
     /// <summary>A cluster that never had a DNS token may not use DNS, so that is only a warning.</summary>
     public static Finding OfDns(List<AgentProblem> same)
@@ -46,11 +53,22 @@ internal static class ProblemFindings
             Detail = same[0].Reason,
             Remedy =
                 "Correct the registration or its ACL token. Then run `praetor reload` on the node, or register the "
-                + "service again",
+                + "service again. If `praetor services add` has set up the service, remove it and add it again",
             Service = same[0].Service,
             Node = same[0].Node,
         };
     }
+
+    private static Finding OfCutOff(List<AgentProblem> same) =>
+        new()
+        {
+            Severity = HealthStatus.Critical,
+            Kind = FindingKinds.Unsynced,
+            Problem = $"The agent on {NodesOf(same)} cannot reach the servers",
+            Detail = "The catalog may have an outdated status for the services of that agent",
+            Remedy = "Run `praetor status` on the node. A firewall may block the servers' RPC port",
+            Node = same[0].Node,
+        };
 
     private static string NodesOf(List<AgentProblem> same) =>
         ClusterFindings.ListOf([.. same.Select(static it => it.Node).Order(StringComparer.Ordinal)]);

@@ -15,6 +15,7 @@ public sealed partial class ProblemReporter(LocalAgent agent, ILogger<ProblemRep
         while (true)
         {
             await Task.Delay(ProblemReport.IntervalFor(agent.Pools.Lan.View.Members.Length), agent.Time, stopping);
+            await CutOffAgents.AnnounceAsync(agent, stopping);
             var problems = await OwnProblems.OfAsync(agent, stopping);
             var dns = problems.Find(static it => it.Kind != AgentProblem.Rejected);
             if (dns is not null && dns.Kind != loggedKind)

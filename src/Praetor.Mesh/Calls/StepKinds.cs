@@ -11,7 +11,7 @@ namespace Praetor.Mesh.Calls;
 internal static class StepKinds
 {
     private const string CallsRemedy =
-        "If a proxy cannot connect, check the firewalls and the process at that address. Otherwise read the destination's log";
+        "If a proxy cannot connect, check the firewalls and the process at that address. If no instance is healthy, start one. Otherwise read the destination's log";
 
     public static readonly CallStep CallerMissing = Critical(
         "caller-missing",
@@ -88,9 +88,10 @@ internal static class StepKinds
         "Remove the rejected setting from the config entry or the registration"
     );
     public static readonly CallStep ProxyDisconnected = Warning(
-        "proxy-disconnected",
+        FindingKinds.ProxyDisconnected,
         "A proxy has no xDS stream to its agent",
-        "Check that the proxy is running and can reach the agent's gRPC port"
+        "Check that the proxy is running and can reach the agent's gRPC port, and that its ACL token exists. The "
+            + "proxy's log has the cause"
     );
     public static readonly CallStep ProxyBehind = Warning(
         "proxy-behind",

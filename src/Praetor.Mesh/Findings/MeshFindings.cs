@@ -12,6 +12,9 @@ namespace Praetor.Mesh.Findings;
 /// </summary>
 public static class MeshFindings
 {
+    // A proxy needs a few seconds to restart, or to reconnect after a change of its permissions.
+    private static readonly TimeSpan ReconnectTimeMax = TimeSpan.FromSeconds(20);
+
     public static IEnumerable<Finding> OfCalls(IEnumerable<EdgeTraffic> edges) =>
         from edge in edges
         let step = CallSteps.OfTraffic(edge)
@@ -38,7 +41,7 @@ public static class MeshFindings
         var isRejecting = proxy.State == ProxyStatus.Rejecting;
         if (!isRejecting && !CallSteps.HasExpired(proxy, now))
         {
-            return null;
+            return OfDisconnected(proxy, now);
         }
 
         var name = proxy.Service.Length > 0 ? proxy.Service : proxy.ID;
@@ -52,6 +55,26 @@ public static class MeshFindings
             Detail = string.Join(": ", [$"{proxy.Node}/{proxy.ID}", .. (proxy.Notes ?? []).Take(1)]),
             Remedy = (isRejecting ? StepKinds.ProxyRejecting : StepKinds.CertificateExpired).Remedy,
             Service = name,
+            Node = proxy.Node,
+        };
+    }
+
+    /// <summary>A proxy that has never had a stream may be Consul's own proxy, which uses only the HTTP API.</summary>
+    private static Finding? OfDisconnected(ProxyStatus proxy, DateTimeOffset now)
+    {
+        if (proxy.DisconnectedAt.IsZero || now - proxy.DisconnectedAt.ToDateTimeOffset() < ReconnectTimeMax)
+        {
+            return null;
+        }
+
+        return new Finding
+        {
+            Severity = HealthStatus.Warning,
+            Kind = FindingKinds.ProxyDisconnected,
+            Problem = $"A proxy of {proxy.Service} has lost its xDS stream, and gets no new intentions or certificates",
+            Detail = $"{proxy.Node}/{proxy.ID}",
+            Remedy = StepKinds.ProxyDisconnected.Remedy,
+            Service = proxy.Service,
             Node = proxy.Node,
         };
     }

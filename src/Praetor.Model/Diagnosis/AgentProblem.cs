@@ -19,6 +19,9 @@ public sealed partial record AgentProblem
     /// <summary>The catalog has rejected a service, a check or the whole node.</summary>
     public const string Rejected = "rejected";
 
+    /// <summary>The agent cannot reach a server. Other agents learn of this problem by gossip.</summary>
+    public const string CutOff = "cut-off";
+
     /// <summary>An error of the catalog fits, together with the ID of an instance.</summary>
     public const int ReasonLengthMax = 512;
 

@@ -10,6 +10,7 @@ public static class FindingKinds
 {
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
+    public const string ProxyDisconnected = "proxy-disconnected";
     public const string ServiceLost = "service-lost";
     public const string ServiceDown = "service-down";
     public const string SidecarsDown = "sidecars-down";
@@ -42,6 +43,7 @@ public static class FindingKinds
         Unsynced,
         Dns,
         NodeDown,
+        ProxyDisconnected,
         CallsDegraded,
         CallsFailedLast,
         ServerLost,

@@ -67,6 +67,10 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public IReadOnlyList<CallCount>? Traffic { get; init; }
 
+    /// <summary>When a disconnected proxy lost its stream. It is zero if the proxy has never had a stream.</summary>
+    [JsonField(Ignore = true)]
+    public GoTime DisconnectedAt { get; init; } = GoTime.Zero;
+
     public ProxyStatus WithoutTraffic() => Traffic is null ? this : this with { Traffic = null };
 
     /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>

@@ -12,13 +12,9 @@ def healthy_cluster(clients):
     servers = [Machine(n, f"s{n + 1}", OWN) for n in range(3)]
     workers = [Machine(3 + n, f"c{n + 1}", OWN) for n in range(clients)]
     for_servers, for_clients = servers[0].init()
-    dns = servers[0].token(READ_ALL)["SecretID"]
     for machine in servers[1:] + workers:
         check((got := machine.set_up("join", for_servers if machine in servers else for_clients)).returncode == 0, f"{machine.node} joins", got.err)
         machine.start()
-    for machine in servers + workers:
-        machine.configure({"acl": {"tokens": {"dns": dns}}}, name="z-dns")
-        machine.cli("reload")
     green(servers[0], "the new cluster")
     return servers, workers
 

@@ -4,6 +4,11 @@ from verdicts import *
 
 (server, *_), (broken, other) = healthy_cluster(clients=2)
 
+server.cli("settings", "dns", "off")
+reports(other, 2, r"DNS cannot resolve services on .*praetor settings dns on", "a cluster without its DNS token is reported with the repair")
+server.cli("settings", "dns", "on")
+green(other, "with the cluster's DNS token")
+
 own = server.token(READ_ALL)
 broken.configure({"acl": {"tokens": {"dns": own["SecretID"]}}}, name="z-dns")
 broken.cli("reload")

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Wire;
 using Praetor.Mesh.Calls;
 using Praetor.Mesh.Entries;
 using Praetor.Mesh.Findings;
@@ -94,6 +95,23 @@ public sealed class FindingsTests
             Assert.Single(MeshFindings.OfCalls([edge])).Remedy,
             StringComparison.Ordinal
         );
+    }
+
+    /// <summary>Bug: the status stayed green while a sidecar without a valid token enforced old intentions.</summary>
+    [Theory]
+    [InlineData(null, false)]
+    [InlineData(5, false)]
+    [InlineData(30, true)]
+    public void Proxy_is_reported_if_it_has_lost_its_stream_for_a_while(int? seconds, bool isReported)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(60);
+        var proxy = new ProxyStatus
+        {
+            State = ProxyStatus.Disconnected,
+            DisconnectedAt = seconds is { } age ? GoTime.From(now.AddSeconds(-age)) : GoTime.Zero,
+        };
+
+        Assert.Equal(isReported, MeshFindings.OfProxies([proxy], now).Any());
     }
 
     /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>

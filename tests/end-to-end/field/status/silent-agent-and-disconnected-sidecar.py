@@ -1,0 +1,28 @@
+"""A sidecar's token is deleted. Later a firewall blocks a client agent's calls to the servers, but not its gossip. Neither can report that itself.
+Expected: `status` on a server names both, and is green after each repair."""
+# full: four agents, and both findings wait for a retry
+from mesh import run_proxy
+from verdicts import *
+
+own_network()
+(server, *_), (worker,) = healthy_cluster(clients=1)
+registration = {"Name": "api", "Port": 8080, "Check": {"TTL": "1h", "Status": "passing"},
+                "Connect": {"SidecarService": {"Checks": [{"Name": "listens", "TTL": "1h", "Status": "passing"}]}}}
+worker.manage("PUT", "/v1/agent/service/register", registration)
+token = server.manage("PUT", "/v1/acl/token", {"ServiceIdentities": [{"ServiceName": "api"}]})
+proxy = run_proxy(worker, "-sidecar-for", "api", "-token", token["SecretID"])
+check(until(lambda: '"current"' in json.dumps(worker.manage("GET", "/v1/praetor/proxies"))), "the sidecar has its configuration", worker.output()[-600:])
+
+server.manage("DELETE", f"/v1/acl/token/{token['AccessorID']}")
+reports(server, 2, r"A proxy of api has lost its xDS stream.*c1/api-sidecar-proxy.*ACL token", "a sidecar without a valid token is reported")
+proxy.kill()
+run_proxy(worker, "-sidecar-for", "api", "-token", service_token(server, "api"))
+green(server, "with a new token")
+
+cut(f"from {worker.host} ipproto tcp dport 8300")
+background(lambda: worker.put("/v1/agent/check/fail/service:api", headers=ROOT))
+reports(server, 3, r"The agent on c1 cannot reach the servers", "an agent that cannot sync a failing check is reported")
+heal()
+worker.put("/v1/agent/check/pass/service:api", headers=ROOT)
+green(server, "without the firewall")
+done()
