@@ -37,6 +37,13 @@ public sealed partial record MachineRequest : WriteRequest
     public bool IsServer { get; init; }
 
     /// <summary>
+    /// A random secret that is the same in all attempts of one command. With it, a request that is repeated after its
+    /// reply was lost gets the same ACL token again. It may be empty.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    public string Nonce { get; init; } = "";
+
+    /// <summary>
     /// For the log. Each server that receives the request appends the sender's IP address after a comma.
     /// </summary>
     public string Source { get; init; } = "";

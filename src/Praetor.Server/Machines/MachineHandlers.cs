@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Acl.Rules;
+using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Machines;
@@ -94,9 +95,21 @@ internal sealed partial class MachineHandlers(
     private async ValueTask<RpcResult<AclToken>> CreateAgentTokenAsync(MachineRequest request)
     {
         var view = store.View();
-        if ((DenialOf(request, view) ?? FaultOfName(request.Node, view)) is { } refusal)
+        if (DenialOf(request, view) is { } denial)
         {
-            return refusal;
+            return denial;
+        }
+
+        // For example, a new leader may have committed the token after the old leader had reported a failure.
+        var secret = request.Nonce is "" ? "" : UuidText.Derive($"{request.Token}/{request.Node}/{request.Nonce}");
+        if (secret.Length > 0 && view.AclTokenBySecret(secret) is { } earlier)
+        {
+            return earlier;
+        }
+
+        if (FaultOfName(request.Node, view) is { } fault)
+        {
+            return fault;
         }
 
         var join = view.AclTokenBySecret(request.Token)!; // DenialOf has found it.
@@ -110,7 +123,7 @@ internal sealed partial class MachineHandlers(
         }
 
         var identity = new AclNodeIdentity { NodeName = request.Node, Datacenter = settings.Datacenter };
-        var wanted = MachineTokens.OfMachine(identity, description);
+        var wanted = MachineTokens.OfMachine(identity, description) with { SecretID = secret };
 
         // A client that disconnects must not let the next admission begin before this token is stored.
         var created = await tokens.CreateAsync(wanted, isFromLogin: false, CommandAuthor.None, CancellationToken.None);

@@ -51,9 +51,12 @@ internal sealed class MachineJoinCommand : SetUpCommand
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();
         await files.RehearseAsync(token, present.Node.Domain);
+
+        // .NET takes its 122 bits from the system's cryptographic generator.
+        var nonce = Guid.NewGuid().ToString();
         var (admission, caCertificates) = await QueryServersAsync(
             servers,
-            address => new PinnedServer(token, address).JoinAsync(files.Node, cancellationToken),
+            address => new PinnedServer(token, address) { Nonce = nonce }.JoinAsync(files.Node, cancellationToken),
             line =>
             {
                 context.Error.WriteLine(line);

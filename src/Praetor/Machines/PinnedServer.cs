@@ -22,6 +22,9 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
     // the caller would retry.
     private RpcError? _rejection;
 
+    /// <inheritdoc cref="MachineRequest.Nonce"/>
+    public string Nonce { get; init; } = "";
+
     public async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(
         string node,
         CancellationToken cancellationToken
@@ -43,6 +46,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         {
             Token = token.Secret,
             Node = node,
+            Nonce = Nonce,
             IsServer = token.IsForServers,
         };
         var response = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);

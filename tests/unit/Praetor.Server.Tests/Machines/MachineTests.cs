@@ -47,6 +47,22 @@ public sealed class MachineTests : IAsyncLifetime
             StringComparison.Ordinal
         );
 
+    /// <summary>Bug: a join that was retried after its own success was told that its name is in use.</summary>
+    [Fact]
+    public async Task Repeated_request_gets_the_same_token_only_with_the_same_nonce()
+    {
+        var first = (await JoinAsync(ForClients, "new", nonce: "a")).Value;
+
+        Assert.Equal(first.AgentToken, (await JoinAsync(ForClients, "new", nonce: "a")).Value.AgentToken);
+        Assert.Contains(
+            "in use",
+            (await JoinAsync(ForClients, "new", nonce: "b")).Error?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains("in use", (await JoinAsync(ForClients, "new")).Error?.Text, StringComparison.Ordinal);
+        Assert.Null(await RegisterAsync("new", first.AgentToken));
+    }
+
     [Fact]
     public async Task Expired_token_is_denied_before_the_leader_has_deleted_it()
     {
@@ -208,7 +224,12 @@ public sealed class MachineTests : IAsyncLifetime
         _log.Dispose();
     }
 
-    private async Task<RpcResult<Admission>> JoinAsync(string token, string node, bool isServer = false) =>
+    private async Task<RpcResult<Admission>> JoinAsync(
+        string token,
+        string node,
+        bool isServer = false,
+        string nonce = ""
+    ) =>
         await _server.TryAsync(
             MachineMethods.Join,
             new()
@@ -216,6 +237,7 @@ public sealed class MachineTests : IAsyncLifetime
                 Token = token,
                 Node = node,
                 IsServer = isServer,
+                Nonce = nonce,
                 Source = "10.0.0.7",
             }
         );
