@@ -53,7 +53,7 @@ internal sealed class SummaryHandler(BlockingQuery queries)
     )
     {
         var (index, services) = view.InstancesByService(watch);
-        var readable = services.Select(it => permissions.Readable(it, CatalogPermissions.CanRead)).ToList();
+        var readable = services.Select(it => permissions.Readable(it, CanRead)).ToList();
         var nodes = view.Nodes(null).Value;
         var readableNodes = permissions.Readable(nodes, CatalogPermissions.CanRead);
         var catalog = new ReadableCatalog(
@@ -67,4 +67,14 @@ internal sealed class SummaryHandler(BlockingQuery queries)
             || readable.Sum(static it => it.Count) < services.Sum(static it => it.Count);
         return (catalog, index, isFiltered);
     }
+
+    /// <summary>
+    /// The row of a sidecar names the service behind it, so the token must be able to read that service.
+    /// </summary>
+    private static bool CanRead(Authorizer permissions, CheckServiceNode instance) =>
+        permissions.CanRead(instance)
+        && (
+            instance.Service is not { Kind: ServiceKinds.ConnectProxy } proxy
+            || permissions.CanReadService(proxy.Proxy.DestinationServiceName)
+        );
 }
