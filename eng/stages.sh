@@ -301,8 +301,8 @@ xunit() {
   local out status=0 total errors failures skipped bad
   out=$(mktemp -p "$run")
   "${network[@]}" dotnet "${OUTPUT:-artifacts}/bin/$1/debug/$1.dll" -noColor -noLogo "${@:2}" >"$out" 2>&1 || status=$?
-  grep -vE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
-  grep -F -A 30 "[FAIL]" "$out" | head -n 100 >>"$run/failures" || true
+  grep -avE '^ *(Starting|Finished|Discovering|Discovered):|^=== TEST' "$out" | tail -n 200 || true
+  grep -aF -A 30 "[FAIL]" "$out" | head -n 100 >>"$run/failures" || true
   read -r total errors failures skipped < <(
     sed -nE 's/.*Total: ([0-9]+), Errors: ([0-9]+), Failed: ([0-9]+), Skipped: ([0-9]+).*/\1 \2 \3 \4/p' "$out" | tail -1
   ) || { total=0 errors=0 failures=0 skipped=0; }
