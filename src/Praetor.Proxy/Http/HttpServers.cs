@@ -55,7 +55,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
                 .Value.ServeAsync(handed);
             await input.Reader.CompleteAsync();
             await downstream.Connection.EndSendingAsync().WaitAsync(LingerMax, time, CancellationToken.None);
-            await LingerAsync(handed, reading);
+            await LingerAsync(handed, reading, drainsUpload: !key.IsHttp2);
         }
         catch (TimeoutException)
         {
@@ -78,7 +78,10 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
     }
 
     /// <summary>Waits while the client is still sending, or has yet to receive the response.</summary>
-    private async Task LingerAsync(HandedConnection handed, Task reading)
+    /// <param name="drainsUpload">
+    /// False for HTTP/2, where a client that keeps sending is flooding the connection.
+    /// </param>
+    private async Task LingerAsync(HandedConnection handed, Task reading, bool drainsUpload)
     {
         var began = time.GetTimestamp();
         long discarded;
@@ -92,7 +95,7 @@ internal sealed class HttpServers(ProxyLog log, TimeProvider time) : IDisposable
             !reading.IsCompleted
             && time.GetElapsedTime(began) < LingerMax
             && (
-                handed.BytesDiscarded > discarded
+                (drainsUpload && handed.BytesDiscarded > discarded)
                 || TcpState.Of(handed.Downstream.Connection.Socket).HasUndeliveredBytes
             )
         );
