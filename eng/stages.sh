@@ -33,7 +33,7 @@ stage_end-to-end() {
 
 stage_field() {
   eng/setup.sh clients
-  if is_full; then eng/setup.sh other-tools; fi
+  if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
   suite tests/end-to-end/field/run "$PRAETOR_BINARY"
 }

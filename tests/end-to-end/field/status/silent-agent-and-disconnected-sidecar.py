@@ -1,4 +1,4 @@
-"""A sidecar's token is deleted. Later a firewall blocks a client agent's calls to the servers, but not its gossip. Neither can report that itself.
+"""A sidecar's token is deleted. Later a firewall rejects a client agent's calls to the servers, but not its gossip. Neither can report that itself.
 Expected: `status` on a server names both, and is green after each repair."""
 # full: four agents, and both findings wait for a retry
 from mesh import run_proxy
@@ -19,10 +19,11 @@ proxy.kill()
 run_proxy(worker, "-sidecar-for", "api", "-token", service_token(server, "api"))
 green(server, "with a new token")
 
-cut(f"from {worker.host} ipproto tcp dport 8300")
+rule = f"ip saddr {worker.host} tcp dport 8300 reject with tcp reset"
+subprocess.run(["nft", "-f", "-"], input=f"table inet wall {{\n chain out {{\n type filter hook output priority 0;\n {rule}\n }}\n}}\n", text=True, check=True)
 background(lambda: worker.put("/v1/agent/check/fail/service:api", headers=ROOT))
 reports(server, 3, r"The agent on c1 cannot reach the servers", "an agent that cannot sync a failing check is reported")
-heal()
+subprocess.run(["nft", "delete", "table", "inet", "wall"], check=True)
 worker.put("/v1/agent/check/pass/service:api", headers=ROOT)
 green(server, "without the firewall")
 done()
