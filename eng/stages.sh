@@ -63,7 +63,8 @@ stage_xds() {
   local recordings=(--only 'upstream-*,router-*,intentions-l7-*,stream-intention-*,peer-failover,protocol/acl-*')
   local bootstraps=(proxy-defaults-config ingress-gateway grpc-tls template)
   if is_full; then recordings=() bootstraps=(); fi
-  check "${network[@]}" dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --binary "$PRAETOR_BINARY" "${recordings[@]}"
+  # More agents that start at once beside another stage can exceed the 8 s that establishing a peering may take.
+  check "${network[@]}" dotnet artifacts/bin/Praetor.XdsReplay/debug/Praetor.XdsReplay.dll --jobs 2 --binary "$PRAETOR_BINARY" "${recordings[@]}"
   suite tests/recordings/bootstraps/run "$PRAETOR_BINARY" "${bootstraps[@]}"
 }
 
