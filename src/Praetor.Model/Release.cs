@@ -14,18 +14,21 @@ public static class Release
     /// <summary>How <see cref="Revision"/> begins: servers know by it that another server is one of Praetor.</summary>
     public const string RevisionPrefix = "praetor-";
 
-    /// <summary>Our own version, reported where Consul reports its revision.</summary>
-    public static string Revision { get; } = Own();
+    /// <summary>Praetor's own version in the form of Semantic Versioning, such as <c>1.0.0-rc.1</c>.</summary>
+    public static string Version { get; } = ReadVersion();
+
+    /// <summary>Praetor's version as it is reported where Consul reports its revision.</summary>
+    public static string Revision { get; } = RevisionPrefix + Version;
 
     /// <summary>The version as gossip and the catalog carry it.</summary>
     public static string BuildTag => $"{ConsulVersion}:{Revision}";
 
-    private static string Own()
+    private static string ReadVersion()
     {
         var version =
             typeof(Release).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion
             ?? "0.0.0";
         // The compiler adds the commit behind a plus.
-        return RevisionPrefix + version.Split('+')[0];
+        return version.Split('+')[0];
     }
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Praetor.Foundation.Flags;
+using Praetor.Model;
 using Praetor.Platform.Processes;
 using Praetor.Renderer.Queries;
 using Praetor.Renderer.Running;
@@ -47,10 +48,7 @@ public sealed class RendererProgram(Stream standardOutput, Stream standardError,
             flags.Parse(arguments);
             if (flags.ShowsVersion)
             {
-                Write(
-                    standardOutput,
-                    $"consul-template v{ReplacedVersion} (Praetor {typeof(RendererProgram).Assembly.GetName().Version?.ToString(3)})"
-                );
+                Write(standardOutput, $"consul-template v{ReplacedVersion} (Praetor {Release.Version})");
                 return 0;
             }
 
