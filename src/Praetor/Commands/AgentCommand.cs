@@ -112,7 +112,7 @@ internal sealed class AgentCommand : ICommand
             when (signals.Stop.IsCancellationRequested || signals.Leave.IsCancellationRequested)
         {
             // Stopped by a signal during the start: there is nothing to leave, and no request to finish.
-            return ExitCodes.Failure;
+            return SystemdService.ExitCodeAfterSignal;
         }
         catch (Exception environment) when (environment is StorageException or IOException or StartException)
         {

@@ -28,13 +28,6 @@ internal sealed partial class AgentNode
     [LoggerMessage(EventId = 12509, Level = LogLevel.Warning, Message = "{Warning}")]
     private static partial void LogConfigurationWarning(ILogger logger, string warning);
 
-    [LoggerMessage(
-        EventId = 12520,
-        Level = LogLevel.Warning,
-        Message = "systemd did not receive the notice that the agent is ready, and may terminate the agent: {Reason}"
-    )]
-    private static partial void LogNotNotified(ILogger logger, string reason);
-
     [LoggerMessage(EventId = 12004, Level = LogLevel.Information, Message = "Requesting shutdown")]
     private static partial void LogStopping(ILogger logger);
 }

@@ -1,5 +1,3 @@
-using System.Net.Sockets;
-using Microsoft.Extensions.Hosting.Systemd;
 using Microsoft.Extensions.Logging;
 using Praetor.Agent;
 using Praetor.Agent.AutoConfig;
@@ -45,6 +43,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly RandomIdSource _ids = new();
     private readonly AgentWatches _watches;
     private readonly NodeTelemetry _telemetry;
+    private readonly SystemdService _systemd;
     private AgentConfig _config;
     private DataDirectory? _data;
     private Enrollment? _enrollment;
@@ -71,6 +70,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _logger = _loggers.CreateLogger<AgentNode>();
         _telemetry = new NodeTelemetry(config);
         _watches = new AgentWatches(_loggers.CreateLogger<AgentWatches>());
+        _systemd = new SystemdService(_loggers.CreateLogger<SystemdService>());
         _background = new Background(_loggers.CreateLogger<Background>(), (_, _) => _failed.Cancel());
     }
 
@@ -142,7 +142,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _telemetry.Metrics.DeclareUnmeasured();
 
         // 7. Other members, now that this agent can answer them.
-        pools.RunJoins(_pools, OnJoined, OnJoinFailed, _background, _stopping.Token);
+        pools.RunJoins(_pools, _systemd.ReportReady, OnJoinFailed, _background, _stopping.Token);
         LogRunning(_logger);
     }
 
@@ -163,7 +163,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     }
 
     /// <summary>Stops the agent's parts in the reverse order of their start.</summary>
-    /// <returns>The exit code, as Consul's: 0 only after the agent has left its pools.</returns>
+    /// <returns>The exit code, as Consul's: outside systemd, 0 only after the agent has left its pools.</returns>
     public async ValueTask<int> StopAsync()
     {
         // 7. Other members, while this agent still answers them.
@@ -186,7 +186,12 @@ internal sealed partial class AgentNode : IAsyncDisposable
         // 5. to 2. The loops.
         _stopping.Cancel();
         await _background.StoppedAsync();
-        return hasLeft && !_failed.IsCancellationRequested ? 0 : 1;
+        if (_failed.IsCancellationRequested)
+        {
+            return 1;
+        }
+
+        return hasLeft ? 0 : SystemdService.ExitCodeAfterSignal;
     }
 
     public async ValueTask DisposeAsync()
@@ -310,6 +315,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         if (_signals.OwnsProcess)
         {
             _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
+            _background.Run("systemd-watchdog", _systemd.RunWatchdogAsync, _stopping.Token);
         }
 
         if (_signals.OwnsProcess && _config.Node.Server)
@@ -429,19 +435,6 @@ internal sealed partial class AgentNode : IAsyncDisposable
         catch (OperationCanceledException)
         {
             // The agent has left; only the time for late requests is shorter.
-        }
-    }
-
-    private void OnJoined()
-    {
-        try
-        {
-            // As Consul does. Consul never sends it when there is nothing to join, and systemd then ends the agent.
-            new SystemdNotifier().Notify(ServiceState.Ready);
-        }
-        catch (SocketException failure)
-        {
-            LogNotNotified(_logger, failure.Message);
         }
     }
 
