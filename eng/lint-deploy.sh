@@ -10,10 +10,10 @@ dockerfile() { tests/end-to-end/Praetor.EndToEnd/node_modules/.bin/dockerfile-ut
 unit() {
   # A root folder of its own, in which the unit's programs exist and the units of this machine do not.
   install -D /bin/true "$work/root/usr/bin/consul"
-  install -D /bin/true "$work/root/bin/kill"
+  install -D /bin/true "$work/root/bin/sh"
   local name=${1##*/}
   install -D -m 644 "$1" "$work/root/etc/systemd/system/$name"
-  systemd-analyze verify --root="$work/root" --recursive-errors=no "${name/@/@web}"
+  systemd-analyze verify --root="$work/root" --recursive-errors=no --man=no "${name/@/@web}"
 }
 
 # Any output is a finding: some linters end with 0 after a warning.
