@@ -3,15 +3,13 @@
 #
 #   eng/publish.sh OUTDIR            OUTDIR/praetor for linux-x64, in the form that is shipped
 #   eng/publish.sh OUTDIR aot|r2r    the same as NativeAOT, or as trimmed ReadyToRun
-#   eng/publish.sh OUTDIR packages   the first, with a .deb, an .rpm and SHA256SUMS
 #   eng/publish.sh OUTDIR RUNTIME    for linux-arm64, linux-musl-x64, osx-arm64 or win-x64
-#   eng/publish.sh OUTDIR all        OUTDIR/RUNTIME/ for every runtime, the packages, and OUTDIR/SHA256SUMS
 #
 # It restores and builds in a folder of its own with locks of its own, so that the locked restore of the repository is never disturbed.
 # All runtimes share that folder, so the libraries are compiled once.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-usage="usage: eng/publish.sh OUTDIR [aot|r2r|packages|all|linux-x64|linux-arm64|linux-musl-x64|osx-arm64|win-x64]"
+usage="usage: eng/publish.sh OUTDIR [aot|r2r|linux-x64|linux-arm64|linux-musl-x64|osx-arm64|win-x64]"
 out=${1:?$usage}
 target=${2:-linux-x64}
 work=$(pwd)/artifacts/publishing
@@ -51,17 +49,6 @@ linux-arm64)
   ;;
 # NativeAOT links with the libraries of the target system, which this one does not have.
 linux-musl-x64 | osx-arm64 | win-x64) publish "$target" r2r ;;
-packages)
-  eng/publish.sh "$out"
-  eng/package.sh "$out"
-  ;;
-all)
-  eng/publish.sh "$out/linux-x64" packages
-  for runtime in linux-arm64 linux-musl-x64 osx-arm64 win-x64; do
-    eng/publish.sh "$out/$runtime" "$runtime"
-  done
-  (cd "$out" && sha256sum -- */praetor* | tee SHA256SUMS)
-  ;;
 *)
   echo "$usage" >&2
   exit 2

@@ -67,6 +67,26 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     programs+=(vault nomad)
     ;;
   packages) need rpmbuild rpm ;;
+  systemd)
+    need systemd-nspawn systemd-container
+    need mmdebstrap mmdebstrap
+    need pgrep procps
+    ;;
+  release)
+    need aarch64-linux-gnu-gcc gcc-aarch64-linux-gnu
+    need /usr/share/doc/libc6-dev-arm64-cross libc6-dev-arm64-cross
+    need zip zip
+    programs+=(kubernetes-helm syft cosign)
+    ;;
+  release-checks)
+    need qemu-aarch64-static qemu-user-static
+    need dig bind9-dnsutils
+    need file file
+    need readelf binutils
+    need skopeo skopeo
+    need unzip unzip
+    ;;
+  workflows) programs+=(actionlint) ;;
   other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)
     need openssl openssl

@@ -124,6 +124,10 @@ stage_deploy() {
   eng/setup.sh deploy
   use_executable
   check eng/lint-deploy.sh
+  if is_full; then
+    eng/setup.sh workflows
+    check artifacts/programs/actionlint/bin/actionlint
+  fi
   check tests/end-to-end/packages/entrypoint.sh "$PRAETOR_BINARY"
 }
 
@@ -151,13 +155,31 @@ stage_native() {
   check artifacts/publish/praetor version
 }
 
+# The .deb package under real systemd.
 stage_packages() {
-  require_namespaces --mount
   eng/setup.sh packages
+  use_systemd
   use_native_executable
-  install -D "$PRAETOR_BINARY" artifacts/packages/praetor
-  eng/package.sh artifacts/packages
-  check tests/end-to-end/packages/deb.sh artifacts/packages/praetor_*.deb
+  eng/package.sh "$run/packages" "$PRAETOR_BINARY"
+  suite tests/end-to-end/packages/deb.sh "$run"/packages/*.deb
+}
+
+# The files that eng/release.sh has built into the directory PRAETOR_RELEASE. It runs only when it is named.
+stage_release() {
+  local release
+  release=$(realpath "${PRAETOR_RELEASE:?set it to the directory of a release}")
+  eng/setup.sh packages release-checks
+  use_systemd
+  debian_root artifacts/debian-arm64.tar --variant=extract --architectures=arm64 --include=libc6,libssl3 bookworm
+  suite tests/end-to-end/packages/release-files.sh "$release"
+
+  mkdir "$run"/{amd64,arm64}
+  tar -xf "$release"/*_linux_amd64.tar.gz -C "$run/amd64"
+  tar -xf "$release"/*_linux_arm64.tar.gz -C "$run/arm64"
+  tar -xf artifacts/debian-arm64.tar -C "$run/arm64" --exclude ./dev
+  check tests/end-to-end/platforms/smoke.sh linux "$run/amd64/praetor"
+  check tests/end-to-end/platforms/smoke.sh linux qemu-aarch64-static -L "$run/arm64" "$run/arm64/praetor"
+  suite tests/end-to-end/packages/install-guide.sh "$release"
 }
 
 # The guides and other tasks of operators. Each agent has a network namespace.
@@ -261,6 +283,21 @@ use_native_executable() {
 use_go_partner() {
   once build_go_partner
   export PRAETOR_PEER=$PWD/artifacts/peer/peer
+}
+
+use_systemd() {
+  require_namespaces --net --mount --pid --cgroup --fork
+  eng/setup.sh systemd
+  export PRAETOR_SYSTEMD_ROOT=$PWD/artifacts/debian-systemd.tar
+  debian_root "$PRAETOR_SYSTEMD_ROOT" --variant=apt --include=systemd,dbus,iproute2,libssl3t64,passwd trixie
+}
+
+# debian_root FILE OPTION... SUITE: makes a tar file of a Debian system with mmdebstrap, unless the file exists.
+debian_root() {
+  [ ! -e "$1" ] || return 0
+  mkdir -p artifacts
+  mmdebstrap --quiet --format=tar "${@:2}" "$1.$$"
+  mv "$1.$$" "$1"
 }
 
 # Gives each later test command of the stage a network namespace, in which no other stage can take its ports.

@@ -1,7 +1,9 @@
-# What the scripts of this folder share: a network namespace, a working folder, and waiting for a condition.
+# What the scripts of this folder share: a network namespace on Linux, a working directory, and waiting for a condition.
 set -euo pipefail
-[ -n "${PRAETOR_ISOLATED:-}" ] || PRAETOR_ISOLATED=1 exec unshare --net "$0" "$@"
-ip link set lo up
+if [ "$(uname)" = Linux ]; then
+  [ -n "${PRAETOR_ISOLATED:-}" ] || PRAETOR_ISOLATED=1 exec unshare --net "$0" "$@"
+  ip link set lo up
+fi
 folder=$(mktemp -d)
 cd "$folder"
 trap 'end_agents || true; rm -rf "$folder"' EXIT

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Drives the parts of a published executable that differ between platforms. See README.md.
 #
-#   tests/end-to-end/platforms/smoke.sh linux|windows [EMULATOR...] /ABSOLUTE/PATH/praetor
+#   tests/end-to-end/platforms/smoke.sh linux|darwin|windows|wine [EMULATOR...] /ABSOLUTE/PATH/praetor
 source "$(dirname "$0")/lib.sh"
-system=$1
+system=${1/wine/windows}
 praetor=("${@:2}")
 shell='"/bin/sh", "-c"'
 [ "$system" != windows ] || shell='"cmd", "/C"'
@@ -13,8 +13,13 @@ start_agent() {
   expect "a leader" 8300 get status/leader
 }
 
+start_client() {
+  "${praetor[@]}" agent -data-dir client -node client -bind 127.0.0.2 -client 127.0.0.2 -retry-join 127.0.0.1 \
+    -hcl "$(grep encrypt agent.hcl)" "$@" >>client.log 2>&1 &
+}
+
 end_agents() {
-  jobs -p | xargs -r kill -KILL
+  for pid in $(jobs -p); do kill -KILL "$pid" || true; done
   wait
 } 2>/dev/null
 
@@ -57,15 +62,37 @@ expect "the snapshot after a kill" "round 3" "${praetor[@]}" kv get before
 expect "the log after a kill" logged get 'kv/after?raw'
 expect "the service after a kill" 192.0.2.7 get agent/services
 
-"${praetor[@]}" agent -data-dir client -node client -bind 127.0.0.2 -client 127.0.0.2 -retry-join 127.0.0.1 \
-  -hcl "$(grep encrypt agent.hcl)" >client.log 2>&1 &
+start_client
 expect "a client agent, with encrypted gossip" logged curl -sS -m 60 'http://127.0.0.2:8500/v1/kv/after?raw'
 
-if [ "$system" = windows ]; then
-  echo "left out: HTTPS, because Wine does not implement the import of the private key"
+if [ "$1" = wine ]; then
+  echo "left out: TLS, because Wine does not implement the import of a private key"
   exit
 fi
+
 end_agents
-openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=smoke -addext subjectAltName=IP:127.0.0.1 -keyout key.pem -out cert.pem 2>/dev/null
-start_agent -https-port 8501 -hcl 'tls { https { cert_file = "cert.pem", key_file = "key.pem" } }'
-expect "HTTPS" 8300 curl -sS -m 60 --cacert cert.pem https://127.0.0.1:8501/v1/status/leader
+expect "a CA" Saved "${praetor[@]}" tls ca create
+expect "a server's certificate" Saved "${praetor[@]}" tls cert create -server
+expect "a client's certificate" Saved "${praetor[@]}" tls cert create -client
+for role in server client; do
+  cat >"$role-tls.hcl" <<HCL
+ports { https = 8501 }
+tls {
+  defaults {
+    ca_file = "consul-agent-ca.pem"
+    cert_file = "dc1-$role-consul-0.pem"
+    key_file = "dc1-$role-consul-0-key.pem"
+    verify_outgoing = true
+  }
+  internal_rpc { verify_incoming = true, verify_server_hostname = true }
+}
+HCL
+done
+start_agent -config-file server-tls.hcl
+# On Windows, curl would ask for a revocation list, which this CA does not have.
+expect "HTTPS for curl" 8300 curl -sS -m 60 --ssl-no-revoke --cacert consul-agent-ca.pem https://localhost:8501/v1/status/leader
+expect "HTTPS for the command line" logged "${praetor[@]}" kv get -http-addr https://localhost:8501 -ca-file consul-agent-ca.pem after
+expect "no trust in an unknown CA" "unknown authority" "${praetor[@]}" kv get -http-addr https://localhost:8501 after
+start_client -config-file client-tls.hcl
+expect "RPC with mTLS" logged curl -sS -m 60 'http://127.0.0.2:8500/v1/kv/after?raw'
+expect "a leaf certificate of the service mesh" "BEGIN CERTIFICATE" curl -sS -m 60 http://127.0.0.2:8500/v1/agent/connect/ca/leaf/web

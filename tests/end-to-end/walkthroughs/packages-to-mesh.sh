@@ -6,8 +6,7 @@ all="s1 s2 s3 c1 c2"
 machines s1=10.0.0.11 s2=10.0.0.12 s3=10.0.0.13 c1=10.0.0.21 c2=10.0.0.22
 
 rm "$work/bin/praetor" "$work/bin/consul"
-install -D "$binary" "$work/packages/praetor"
-"$root/eng/package.sh" "$work/packages" >/dev/null
+"$root/eng/package.sh" "$work/packages" "$binary" >/dev/null
 for host in $all; do
   at "$host" mkdir -p /run/systemd/system
   at "$host" dpkg --no-triggers -i "$work"/packages/praetor_*.deb >/dev/null

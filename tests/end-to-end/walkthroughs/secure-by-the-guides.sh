@@ -74,7 +74,7 @@ guide deploy/README.md
 for host in $all; do at "$host" rm /etc/consul.d/{tls,acl}.hcl; done
 roll secure.hcl
 eventually "secure.hcl refuses the write too" output 'Permission denied' fails at c1 consul kv put web/port 1
-for phrase in 'makes artifacts/publish/praetor' 'apt-get install' win-x64 'docker build'; do not_run "$phrase"; done # See its "What is tested".
+for phrase in 'makes artifacts/publish/praetor' 'sh systemctl daemon-reload' 'docker build'; do not_run "$phrase"; done # See its "What is tested".
 followed
 
 guide docs/howto/keep-an-audit-log.md
