@@ -100,6 +100,7 @@ stage_dotnet() {
   use_executable
   use_own_network
   dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
+  OUTPUT=artifacts/dotnet xunit Generator
   # The tests mostly wait.
   OUTPUT=artifacts/dotnet xunit Tests -maxThreads 4 -trait- Needs=Time
   is_full || return 0

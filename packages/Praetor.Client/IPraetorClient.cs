@@ -4,7 +4,7 @@ namespace Praetor.Client;
 /// The HTTP API of Praetor or Consul, for any number of threads. <see cref="WatchExtensions"/> and
 /// <see cref="LockExtensions"/> build on it.
 /// </summary>
-public interface IPraetorClient
+public partial interface IPraetorClient
 {
     /// <summary>Keys and transactions: <c>/v1/kv</c>, <c>/v1/txn</c>.</summary>
     IKeyValueClient KeyValue { get; }

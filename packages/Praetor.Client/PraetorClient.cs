@@ -6,7 +6,7 @@ namespace Praetor.Client;
 /// <summary>
 /// The client to create once and share. With dependency injection, call <c>AddPraetorClient</c> instead.
 /// </summary>
-public sealed class PraetorClient : IPraetorClient, IDisposable
+public sealed partial class PraetorClient : IPraetorClient, IDisposable
 {
     /// <summary>
     /// The name of the <c>ActivitySource</c>, which has a span for each call, and of the <c>HttpClient</c> in its

@@ -1,8 +1,10 @@
+using System.Globalization;
+using System.Text;
 using System.Text.Json;
 
 namespace Praetor.Client;
 
-internal sealed class AgentClient(ApiTransport transport) : IAgentClient
+internal sealed partial class AgentClient(ApiTransport transport) : IAgentClient
 {
     public Task<IReadOnlyDictionary<string, ServiceInstance>> ListServicesAsync(
         RequestOptions? options,
@@ -14,18 +16,47 @@ internal sealed class AgentClient(ApiTransport transport) : IAgentClient
             cancellationToken
         );
 
+    public async Task<QueryResult<ServiceInstance?>> GetServiceAsync(
+        string serviceId,
+        QueryOptions? options,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new ApiRequest(HttpMethod.Get, "agent/service/", options).For(serviceId).OrNotFound();
+        var found = await transport
+            .FindAsync(request with { IndexIsHash = true }, ApiJson.Default.ServiceInstance, cancellationToken)
+            .ConfigureAwait(false);
+        return ulong.TryParse(
+            found.Value?.ContentHash,
+            NumberStyles.HexNumber,
+            CultureInfo.InvariantCulture,
+            out var hash
+        )
+            ? found with
+            {
+                Index = hash,
+            }
+            : found;
+    }
+
     public Task RegisterServiceAsync(
         ServiceRegistration service,
         RequestOptions? options,
         CancellationToken cancellationToken
-    ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "agent/service/register", options).WithJson(
-                service,
-                ApiJson.Default.ServiceRegistration
-            ),
+    )
+    {
+        if (service is { HasConnect: true, SidecarUpstreams: not null })
+        {
+            throw new ArgumentException("Set either Connect or SidecarUpstreams, but not both.", nameof(service));
+        }
+
+        return transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "agent/service/register", options)
+                .WithFlag("replace-existing-checks", service.ReplaceExistingChecks)
+                .WithJson(service, ApiJson.Default.ServiceRegistration),
             cancellationToken
         );
+    }
 
     public Task DeregisterServiceAsync(
         string serviceId,
@@ -88,6 +119,30 @@ internal sealed class AgentClient(ApiTransport transport) : IAgentClient
             new ApiRequest(HttpMethod.Put, "agent/check/update/", options)
                 .For(checkId)
                 .WithJson(new(status, output), ApiJson.Default.CheckUpdate),
+            cancellationToken
+        );
+
+    public IAsyncEnumerable<string> StreamLogsAsync(
+        string? level,
+        bool json,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.StreamAsync(
+            new ApiRequest(HttpMethod.Get, "agent/monitor", options).With("loglevel", level).WithFlag("logjson", json),
+            static bytes => bytes.Span.IndexOf((byte)'\n') + 1,
+            static line => Encoding.UTF8.GetString(line.Span).TrimEnd(),
+            cancellationToken
+        );
+
+    public IAsyncEnumerable<AgentMetrics> StreamMetricsAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.StreamAsync(
+            new ApiRequest(HttpMethod.Get, "agent/metrics/stream", options),
+            ApiStreams.LengthOfJson,
+            static json => ApiJson.Decode(json.Span, ModelJson.Default.AgentMetrics),
             cancellationToken
         );
 }

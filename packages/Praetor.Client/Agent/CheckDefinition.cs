@@ -1,7 +1,7 @@
 namespace Praetor.Client;
 
-/// <summary>A check of an instance or a node: either a TTL, or one target with an interval.</summary>
-public sealed class CheckDefinition
+/// <summary>A check of an instance or a node: a TTL, an alias, or one target with an interval.</summary>
+public sealed partial class CheckDefinition
 {
     /// <summary>Unique on the agent; null lets the agent choose.</summary>
     public string? CheckId { get; init; }

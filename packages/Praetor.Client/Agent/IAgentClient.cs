@@ -1,14 +1,24 @@
 namespace Praetor.Client;
 
 /// <summary>
-/// The services and checks of one agent. No other agent knows them, so these calls always go to the first address.
+/// The services, checks and state of one agent. These calls always go to the first address.
 /// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface IAgentClient
+public partial interface IAgentClient
 {
     /// <summary>Lists the instances of this agent by ID. <c>GET /v1/agent/services</c>.</summary>
     Task<IReadOnlyDictionary<string, ServiceInstance>> ListServicesAsync(
         RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Reads an instance of this agent. The value of the result is null if the agent has no such instance. The index
+    /// of the result is a hash of the instance, so it does not always increase. <c>GET /v1/agent/service/:id</c>.
+    /// </summary>
+    Task<QueryResult<ServiceInstance?>> GetServiceAsync(
+        string serviceId,
+        QueryOptions? options = null,
         CancellationToken cancellationToken = default
     );
 
@@ -67,6 +77,28 @@ public interface IAgentClient
         string checkId,
         CheckStatus status,
         string? output = null,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Yields each new log line of the agent until you stop the enumeration. The timeout applies only until the agent
+    /// begins to respond. <c>GET /v1/agent/monitor</c>.
+    /// </summary>
+    /// <param name="level">The lowest level to include, such as <c>debug</c>. The default is <c>info</c>.</param>
+    /// <param name="json">Whether each line is a JSON object.</param>
+    IAsyncEnumerable<string> StreamLogsAsync(
+        string? level = null,
+        bool json = false,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Yields the agent's metrics at the end of each interval until you stop the enumeration. The timeout applies only
+    /// until the agent begins to respond. <c>GET /v1/agent/metrics/stream</c>.
+    /// </summary>
+    IAsyncEnumerable<AgentMetrics> StreamMetricsAsync(
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     );

@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace Praetor.Client;
 
 /// <summary>An instance to register with an agent.</summary>
-public sealed class ServiceRegistration
+public sealed partial class ServiceRegistration
 {
     /// <summary>The name that all instances share; letters, digits and hyphens work in DNS.</summary>
     public required string Name { get; init; }
@@ -32,17 +32,30 @@ public sealed class ServiceRegistration
     [JsonIgnore]
     public IReadOnlyDictionary<string, int>? SidecarUpstreams { get; set; }
 
-    [JsonInclude]
-    internal MeshSettings? Connect =>
-        SidecarUpstreams is null
+    /// <summary>
+    /// Defines how the instance takes part in the service mesh. Set either this or <see cref="SidecarUpstreams"/>.
+    /// </summary>
+    public ServiceConnect? Connect
+    {
+        get => field ?? Sidecar();
+        init => (field, HasConnect) = (value, value is not null);
+    }
+
+    /// <summary>Removes the checks of an earlier registration that this registration does not have.</summary>
+    [JsonIgnore]
+    public bool ReplaceExistingChecks { get; init; }
+
+    internal bool HasConnect { get; private init; }
+
+    private ServiceConnect? Sidecar()
+    {
+        var upstreams = SidecarUpstreams?.Select(it => new ProxyUpstream
+        {
+            DestinationName = it.Key,
+            LocalBindPort = it.Value,
+        });
+        return upstreams is null
             ? null
-            : new(new(new([.. SidecarUpstreams.Select(it => new Upstream(it.Key, it.Value))])));
-
-    internal sealed record MeshSettings(Sidecar SidecarService);
-
-    internal sealed record Sidecar(SidecarProxy Proxy);
-
-    internal sealed record SidecarProxy(Upstream[] Upstreams);
-
-    internal sealed record Upstream(string DestinationName, int LocalBindPort);
+            : new() { SidecarService = new() { Proxy = new() { Upstreams = [.. upstreams] } } };
+    }
 }

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class CatalogClient(ApiTransport transport) : ICatalogClient
+internal sealed partial class CatalogClient(ApiTransport transport) : ICatalogClient
 {
     public Task<QueryResult<IReadOnlyList<string>>> ListDatacentersAsync(
         RequestOptions? options,
@@ -39,11 +39,18 @@ internal sealed class CatalogClient(ApiTransport transport) : ICatalogClient
         RequestOptions? options,
         CancellationToken cancellationToken
     ) =>
-        transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "catalog/register", options).WithJson(
-                new(node.Name, node.Address, node.Meta, service),
-                ApiJson.Default.CatalogRegistration
-            ),
+        ApplyRegistrationAsync(
+            new()
+            {
+                Id = node.Id,
+                Node = node.Name,
+                Address = node.Address,
+                TaggedAddresses = node.TaggedAddresses,
+                NodeMeta = node.Meta,
+                Locality = node.Locality,
+                Service = service,
+            },
+            options,
             cancellationToken
         );
 

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Praetor.Client;
 
 /// <summary>A machine in the catalog.</summary>
-public sealed class CatalogNode
+public sealed partial class CatalogNode
 {
     /// <summary>Unique in its datacenter.</summary>
     [JsonPropertyName("Node")]
@@ -23,12 +23,5 @@ public sealed class CatalogNode
     /// <summary>The index of the last write in the catalog, for <see cref="CatalogVerb.Cas"/>.</summary>
     public ulong ModifyIndex { get; init; }
 }
-
-internal sealed record CatalogRegistration(
-    string Node,
-    string Address,
-    IReadOnlyDictionary<string, string> NodeMeta,
-    ServiceInstance Service
-);
 
 internal sealed record CatalogRemoval(string Node, string? ServiceId);

@@ -4,7 +4,7 @@ namespace Praetor.Client;
 /// The nodes and services that the servers know. <see cref="IHealthClient"/> has the instances of a service.
 /// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface ICatalogClient
+public partial interface ICatalogClient
 {
     /// <summary>Lists the datacenters, nearest first. <c>GET /v1/catalog/datacenters</c>.</summary>
     Task<QueryResult<IReadOnlyList<string>>> ListDatacentersAsync(

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Praetor.Client;
 
 /// <summary>One instance of a service.</summary>
-public sealed class ServiceInstance
+public sealed partial class ServiceInstance
 {
     /// <summary>Unique on its node.</summary>
     public string Id

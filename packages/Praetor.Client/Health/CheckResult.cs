@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Praetor.Client;
 
 /// <summary>The last result of a health check.</summary>
-public sealed class CheckResult
+public sealed partial class CheckResult
 {
     /// <summary>The name of the check's node.</summary>
     public required string Node { get; init; }

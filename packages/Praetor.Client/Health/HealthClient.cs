@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class HealthClient(ApiTransport transport) : IHealthClient
+internal sealed partial class HealthClient(ApiTransport transport) : IHealthClient
 {
     public Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListInstancesAsync(
         string service,

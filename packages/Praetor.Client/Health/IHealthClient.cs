@@ -2,7 +2,7 @@ namespace Praetor.Client;
 
 /// <summary>Instances of services with the results of their checks.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface IHealthClient
+public partial interface IHealthClient
 {
     /// <summary>
     /// Lists the instances of a service, whatever their health; with a tag only those that have it.

@@ -1,7 +1,7 @@
 namespace Praetor.Client;
 
 /// <summary>An instance with its node and its health.</summary>
-public sealed class ServiceEntry
+public sealed partial class ServiceEntry
 {
     /// <summary>Where the instance is registered.</summary>
     public required CatalogNode Node { get; init; }

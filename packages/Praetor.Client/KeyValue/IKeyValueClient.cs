@@ -4,7 +4,7 @@ namespace Praetor.Client;
 /// The key/value store. A key has no leading slash, and a value has up to 512 KiB unless the agent allows more.
 /// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface IKeyValueClient
+public partial interface IKeyValueClient
 {
     /// <summary>Reads a key; the value of the result is null if it does not exist. <c>GET /v1/kv/:key</c>.</summary>
     Task<QueryResult<KeyValueEntry?>> GetAsync(

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class KeyValueClient(ApiTransport transport) : IKeyValueClient
+internal sealed partial class KeyValueClient(ApiTransport transport) : IKeyValueClient
 {
     public async Task<QueryResult<KeyValueEntry?>> GetAsync(
         string key,

@@ -3,7 +3,7 @@ using System.Text;
 namespace Praetor.Client;
 
 /// <summary>A key with its value.</summary>
-public sealed class KeyValueEntry
+public sealed partial class KeyValueEntry
 {
     /// <summary>The whole name, with the prefix that was asked for.</summary>
     public required string Key { get; init; }

@@ -3,12 +3,57 @@ using System.Text.Json.Nodes;
 namespace Praetor.Client;
 
 /// <summary>
-/// Configuration entries of the mesh. They are JSON objects, so that reading and writing one keeps the fields of any
-/// kind and version.
+/// Config entries of the service mesh, as classes such as <see cref="ServiceDefaultsEntry"/> or as JSON objects. Both
+/// forms keep the fields that this client does not know.
 /// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public interface IConfigEntryClient
 {
+    /// <summary>
+    /// Reads a config entry. The value of the result is null if the config entry does not exist.
+    /// <c>GET /v1/config/:kind/:name</c>.
+    /// </summary>
+    Task<QueryResult<T?>> GetEntryAsync<T>(
+        string name,
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+        where T : ConfigEntry, new();
+
+    /// <summary>Lists the config entries of one kind. <c>GET /v1/config/:kind</c>.</summary>
+    Task<QueryResult<IReadOnlyList<T>>> ListEntriesAsync<T>(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    )
+        where T : ConfigEntry, new();
+
+    /// <summary>
+    /// Lists the config entries of all kinds. A kind without a class is an <see cref="UnknownConfigEntry"/>.
+    /// <c>GET /v1/config/</c>.
+    /// </summary>
+    Task<QueryResult<IReadOnlyList<ConfigEntry>>> ListAllEntriesAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>Creates or replaces the config entry with this kind and name. <c>PUT /v1/config</c>.</summary>
+    Task PutEntryAsync(
+        ConfigEntry entry,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Writes a config entry if the stored one still has this index, and otherwise returns false. With the index 0,
+    /// the config entry must not exist. <c>PUT /v1/config?cas</c>.
+    /// </summary>
+    Task<bool> TryPutEntryAsync(
+        ConfigEntry entry,
+        ulong modifyIndex,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
     /// <summary>
     /// Reads an entry; the value of the result is null if it does not exist. <c>GET /v1/config/:kind/:name</c>.
     /// </summary>
@@ -44,6 +89,18 @@ public interface IConfigEntryClient
     Task DeleteAsync(
         string kind,
         string name,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Deletes a config entry if it still has this index, and otherwise returns false.
+    /// <c>DELETE /v1/config/:kind/:name?cas</c>.
+    /// </summary>
+    Task<bool> TryDeleteAsync(
+        string kind,
+        string name,
+        ulong modifyIndex,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     );

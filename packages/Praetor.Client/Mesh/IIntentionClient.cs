@@ -2,7 +2,7 @@ namespace Praetor.Client;
 
 /// <summary>Intentions: which service of the mesh may connect to which. The name <c>*</c> means any.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface IIntentionClient
+public partial interface IIntentionClient
 {
     /// <summary>Lists the intentions by precedence. <c>GET /v1/connect/intentions</c>.</summary>
     Task<QueryResult<IReadOnlyList<Intention>>> ListAsync(

@@ -1,13 +1,13 @@
 namespace Praetor.Client;
 
 /// <summary>A rule for the connections from one service to another.</summary>
-public sealed class Intention
+public sealed partial class Intention
 {
     /// <summary>The calling service, or <c>*</c>.</summary>
-    public required string SourceName { get; init; }
+    public required string SourceName { get; set; }
 
     /// <summary>The called service, or <c>*</c>.</summary>
-    public required string DestinationName { get; init; }
+    public required string DestinationName { get; set; }
 
     /// <summary>
     /// <c>allow</c> or <c>deny</c>; empty if its <c>service-intentions</c> entry decides for each HTTP request.
@@ -15,7 +15,7 @@ public sealed class Intention
     public string Action
     {
         get => field ?? "";
-        init;
+        set;
     }
 }
 

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class IntentionClient(ApiTransport transport) : IIntentionClient
+internal sealed partial class IntentionClient(ApiTransport transport) : IIntentionClient
 {
     public Task<QueryResult<IReadOnlyList<Intention>>> ListAsync(
         QueryOptions? options,

@@ -4,7 +4,7 @@ namespace Praetor.Client;
 /// Prepared queries: stored searches for healthy instances, which can fail over to other datacenters.
 /// </summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface IPreparedQueryClient
+public partial interface IPreparedQueryClient
 {
     /// <summary>Stores a query, and returns its ID. <c>POST /v1/query</c>.</summary>
     Task<string> CreateAsync(

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class PreparedQueryClient(ApiTransport transport) : IPreparedQueryClient
+internal sealed partial class PreparedQueryClient(ApiTransport transport) : IPreparedQueryClient
 {
     public Task<string> CreateAsync(
         PreparedQuery query,

@@ -12,6 +12,7 @@ namespace Praetor.Client;
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     Converters = [
         typeof(DurationConverter),
+        typeof(TimeConverter),
         typeof(CheckStatusConverter),
         typeof(WordConverter<CatalogVerb>),
         typeof(WordConverter<KeyValueVerb>),
@@ -21,7 +22,6 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(bool))]
 [JsonSerializable(typeof(string[]))]
 [JsonSerializable(typeof(CatalogNode[]))]
-[JsonSerializable(typeof(CatalogRegistration))]
 [JsonSerializable(typeof(CatalogRemoval))]
 [JsonSerializable(typeof(CheckResult[]))]
 [JsonSerializable(typeof(CheckUpdate))]
@@ -54,21 +54,13 @@ internal sealed partial class ApiJson : JsonSerializerContext
             throw new PraetorUnreachableException($"The agent's answer cannot be read: {failure.Message}", failure);
         }
     }
+
+    public static T Required<T>(T? field)
+        where T : class =>
+        field ?? throw new PraetorUnreachableException($"The agent's response has no {typeof(T).Name}.");
 }
 
 internal sealed record Created(string Id);
 
 internal sealed class WordConverter<T>() : JsonStringEnumConverter<T>(JsonNamingPolicy.KebabCaseLower)
     where T : struct, Enum;
-
-internal sealed class DurationConverter : JsonConverter<TimeSpan>
-{
-    public static string Format(TimeSpan value) =>
-        FormattableString.Invariant($"{Math.Ceiling(value.TotalMilliseconds):F0}ms");
-
-    public override void Write(Utf8JsonWriter writer, TimeSpan value, JsonSerializerOptions options) =>
-        writer.WriteStringValue(Format(value));
-
-    public override TimeSpan Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options) =>
-        throw new NotSupportedException("Only requests have durations.");
-}

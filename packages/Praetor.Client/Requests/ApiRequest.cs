@@ -1,3 +1,5 @@
+using System.Globalization;
+using System.Net.Http.Headers;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
@@ -14,10 +16,42 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     public bool MayBeAbsent { get; private init; }
 
-    public bool IsLocal => Route.StartsWith("agent/", StringComparison.Ordinal);
+    /// <summary>Like <see cref="MayBeAbsent"/>, for the endpoints whose 404 has no index.</summary>
+    public bool MayBeNotFound { get; private init; }
+
+    /// <summary>Whether 429 and 503 with a JSON body are results that report bad health.</summary>
+    public bool HasHealthAsStatus { get; private init; }
+
+    /// <summary>Whether a blocking query waits for a change of a content hash, which takes the index's place.</summary>
+    public bool IndexIsHash { get; init; }
+
+    public bool IsRaw { get; init; }
+
+    /// <summary>Replaces the client's timeout, but not that of the options.</summary>
+    public TimeSpan? DefaultTimeout { get; init; }
+
+    /// <summary>A request body that is not buffered.</summary>
+    public Func<HttpContent>? Upload { get; init; }
+
+    /// <summary>Takes over the body of a successful response, which is then not buffered.</summary>
+    public Action<HttpContent>? Download { get; init; }
+
+    public bool IsLocal =>
+        Route.StartsWith("agent/", StringComparison.Ordinal)
+        || Route + Name is "praetor/gossip" or "praetor/load/agent" or "praetor/proxies";
 
     /// <summary>Whether an agent answers an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
-    public bool HasPlainNotFound => Route.Split('/')[0] is "agent" or "config" or "connect" or "query";
+    public bool HasPlainNotFound =>
+        Route.Split('/')[0]
+            is "acl"
+                or "agent"
+                or "config"
+                or "connect"
+                or "coordinate"
+                or "peering"
+                or "praetor"
+                or "query"
+        || IsRaw;
 
     private TimeSpan Wait => Options is QueryOptions { WaitIndex: > 0 } query ? query.WaitTime : TimeSpan.Zero;
 
@@ -52,6 +86,22 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
                 Query = $"{Query}{(Query is "" ? '?' : '&')}{parameter}={Uri.EscapeDataString(value)}",
             };
 
+    public ApiRequest WithFlag(string parameter, bool isSet) => With(parameter, isSet ? "true" : null);
+
+    public ApiRequest WithNumber(string parameter, IFormattable? value) =>
+        With(parameter, value?.ToString(null, CultureInfo.InvariantCulture));
+
+    public ApiRequest WithDuration(string parameter, TimeSpan? value) =>
+        With(parameter, value is { } time ? DurationConverter.Format(time) : null);
+
+    public ApiRequest WithEach(string parameter, IEnumerable<string>? values) =>
+        (values ?? []).Aggregate(this, (request, value) => request.With(parameter, value));
+
+    public ApiRequest WithBytes(ReadOnlyMemory<byte> body) => this with { Body = body };
+
+    public ApiRequest WithField(string name, string? value) =>
+        WithJson(value is null ? [] : new() { [name] = value }, ApiJson.Default.JsonObject);
+
     public ApiRequest WithJson<T>(T body, JsonTypeInfo<T> type) =>
         this with
         {
@@ -60,10 +110,14 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
 
     public ApiRequest OrAbsent() => this with { MayBeAbsent = true };
 
+    public ApiRequest OrNotFound() => this with { MayBeNotFound = true };
+
+    public ApiRequest WithHealthAsStatus() => this with { HasHealthAsStatus = true };
+
     /// <summary>The agent adds up to a sixteenth to a wait. More than a timer can count means no limit.</summary>
     public TimeSpan TimeoutWith(TimeSpan fallback)
     {
-        var timeout = Options?.Timeout ?? fallback;
+        var timeout = Options?.Timeout ?? DefaultTimeout ?? fallback;
         return timeout == Timeout.InfiniteTimeSpan || timeout.TotalMilliseconds > int.MaxValue
             ? Timeout.InfiniteTimeSpan
             : timeout + Wait * 17 / 16;
@@ -75,17 +129,46 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
         var all = With("dc", IsLocal ? null : Options?.Datacenter ?? datacenter)
             .With("filter", query?.Filter)
             .With("stale", query?.Consistency == Consistency.Stale ? "" : null)
-            .With("consistent", query?.Consistency == Consistency.Consistent ? "" : null);
+            .With("consistent", query?.Consistency == Consistency.Consistent ? "" : null)
+            .WithFlag("leader", query?.Consistency == Consistency.Leader)
+            .WithDuration("max_stale", query?.MaxStale)
+            .WithFlag("cached", query?.UseCache == true)
+            .With("near", query?.Near)
+            .WithEach("node-meta", query?.NodeMeta?.Select(it => $"{it.Key}:{it.Value}"))
+            .WithFlag("merge-central-config", query?.MergeCentralConfig == true);
         if (query is { WaitIndex: > 0 })
         {
-            all = all.With("index", $"{query.WaitIndex}").With("wait", DurationConverter.Format(query.WaitTime));
+            all = IndexIsHash ? all.With("hash", $"{query.WaitIndex:x}") : all.With("index", $"{query.WaitIndex}");
+            all = all.WithDuration("wait", query.WaitTime);
         }
 
         return new(Method, $"{agent.AbsoluteUri.TrimEnd('/')}/v1/{Route}{Name}{all.Query}")
         {
-            Content = Body is { } body ? new ReadOnlyMemoryContent(body) : null,
-            // Unlike X-Consul-Token, this header is dropped by a handler that follows a redirect.
-            Headers = { Authorization = string.IsNullOrEmpty(token) ? null : new("Bearer", token) },
+            Content = Body is { } body ? new ReadOnlyMemoryContent(body) : Upload?.Invoke(),
+            Headers =
+            {
+                // Unlike X-Consul-Token, this header is dropped by a handler that follows a redirect.
+                Authorization = string.IsNullOrEmpty(token) ? null : new("Bearer", token),
+                CacheControl = CacheControlOf(query),
+                // A rejection then arrives as a response, and not as a broken connection during the upload.
+                ExpectContinue = Upload is null ? null : true,
+            },
         };
+    }
+
+    private static CacheControlHeaderValue? CacheControlOf(QueryOptions? query)
+    {
+        if (query is null or { CacheMaxAge: null, CacheStaleIfError: null })
+        {
+            return null;
+        }
+
+        var header = new CacheControlHeaderValue { MaxAge = query.CacheMaxAge };
+        if (query.CacheStaleIfError is { } age)
+        {
+            header.Extensions.Add(new("stale-if-error", $"{(long)age.TotalSeconds}"));
+        }
+
+        return header;
     }
 }

@@ -19,16 +19,25 @@ internal static class ApiResponse
         CancellationToken cancellationToken
     )
     {
-        var body = await ReadBodyAsync(response, cancellationToken).ConfigureAwait(false);
+        var isResult = response.IsSuccessStatusCode || ReportsBadHealth(request, response);
+        var isDownload = isResult && request.Download is not null;
+        var body = isDownload ? [] : await ReadBodyAsync(response, isResult, cancellationToken).ConfigureAwait(false);
         if (IsForeign(request, response, body))
         {
             throw new HttpRequestException($"Something else answered, with status {(int)response.StatusCode}.");
         }
 
-        var isAbsent = request.MayBeAbsent && response.StatusCode == HttpStatusCode.NotFound;
-        if (!response.IsSuccessStatusCode && !isAbsent)
+        var isAbsent = (request.MayBeAbsent || request.MayBeNotFound) && response.StatusCode == HttpStatusCode.NotFound;
+        if (!isResult && !isAbsent)
         {
             throw PraetorException.Of(response.StatusCode, Encoding.UTF8.GetString(body).Trim());
+        }
+
+        if (isDownload)
+        {
+            request.Download?.Invoke(response.Content);
+            // Disposing of the response must not close the stream.
+            response.Content = null;
         }
 
         return new(isAbsent ? null : body, Number("X-Consul-Index"))
@@ -36,6 +45,7 @@ internal static class ApiResponse
             KnownLeader = Header("X-Consul-KnownLeader") == "true",
             LastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue)),
             IsFilteredByAcls = Header("X-Consul-Results-Filtered-By-ACLs") == "true",
+            CacheAge = Header("X-Cache") == "HIT" ? response.Headers.Age ?? TimeSpan.Zero : null,
         };
 
         string? Header(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;
@@ -43,21 +53,35 @@ internal static class ApiResponse
             ulong.TryParse(Header(name), CultureInfo.InvariantCulture, out var number) ? number : 0;
     }
 
+    private static bool ReportsBadHealth(ApiRequest request, HttpResponseMessage response) =>
+        request.HasHealthAsStatus
+        && response.StatusCode is HttpStatusCode.TooManyRequests or HttpStatusCode.ServiceUnavailable
+        && response.Content.Headers.ContentType?.MediaType == "application/json";
+
     /// <summary>
     /// Such an answer does not say that keys were deleted, that a session has ended or that a write was applied.
     /// </summary>
     private static bool IsForeign(ApiRequest request, HttpResponseMessage response, ReadOnlySpan<byte> body) =>
         (int)response.StatusCode switch
         {
-            200 when body.TrimStart(" \r\n"u8).StartsWith("<"u8) => true,
+            200 or 404 when request.Download is not null || request.MayBeNotFound => response
+                .Content
+                .Headers
+                .ContentType
+                ?.MediaType == "text/html",
+            200 when !request.IsRaw && body.TrimStart(" \r\n"u8).StartsWith("<"u8) => true,
             200 or 404 when request.MayBeAbsent => !response.Headers.Contains("X-Consul-Index"),
             404 => !request.HasPlainNotFound && !body.StartsWith("Session id "u8),
             _ => false,
         };
 
-    private static async Task<byte[]> ReadBodyAsync(HttpResponseMessage response, CancellationToken cancellationToken)
+    private static async Task<byte[]> ReadBodyAsync(
+        HttpResponseMessage response,
+        bool isResult,
+        CancellationToken cancellationToken
+    )
     {
-        if (response.IsSuccessStatusCode)
+        if (isResult)
         {
             // .NET 8 takes no token here. Disposing of the response ends the reading.
 #pragma warning disable CA2016

@@ -18,11 +18,15 @@ public sealed record QueryResult<T>(T Value, ulong Index)
     /// </summary>
     public bool IsFilteredByAcls { get; init; }
 
+    /// <summary>The age of a result from the agent's cache (<c>Age</c>). Null if the servers were asked.</summary>
+    public TimeSpan? CacheAge { get; init; }
+
     internal QueryResult<TOther> With<TOther>(TOther value) =>
         new(value, Index)
         {
             KnownLeader = KnownLeader,
             LastContact = LastContact,
             IsFilteredByAcls = IsFilteredByAcls,
+            CacheAge = CacheAge,
         };
 }

@@ -37,6 +37,44 @@ public sealed class QueryOptions : RequestOptions
     /// </summary>
     public TimeSpan WaitTime { get; init; } = TimeSpan.FromMinutes(1);
 
+    /// <summary>
+    /// Allows a stale read, but repeats the read at the leader if the responding server has not heard from the leader
+    /// for longer than this time (<c>?max_stale</c>).
+    /// </summary>
+    public TimeSpan? MaxStale { get; init; }
+
+    /// <summary>
+    /// Lets the agent respond from its cache, if the endpoint has a cache (<c>?cached</c>). See
+    /// <see cref="QueryResult{T}.CacheAge"/>.
+    /// </summary>
+    public bool UseCache { get; init; }
+
+    /// <summary>
+    /// With <see cref="UseCache"/>, the agent fetches a result again if it is older than this time (<c>max-age</c>).
+    /// </summary>
+    public TimeSpan? CacheMaxAge { get; init; }
+
+    /// <summary>
+    /// With <see cref="UseCache"/>, the agent returns a result up to this age if it cannot reach the servers
+    /// (<c>stale-if-error</c>).
+    /// </summary>
+    public TimeSpan? CacheStaleIfError { get; init; }
+
+    /// <summary>
+    /// Sorts the results by estimated round-trip time from this node. <c>_agent</c> means the agent's own node
+    /// (<c>?near</c>).
+    /// </summary>
+    public string? Near { get; init; }
+
+    /// <summary>Selects the nodes that have all of this metadata (<c>?node-meta</c>).</summary>
+    public IReadOnlyDictionary<string, string>? NodeMeta { get; init; }
+
+    /// <summary>
+    /// Merges <c>proxy-defaults</c> and <c>service-defaults</c> into the returned proxies and gateways
+    /// (<c>?merge-central-config</c>).
+    /// </summary>
+    public bool MergeCentralConfig { get; init; }
+
     internal QueryOptions After(ulong index) =>
         new()
         {
@@ -47,6 +85,13 @@ public sealed class QueryOptions : RequestOptions
             Filter = Filter,
             WaitIndex = index,
             WaitTime = WaitTime,
+            MaxStale = MaxStale,
+            UseCache = UseCache,
+            CacheMaxAge = CacheMaxAge,
+            CacheStaleIfError = CacheStaleIfError,
+            Near = Near,
+            NodeMeta = NodeMeta,
+            MergeCentralConfig = MergeCentralConfig,
         };
 }
 
@@ -61,4 +106,7 @@ public enum Consistency
 
     /// <summary>The answer has every write that was acknowledged before (<c>?consistent</c>).</summary>
     Consistent,
+
+    /// <summary>Like <see cref="Default"/>, even if the agent has <c>discovery_max_stale</c> (<c>?leader</c>).</summary>
+    Leader,
 }

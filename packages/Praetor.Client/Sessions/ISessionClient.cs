@@ -2,7 +2,7 @@ namespace Praetor.Client;
 
 /// <summary>Sessions, which hold locks. <see cref="LockExtensions"/> creates and renews its own.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
-public interface ISessionClient
+public partial interface ISessionClient
 {
     /// <summary>
     /// Creates a session on the node of the agent, and returns its ID. <c>PUT /v1/session/create</c>.

@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-internal sealed class SessionClient(ApiTransport transport) : ISessionClient
+internal sealed partial class SessionClient(ApiTransport transport) : ISessionClient
 {
     public Task<string> CreateAsync(
         SessionDefinition session,

@@ -1,7 +1,7 @@
 namespace Praetor.Client;
 
 /// <summary>A session to create.</summary>
-public sealed class SessionDefinition
+public sealed partial class SessionDefinition
 {
     /// <summary>Shown in lists of sessions.</summary>
     public string? Name { get; init; }
@@ -36,7 +36,7 @@ public enum SessionBehavior
 }
 
 /// <summary>A session that exists.</summary>
-public sealed class SessionEntry
+public sealed partial class SessionEntry
 {
     /// <summary>The UUID that locked keys show.</summary>
     public required string Id { get; init; }

@@ -1,0 +1,75 @@
+using System.Text.RegularExpressions;
+
+namespace Praetor.Packages.Generator;
+
+/// <summary>Translates the names of the OpenAPI file into those of the client.</summary>
+internal static partial class Names
+{
+    // Schemas with the same class are merged. Other entries replace names that are too general for a library.
+    private static readonly Dictionary<string, string> Classes = new()
+    {
+        ["AclAuthMethodStub"] = "AclAuthMethodSummary",
+        ["AclPolicyStub"] = "AclPolicySummary",
+        ["AclTokenStub"] = "AclToken",
+        ["AgentHealthCheck"] = "CheckResult",
+        ["AgentService"] = "ServiceInstance",
+        ["AutopilotConfig"] = "AutopilotConfiguration",
+        ["CheckServiceNode"] = "ServiceEntry",
+        ["CheckType"] = "CheckDefinition",
+        ["Coordinate"] = "NodeCoordinate",
+        ["DeregisterRequest"] = "CatalogDeregisterRequest",
+        ["DestinationConfig"] = "ServiceDestination",
+        ["DirEntry"] = "KeyValueEntry",
+        ["Finding"] = "ClusterFinding",
+        ["Gauge"] = "MetricGauge",
+        ["HealthCheck"] = "CheckResult",
+        ["Member"] = "GossipMember",
+        ["MeshConfig"] = "Mesh",
+        ["Metrics"] = "AgentMetrics",
+        ["Node"] = "CatalogNode",
+        ["NodeService"] = "ServiceInstance",
+        ["PreparedQueryExecuteResponse"] = "PreparedQueryResult",
+        ["QueryFailoverOptions"] = "QueryFailover",
+        ["RegisterRequest"] = "CatalogRegisterRequest",
+        ["ServiceDefinition"] = "SidecarRegistration",
+        ["ServiceName"] = "ServiceReference",
+        ["ServiceNode"] = "CatalogService",
+        ["Session"] = "SessionEntry",
+        ["Suspect"] = "GossipSuspect",
+        ["Upstream"] = "ProxyUpstream",
+        ["Weights"] = "ServiceWeights",
+    };
+
+    private static readonly Dictionary<string, string> Parameters = new()
+    {
+        ["accessor"] = "accessorId",
+        ["authmethod"] = "authMethod",
+        ["cas"] = "modifyIndex",
+        ["compile-dc"] = "compileDatacenter",
+        ["servicename"] = "serviceName",
+    };
+
+    public static string OfClass(string schema) => Classes.GetValueOrDefault(schema, schema);
+
+    public static string OfParameter(string name) =>
+        Parameters.GetValueOrDefault(name) ?? Camel(string.Concat(name.Split('-', '_').Select(Pascal)));
+
+    /// <summary>For example, <c>TLSServerName</c> becomes <c>TlsServerName</c>, and <c>CAFile</c> stays.</summary>
+    public static string Pascal(string name) =>
+        Acronym()
+            .Replace(
+                char.ToUpperInvariant(name[0]) + name[1..],
+                static it =>
+                    it.Value.TrimEnd('s') is { Length: 2 } and not "ID"
+                        ? it.Value
+                        : it.Value[0] + it.Value[1..].ToLowerInvariant()
+            );
+
+    public static string Camel(string name) => char.ToLowerInvariant(name[0]) + name[1..];
+
+    /// <summary>For example, <c>AclToken</c> becomes <c>token</c>.</summary>
+    public static string OfBody(string type) => Camel(type[type.AsSpan().LastIndexOfAnyInRange('A', 'Z')..]);
+
+    [GeneratedRegex("[A-Z]{2,}s?(?![a-z])")]
+    private static partial Regex Acronym();
+}

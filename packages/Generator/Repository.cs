@@ -1,0 +1,26 @@
+using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
+
+namespace Praetor.Packages.Generator;
+
+internal static class Repository
+{
+    public const string Generated = "packages/Praetor.Client/Generated";
+
+    private static readonly string HandWritten = string.Concat(
+        Directory
+            .GetFiles(PathOf("packages/Praetor.Client"), "*.cs", SearchOption.AllDirectories)
+            .Where(it => !it.EndsWith(".g.cs", StringComparison.Ordinal))
+            .Select(File.ReadAllText)
+    );
+
+    public static string PathOf(string path) => Path.GetFullPath(Path.Combine(OwnFile(), "../../..", path));
+
+    public static string Read(string path) => File.ReadAllText(PathOf(path));
+
+    /// <summary>The source of the part of a class that is written by hand, or an empty string.</summary>
+    public static string HandWrittenPartOf(string name) =>
+        Regex.Match(HandWritten, $@"\npublic (sealed|abstract) (partial )?class {name}\b(?s:.*?)\n}}").Value;
+
+    private static string OwnFile([CallerFilePath] string path = "") => path;
+}
