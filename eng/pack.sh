@@ -3,6 +3,8 @@
 #
 #   eng/pack.sh            as 0.0.0-local, which the samples use
 #   eng/pack.sh release    with the version of Directory.Build.props
+#
+#   RepositoryUrl   the repository's public URL, for Source Link and the packages' metadata (default: none)
 set -euo pipefail
 cd "$(dirname "$0")/.."
 options=(-c Release -clp:ErrorsOnly -v quiet)

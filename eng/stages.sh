@@ -99,6 +99,8 @@ stage_dotnet() {
   once build
   use_executable
   use_own_network
+  # With a second network, an agent can appear to be on another host.
+  network+=(sh -c 'ip address add 192.0.2.1/24 dev lo && exec "$@"' sh)
   dotnet build packages/Packages.slnx -p:RunAnalyzers=true -p:RestoreLockedMode=true -clp:ErrorsOnly -v quiet
   OUTPUT=artifacts/dotnet xunit Generator
   # The tests mostly wait.
@@ -107,8 +109,19 @@ stage_dotnet() {
   OUTPUT=artifacts/dotnet xunit Tests -trait Needs=Time
   eng/setup.sh consul
   OUTPUT=artifacts/dotnet PRAETOR_BINARY=$PWD/artifacts/programs/consul/bin/consul xunit Tests -trait- Needs=Consul1.9
+}
+
+# The samples, which are built from the packed packages: for .NET 10, for .NET 8, and with NativeAOT.
+stage_samples() {
+  eng/setup.sh native
+  use_own_network
   eng/pack.sh
-  dotnet build samples/Tests -clp:ErrorsOnly -v quiet
+  local quiet=(-clp:ErrorsOnly -v quiet) published=$PWD/artifacts/samples/published
+  for sample in Orders Storefront Worker; do
+    dotnet publish "samples/$sample" -p:SampleFramework=net8.0 --self-contained -o "$published/net8.0" "${quiet[@]}"
+  done
+  dotnet publish samples/Orders -p:PublishAot=true -o "$published/native" "${quiet[@]}"
+  dotnet build samples/Tests "${quiet[@]}"
   OUTPUT=artifacts/samples xunit Tests
 }
 

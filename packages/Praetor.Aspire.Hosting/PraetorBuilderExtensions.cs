@@ -1,4 +1,5 @@
 using Aspire.Hosting.ApplicationModel;
+using Praetor.Client;
 
 namespace Aspire.Hosting;
 
@@ -6,12 +7,12 @@ namespace Aspire.Hosting;
 public static class PraetorBuilderExtensions
 {
     /// <summary>
-    /// Runs <c>praetor agent -dev</c> from this package, with its state in memory and a link to its console. It is
+    /// Runs <c>praetor agent -dev</c> from this package, with its state in memory and a link to its web UI. It is
     /// healthy when it has a leader (<c>GET /v1/catalog/nodes</c>). A published application gets no agent, but a
     /// parameter for the connection string.
     /// </summary>
     /// <param name="builder">The application.</param>
-    /// <param name="name">The name of the resource and of its connection string.</param>
+    /// <param name="name">Any name for the resource.</param>
     /// <param name="port">The port of the HTTP API; null means a free one.</param>
     public static IResourceBuilder<PraetorResource> AddPraetor(
         this IDistributedApplicationBuilder builder,
@@ -53,9 +54,36 @@ public static class PraetorBuilderExtensions
                 PortOf("serf-lan")
             )
             .WithUrls(context => context.Urls.RemoveAll(it => it.Endpoint?.EndpointName is "server" or "serf-lan"))
-            .WithUrlForEndpoint("http", link => (link.Url, link.DisplayText) = ("/ui/", "Console"))
+            .WithUrlForEndpoint("http", link => (link.Url, link.DisplayText) = ("/ui/", "Web UI"))
             .WithHttpHealthCheck("/v1/catalog/nodes");
 
         object PortOf(string endpoint) => resource.GetEndpoint(endpoint).Property(EndpointProperty.TargetPort);
+    }
+
+    /// <summary>
+    /// Writes a KV entry each time the agent has started. A project that calls <c>WaitFor</c> on the resource starts
+    /// after the entry has been written. A published application has no agent, so nothing is written there.
+    /// </summary>
+    /// <param name="builder">The resource.</param>
+    /// <param name="key">The key, such as <c>shop/Prices/Discount</c>.</param>
+    /// <param name="value">The value, which is stored as UTF-8.</param>
+    public static IResourceBuilder<PraetorResource> WithKeyValue(
+        this IResourceBuilder<PraetorResource> builder,
+        string key,
+        string value
+    )
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        ArgumentException.ThrowIfNullOrEmpty(key);
+        ArgumentNullException.ThrowIfNull(value);
+        return builder.OnResourceReady(
+            async (resource, _, cancellationToken) =>
+            {
+                using var client = new PraetorClient(
+                    new() { Addresses = { new(resource.HttpEndpoint.Url) }, Token = "" }
+                );
+                await client.KeyValue.PutStringAsync(key, value, null, cancellationToken).ConfigureAwait(false);
+            }
+        );
     }
 }

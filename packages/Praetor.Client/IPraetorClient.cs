@@ -1,10 +1,9 @@
 namespace Praetor.Client;
 
 /// <summary>
-/// The HTTP API of Praetor or Consul, for any number of threads. <see cref="WatchExtensions"/> and
-/// <see cref="LockExtensions"/> build on it.
+/// The HTTP API of Praetor or Consul. All members are thread-safe. <see cref="WatchExtensions"/> adds watches.
 /// </summary>
-public partial interface IPraetorClient
+public partial interface IPraetorClient : ILockProvider
 {
     /// <summary>Keys and transactions: <c>/v1/kv</c>, <c>/v1/txn</c>.</summary>
     IKeyValueClient KeyValue { get; }

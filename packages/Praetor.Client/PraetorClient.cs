@@ -9,8 +9,8 @@ namespace Praetor.Client;
 public sealed partial class PraetorClient : IPraetorClient, IDisposable
 {
     /// <summary>
-    /// The name of the <c>ActivitySource</c>, which has a span for each call, and of the <c>HttpClient</c> in its
-    /// factory.
+    /// The name of the <c>Meter</c>, of the <c>ActivitySource</c>, which has a span for each request, and of the
+    /// <c>HttpClient</c> in its factory.
     /// </summary>
     public const string Name = "Praetor.Client";
 
@@ -22,12 +22,17 @@ public sealed partial class PraetorClient : IPraetorClient, IDisposable
     public PraetorClient(PraetorClientOptions? options = null, ILogger<PraetorClient>? logger = null)
     {
         options ??= new();
-        _owned = new HttpClient(options.CreateHandler());
+        _owned = new HttpClient(new ConnectionPools(options));
         ApiTransport.Configure(_owned);
-        _transport = new(() => _owned, options, logger ?? NullLogger<PraetorClient>.Instance);
+        _transport = new(() => _owned, options, logger ?? NullLogger<PraetorClient>.Instance)
+        {
+            Identity = options.Identity,
+        };
     }
 
     internal PraetorClient(ApiTransport transport) => _transport = transport;
+
+    internal TimeProvider Time => _transport.Time;
 
     /// <inheritdoc/>
     public IKeyValueClient KeyValue => field ??= new KeyValueClient(_transport);

@@ -2,9 +2,12 @@ using System.Net.Sockets;
 
 namespace Praetor.Client;
 
-/// <summary>Where the agent is, and how to ask it. The defaults come from Consul's environment variables.</summary>
-public sealed class PraetorClientOptions
+/// <summary>How a client connects to an agent. The defaults come from Consul's environment variables.</summary>
+public sealed partial class PraetorClientOptions
 {
+    private TimeSpan? _timeout;
+    private int? _connectionLimit;
+
     /// <summary>
     /// The agents. When one fails the next is asked, but a write is repeated only if it was never sent. If empty:
     /// <c>CONSUL_HTTP_ADDR</c> with <c>CONSUL_HTTP_SSL</c>, or else <c>http://127.0.0.1:8500</c>. <c>unix:///PATH</c>
@@ -31,24 +34,58 @@ public sealed class PraetorClientOptions
     /// How long one agent may take, beyond the wait of a blocking query. 15 seconds by default, since an agent waits 7
     /// for a leader.
     /// </summary>
-    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(15);
+    public TimeSpan Timeout
+    {
+        get => _timeout ?? TimeSpan.FromSeconds(15);
+        set => _timeout = value;
+    }
+
+    /// <summary>
+    /// The number of connections to an agent that this process may use. The default is 200, which is also the default
+    /// of the agent's <c>limits.http_max_conns_per_client</c>. Watches and locks may use three quarters of them.
+    /// </summary>
+    public int ConnectionLimit
+    {
+        get => _connectionLimit ?? 200;
+        set => _connectionLimit = value;
+    }
+
+    /// <summary>
+    /// The clock for timeouts, retries and leases. Null means the <c>TimeProvider</c> of dependency injection if there
+    /// is one, and otherwise the system's clock.
+    /// </summary>
+    public TimeProvider? TimeProvider { get; set; }
 
     /// <summary>The certificates for <c>https://</c>.</summary>
     public PraetorTlsOptions Tls { get; } = new();
 
-    /// <summary>Adjusts the connections, after all other options are applied.</summary>
+    /// <summary>
+    /// Adjusts a handler after all other options have been applied. It is called for each of the client's three
+    /// connection pools.
+    /// </summary>
     public Action<SocketsHttpHandler>? ConfigureHandler { get; set; }
 
-    private Uri[] Given => Addresses.Count > 0 ? [.. Addresses] : [DefaultAddress()];
+    /// <summary>Everything besides the token that decides which agent is reached and whom it sees.</summary>
+    internal object Identity => (SocketPath, Tls.Identity, ConfigureHandler);
 
-    private string? SocketPath => Given is [{ IsAbsoluteUri: true, Scheme: "unix" } only] ? only.LocalPath : null;
+    private string? SocketPath =>
+        GetAddresses() is [{ IsAbsoluteUri: true, Scheme: "unix" } only] ? only.LocalPath : null;
 
-    internal SocketsHttpHandler CreateHandler()
+    /// <summary>Returns <see cref="Addresses"/>, or the default address if that list is empty.</summary>
+    public IReadOnlyList<Uri> GetAddresses() => Addresses.Count > 0 ? [.. Addresses] : [DefaultAddress()];
+
+    /// <summary>Returns the ACL token that a request would send now, or null if there is none.</summary>
+    /// <exception cref="PraetorDeniedException">The token file cannot be read, or is empty.</exception>
+    public Task<string?> GetTokenAsync(CancellationToken cancellationToken = default) =>
+        ResolveToken().ReadAsync(cancellationToken);
+
+    internal SocketsHttpHandler CreateHandler(int connectionsMax)
     {
         var agents = ResolveAddresses();
         var handler = new SocketsHttpHandler
         {
             AllowAutoRedirect = false,
+            MaxConnectionsPerServer = connectionsMax,
             // The proxy of HTTP_PROXY cannot reach an agent on this machine, and would see the token.
             UseProxy = !agents.Any(it => it.IsLoopback),
             ConnectCallback = SocketPath is { } path ? (_, token) => ConnectAsync(path, token) : null,
@@ -67,16 +104,16 @@ public sealed class PraetorClientOptions
 
     internal Uri[] ResolveAddresses()
     {
-        var addresses = SocketPath is null ? Given : [new("http://localhost")];
+        Uri[] addresses = SocketPath is null ? [.. GetAddresses()] : [new("http://localhost")];
         return Array.Find(addresses, it => it is not { IsAbsoluteUri: true, Scheme: "http" or "https" }) is { } wrong
             ? throw new ArgumentException($"The address of an agent must begin with http:// or https://: {wrong}")
             : addresses;
     }
 
-    internal (string? Token, string? File) ResolveToken() =>
+    internal TokenSource ResolveToken() =>
         Token is null && TokenFile is null
-            ? (Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
-            : (Token, TokenFile);
+            ? new(Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
+            : new(Token, TokenFile);
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)
     {

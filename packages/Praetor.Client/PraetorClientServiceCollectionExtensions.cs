@@ -1,51 +1,107 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Praetor.Client;
 
 namespace Microsoft.Extensions.DependencyInjection;
 
-/// <summary>Adds the client to dependency injection.</summary>
+#pragma warning disable RS0026 // The required name distinguishes the two overloads.
+
+/// <summary>Adds clients to dependency injection.</summary>
+/// <remarks>
+/// A client does not use the handlers of <c>ConfigureHttpClientDefaults</c>, because their timeouts would cancel
+/// blocking queries, and their retries would repeat writes.
+/// </remarks>
 public static class PraetorClientServiceCollectionExtensions
 {
     /// <summary>
-    /// Adds <see cref="IPraetorClient"/> as a singleton, and returns the builder of its <c>HttpClient</c>. May be
-    /// called repeatedly.
+    /// Adds <see cref="IPraetorClient"/> and <see cref="ILockProvider"/> as singletons. Options that the code does not
+    /// set come from the configuration section <c>Praetor</c>. You can call this method more than once.
     /// </summary>
-    /// <remarks>
-    /// The handlers of <c>ConfigureHttpClientDefaults</c> are left out: their timeouts would end blocking queries, and
-    /// their retries repeat writes.
-    /// </remarks>
+    /// <returns>The builder of the client's <c>HttpClient</c>.</returns>
     public static IHttpClientBuilder AddPraetorClient(
         this IServiceCollection services,
         Action<PraetorClientOptions>? configure = null
     )
     {
-        var http = services.AddHttpClient(PraetorClient.Name);
-        if (configure is not null)
-        {
-            services.Configure(configure);
-        }
+        services.TryAddSingleton<IPraetorClient>(provider => Create(provider, Options.Options.DefaultName));
+        services.TryAddSingleton<ILockProvider>(provider => provider.GetRequiredService<IPraetorClient>());
+        return AddHttpClient(services, Options.Options.DefaultName, configure);
+    }
 
-        if (services.Any(it => it.ServiceType == typeof(IPraetorClient) && !it.IsKeyedService))
+    /// <summary>
+    /// Adds <see cref="IPraetorClient"/> and <see cref="ILockProvider"/> as keyed singletons, for example for a second
+    /// cluster. Inject them with <c>[FromKeyedServices(name)]</c>. Options that the code does not set come from the
+    /// configuration section <c>Praetor:Clients:NAME</c>.
+    /// </summary>
+    /// <returns>The builder of the client's <c>HttpClient</c>.</returns>
+    public static IHttpClientBuilder AddPraetorClient(
+        this IServiceCollection services,
+        string name,
+        Action<PraetorClientOptions>? configure = null
+    )
+    {
+        ArgumentException.ThrowIfNullOrEmpty(name);
+        services.TryAddKeyedSingleton<IPraetorClient>(name, (provider, _) => Create(provider, name));
+        services.TryAddKeyedSingleton<ILockProvider>(
+            name,
+            (provider, _) => provider.GetRequiredKeyedService<IPraetorClient>(name)
+        );
+        return AddHttpClient(services, name, configure);
+    }
+
+    private static IHttpClientBuilder AddHttpClient(
+        IServiceCollection services,
+        string name,
+        Action<PraetorClientOptions>? configure
+    )
+    {
+        var http = services.AddHttpClient(HttpClientName(name));
+        var options = services.AddOptions<PraetorClientOptions>(name).Configure(it => configure?.Invoke(it));
+        // A second call must not remove the handlers that the application has added since the first call.
+        var added = new AddedClient(name);
+        if (services.Any(it => !it.IsKeyedService && added.Equals(it.ImplementationInstance)))
         {
             return http;
         }
 
-        services.AddSingleton<IPraetorClient>(provider =>
-        {
-            var factory = provider.GetRequiredService<IHttpClientFactory>();
-            var logger = provider.GetRequiredService<ILogger<PraetorClient>>();
-            return new PraetorClient(
-                new ApiTransport(() => factory.CreateClient(PraetorClient.Name), OptionsOf(provider), logger)
-            );
-        });
+        services.AddSingleton(added);
+        options.PostConfigure<IServiceProvider>(
+            (it, provider) =>
+            {
+                it.TimeProvider ??= provider.GetService<TimeProvider>();
+                if (provider.GetService<IConfiguration>() is { } configuration)
+                {
+                    it.Load(configuration, name);
+                }
+            }
+        );
         return http.ConfigureHttpClient(ApiTransport.Configure)
-            .ConfigurePrimaryHttpMessageHandler(provider => OptionsOf(provider).CreateHandler())
+            .ConfigurePrimaryHttpMessageHandler(provider => new ConnectionPools(OptionsOf(provider, name)))
             .ConfigureAdditionalHttpMessageHandlers((handlers, _) => handlers.Clear())
             .SetHandlerLifetime(Timeout.InfiniteTimeSpan)
             .RemoveAllLoggers();
     }
 
-    private static PraetorClientOptions OptionsOf(IServiceProvider provider) =>
-        provider.GetRequiredService<IOptions<PraetorClientOptions>>().Value;
+    private static PraetorClient Create(IServiceProvider provider, string name)
+    {
+        var factory = provider.GetRequiredService<IHttpClientFactory>();
+        var logger = provider.GetRequiredService<ILogger<PraetorClient>>();
+        return new(
+            new ApiTransport(() => factory.CreateClient(HttpClientName(name)), OptionsOf(provider, name), logger)
+            {
+                Metrics = new(provider.GetRequiredService<IMeterFactory>().Create(PraetorClient.Name)),
+            }
+        );
+    }
+
+    private static string HttpClientName(string name) =>
+        name is "" ? PraetorClient.Name : $"{PraetorClient.Name}.{name}";
+
+    private static PraetorClientOptions OptionsOf(IServiceProvider provider, string name) =>
+        provider.GetRequiredService<IOptionsMonitor<PraetorClientOptions>>().Get(name);
+
+    private sealed record AddedClient(string Name);
 }

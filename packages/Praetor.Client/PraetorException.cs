@@ -1,4 +1,5 @@
 using System.Net;
+using System.Text.Json;
 
 namespace Praetor.Client;
 
@@ -11,13 +12,20 @@ public class PraetorException(string message, Exception? innerException = null) 
     /// <summary>The status of the agent's refusal; null if there was none.</summary>
     public HttpStatusCode? StatusCode { get; init; }
 
-    /// <summary>Whether the same call may succeed later.</summary>
-    internal bool IsTransient => IsOutage || this is PraetorDeniedException { InnerException: IOException };
+    /// <summary>
+    /// Whether the same request may succeed later: no agent responded, the status was 429 or 5xx, or the token file
+    /// is missing or empty. A write that failed in this way may have been applied.
+    /// </summary>
+    public bool IsTransient => IsOutage || this is PraetorDeniedException { InnerException: IOException };
 
     /// <summary>Whether the same call may succeed at another agent.</summary>
     internal bool IsOutage =>
         this is PraetorUnreachableException
         || StatusCode is HttpStatusCode.TooManyRequests or >= HttpStatusCode.InternalServerError;
+
+    internal bool IsTooManyConnections =>
+        StatusCode == HttpStatusCode.TooManyRequests
+        && Message.Contains("too many concurrent connections", StringComparison.Ordinal);
 
     internal static PraetorException Of(HttpStatusCode status, string text)
     {
@@ -25,8 +33,11 @@ public class PraetorException(string message, Exception? innerException = null) 
         {
             403 => new PraetorDeniedException(text) { StatusCode = status },
             // A transaction reports a denied operation as it reports any other that failed.
-            409 when Says("\"Permission denied") => new PraetorDeniedException(text) { StatusCode = status },
-            409 => new PraetorConflictException(text) { StatusCode = status },
+            409 when Says("\"Permission denied") => new PraetorDeniedException(DescribeRollback(text))
+            {
+                StatusCode = status,
+            },
+            409 => new PraetorConflictException(DescribeRollback(text)) { StatusCode = status },
             >= 500 when Says("No cluster leader") || Says("No known Consul servers") || Says("leadership lost") =>
                 new PraetorNoLeaderException(text) { StatusCode = status },
             _ => new PraetorException(text.Length > 0 ? text : $"The agent answered with status {(int)status}.")
@@ -37,6 +48,36 @@ public class PraetorException(string message, Exception? innerException = null) 
 
         bool Says(string part) => text.Contains(part, StringComparison.Ordinal);
     }
+
+    /// <summary>Turns the JSON errors of a transaction into sentences. Any other text stays unchanged.</summary>
+    private static string DescribeRollback(string text)
+    {
+        try
+        {
+            using var json = JsonDocument.Parse(text);
+            var errors = json
+                .RootElement.GetProperty("Errors")
+                .EnumerateArray()
+                .Select(it => $"Operation {it.GetProperty("OpIndex")} failed: {it.GetProperty("What")}.");
+            return $"The transaction was rolled back. {string.Join(' ', errors)}";
+        }
+        catch (Exception other) when (other is JsonException or KeyNotFoundException or InvalidOperationException)
+        {
+            return text;
+        }
+    }
+}
+
+/// <summary>
+/// A new watch, lock or blocking query needs a connection, and none is left. Existing watches and locks are not
+/// affected. See <see cref="PraetorClientOptions.ConnectionLimit"/>.
+/// </summary>
+public sealed class PraetorConnectionLimitException(string message, Exception? innerException = null)
+    : PraetorException(message, innerException)
+{
+    internal const string Advice =
+        "Watch a prefix instead of many keys, or hold fewer locks. To allow more, raise both the agent's "
+        + "limits.http_max_conns_per_client and the client's ConnectionLimit.";
 }
 
 /// <summary>The token is unknown, lacks a right, or cannot be read from its file.</summary>

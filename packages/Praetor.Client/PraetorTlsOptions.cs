@@ -31,6 +31,9 @@ public sealed class PraetorTlsOptions
     /// </summary>
     public string? ServerName { get; set; }
 
+    internal object Identity =>
+        (CaFile ?? Variable("CONSUL_CACERT"), CertificateFile ?? Variable("CONSUL_CLIENT_CERT"), ResolveServerName());
+
     internal string? ResolveServerName() => ServerName ?? Variable("CONSUL_TLS_SERVER_NAME");
 
     internal void Apply(SslClientAuthenticationOptions tls)

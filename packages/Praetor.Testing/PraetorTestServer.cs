@@ -13,9 +13,6 @@ public sealed class PraetorTestServer : IAsyncDisposable
     // Another program can take a port between its choice and the start.
     private const int AttemptsMax = 5;
 
-    // Only a configuration under which the server never leads takes this long.
-    private static readonly TimeSpan StartMax = TimeSpan.FromMinutes(1);
-
     // A starting server changes the mode of the garbage collector and puts it back, which two must not do at once.
     private static readonly SemaphoreSlim Starting = new(1);
 
@@ -23,11 +20,13 @@ public sealed class PraetorTestServer : IAsyncDisposable
     private readonly ServerLog _log = new();
     private readonly PraetorClient _client;
     private readonly string[] _arguments;
+    private readonly TimeSpan _startTimeout;
     private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile Exception? _failure;
 
     private PraetorTestServer(PraetorTestServerOptions options)
     {
+        _startTimeout = options.StartTimeout;
         Address = new($"http://127.0.0.1:{options.HttpPort ?? FreePort()}");
         ManagementToken = options.EnableAcls ? Guid.NewGuid().ToString() : null;
         _client = new(
@@ -35,6 +34,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
             {
                 Addresses = { Address },
                 Token = ManagementToken ?? "",
+                Timeout = options.RequestTimeout,
                 ConfigureHandler = it => it.UseProxy = false,
             }
         );
@@ -53,11 +53,11 @@ public sealed class PraetorTestServer : IAsyncDisposable
     }
 
     /// <summary>
-    /// The HTTP API, for the setting <c>Praetor:Address</c> or any client of Consul. The console is at <c>/ui</c>.
+    /// The HTTP API, for the setting <c>Praetor:Address</c> or any client of Consul. The web UI is at <c>/ui</c>.
     /// </summary>
     public Uri Address { get; }
 
-    /// <summary>A client with all rights, which is disposed with the server.</summary>
+    /// <summary>A client with all permissions, which is disposed with the server.</summary>
     public IPraetorClient Client => _client;
 
     /// <summary>Null unless <see cref="PraetorTestServerOptions.EnableAcls"/> is set.</summary>
@@ -74,7 +74,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
 
     /// <summary>Starts a server, and waits until it leads and its node is in the catalog.</summary>
     /// <exception cref="InvalidOperationException">
-    /// The configuration is not valid, a port is in use, or the server does not lead within a minute.
+    /// The configuration is not valid, a port is in use, or the server does not become the leader in time.
     /// </exception>
     public static async Task<PraetorTestServer> StartAsync(
         PraetorTestServerOptions? options = null,
@@ -87,7 +87,10 @@ public sealed class PraetorTestServer : IAsyncDisposable
             try
             {
                 await server.ListenAsync(cancellationToken).ConfigureAwait(false);
-                await server.WaitForNodeAsync().WaitAsync(StartMax, cancellationToken).ConfigureAwait(false);
+                await server
+                    .WaitForNodeAsync()
+                    .WaitAsync(server._startTimeout, cancellationToken)
+                    .ConfigureAwait(false);
                 return server;
             }
             catch (Exception failure)
@@ -130,7 +133,7 @@ public sealed class PraetorTestServer : IAsyncDisposable
             Completion = RunAsync(started.SetResult);
             await Task.WhenAny(started.Task, Completion)
                 .Unwrap()
-                .WaitAsync(StartMax, cancellationToken)
+                .WaitAsync(_startTimeout, cancellationToken)
                 .ConfigureAwait(false);
         }
         finally

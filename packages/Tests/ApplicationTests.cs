@@ -28,10 +28,28 @@ public abstract class ApplicationTests(AgentProcess agent) : IClassFixture<Agent
         return app;
     }
 
-    protected async Task<WebApplication> ProxyAsync(string address, Action<WebApplicationBuilder>? configure = null)
+    /// <summary>Starts an application that is not registered, and collects its log.</summary>
+    protected async Task<WebApplication> StartCallerAsync(Action<WebApplicationBuilder>? configure = null)
     {
         var builder = Applications.Builder(agent);
-        var destinations = new Dictionary<string, DestinationConfig> { ["all"] = new() { Address = address } };
+        builder.AddPraetorServiceDiscovery().Services.AddFakeLogging();
+        configure?.Invoke(builder);
+        var app = builder.Build();
+        await app.StartAsync();
+        return app;
+    }
+
+    protected async Task<WebApplication> ProxyAsync(
+        string address,
+        Action<WebApplicationBuilder>? configure = null,
+        string? host = null
+    )
+    {
+        var builder = Applications.Builder(agent);
+        var destinations = new Dictionary<string, DestinationConfig>
+        {
+            ["all"] = new() { Address = address, Host = host },
+        };
         builder
             .Services.AddReverseProxy()
             .LoadFromMemory(

@@ -42,7 +42,7 @@ public sealed class ClientTests(AgentProcess agent) : IClassFixture<AgentProcess
         var conflict = await Assert.ThrowsAsync<PraetorConflictException>(() =>
             keys.TransactAsync([new(KeyValueVerb.Set, "txn2"), new(KeyValueVerb.CheckNotExists, "txn")])
         );
-        Assert.Contains("exists", conflict.Message);
+        Assert.Matches("^The transaction was rolled back. Operation 1 failed: .*exists", conflict.Message);
         Assert.Equal("1", Assert.Single(await keys.TransactAsync([new(KeyValueVerb.GetTree, "txn")])).GetString());
         await Assert.ThrowsAsync<PraetorDeniedException>(() =>
             keys.TransactAsync([new(KeyValueVerb.Delete, "txn")], new() { Token = "" })

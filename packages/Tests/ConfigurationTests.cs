@@ -13,6 +13,7 @@ public sealed class ConfigurationTests(AgentProcess agent) : IClassFixture<Agent
         const string Key = "shop/prices/discount";
         var (keys, errors) = (agent.Client.KeyValue, new ConcurrentQueue<Exception>());
         await keys.PutStringAsync(Key, "5");
+        await keys.PutStringAsync("shop/name", "Shop");
         var builder = Applications.Builder(agent);
         builder.Configuration.AddPraetor(
             "shop",
@@ -62,7 +63,6 @@ public sealed class ConfigurationTests(AgentProcess agent) : IClassFixture<Agent
                 it =>
                 {
                     it.CacheFile = file;
-                    it.Optional = false;
                     it.LoadTimeout = Eventually.Limit;
                     it.OnError = failure => throw failure;
                 }

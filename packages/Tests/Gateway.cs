@@ -17,9 +17,10 @@ internal sealed class Gateway : IAsyncDisposable
     /// <summary>The answer instead of the agent's; null forwards.</summary>
     public Func<HttpRequest, RequestDelegate?> Fault { get; set; } = _ => null;
 
-    public static async Task<Gateway> StartAsync(AgentProcess agent)
+    public static async Task<Gateway> StartAsync(AgentProcess agent, string address = "127.0.0.1")
     {
         var builder = Applications.Builder(agent);
+        builder.Configuration["urls"] = $"http://{address}:0";
         builder.Services.AddHttpForwarder();
         var gateway = new Gateway(builder.Build());
         gateway._app.Use(gateway.RespondAsync);

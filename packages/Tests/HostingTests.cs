@@ -1,10 +1,13 @@
+using System.Net;
 using Grpc.Health.V1;
 using Grpc.HealthCheck;
-using Grpc.Net.Client;
 using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Praetor.EndToEnd.Processes;
 using Praetor.Hosting;
 
 namespace Praetor.Packages.Tests;
@@ -132,25 +135,44 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
 
     // microsoft/aspire#1158
     [Fact]
-    public async Task Grpc_finds_a_service()
+    public async Task Rest_and_grpc_on_two_plain_ports_are_two_services()
     {
-        var health = new HealthServiceImpl();
+        var (health, port) = (new HealthServiceImpl(), Ports.Free());
         health.SetStatus("", HealthCheckResponse.Types.ServingStatus.Serving);
-        var builder = Applications.Builder(Agent);
-        builder.Configuration["Kestrel:EndpointDefaults:Protocols"] = "Http2";
-        builder.AddPraetor("rpc").Services.AddSingleton(health).AddGrpc();
+        var builder = BuilderWithGrpcPort(port);
+        builder.AddPraetor("rest").AddPraetor("rpc", it => it.Port = port).Services.AddSingleton(health).AddGrpc();
+        builder.Services.AddGrpcClient<Health.HealthClient>(it => it.Address = new("http://rpc"));
         await using var app = builder.Build();
+        app.MapGet("/", () => "rest");
         app.MapGrpcService<HealthServiceImpl>();
         await app.StartAsync();
-        await Eventually.TrueAsync(async () => (await ResolveAsync(app, "http://rpc")).SequenceEqual(app.Urls));
-        using var channel = GrpcChannel.ForAddress(
-            "http://rpc",
-            new() { HttpClient = app.Services.GetRequiredService<HttpClient>() }
-        );
+        await Eventually.TrueAsync(async () => await CountAsync("rest") + await CountAsync("rpc") == 2);
+        Assert.Equal("rest", await GetAsync(app, "http://rest"));
         Assert.Equal(
             HealthCheckResponse.Types.ServingStatus.Serving,
-            (await new Health.HealthClient(channel).CheckAsync(new())).Status
+            (await app.Services.GetRequiredService<Health.HealthClient>().CheckAsync(new())).Status
         );
+    }
+
+    [Fact]
+    public async Task Second_service_without_a_port_does_not_start_if_there_are_two_ports()
+    {
+        var builder = BuilderWithGrpcPort(Ports.Free());
+        builder.AddPraetor("first").AddPraetor("second");
+        await using var app = builder.Build();
+        var failure = await Assert.ThrowsAsync<InvalidOperationException>(() => app.StartAsync());
+        Assert.Contains("Set Port in the options of second", failure.Message);
+    }
+
+    private WebApplicationBuilder BuilderWithGrpcPort(int port)
+    {
+        var builder = Applications.Builder(Agent);
+        builder.WebHost.ConfigureKestrel(kestrel =>
+        {
+            kestrel.Listen(IPAddress.Loopback, 0);
+            kestrel.Listen(IPAddress.Loopback, port, it => it.Protocols = HttpProtocols.Http2);
+        });
+        return builder;
     }
 
     private static async Task<WebApplication> StartAsync(

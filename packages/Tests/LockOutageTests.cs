@@ -81,6 +81,54 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         File.Delete(file);
     }
 
+    [Fact]
+    public async Task Contenders_of_one_client_write_only_what_a_single_contender_would()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        var (writes, options) = (0, new LockOptions { SessionTtl = TimeSpan.FromHours(1) });
+        gateway.Fault = it =>
+        {
+            Interlocked.Add(ref writes, it.Method == "PUT" ? 1 : 0);
+            return null;
+        };
+        await using (await agent.Client.AcquireLockAsync("cheap"))
+        {
+            Assert.Null(await client.TryAcquireLockAsync("cheap"));
+            Assert.Equal(0, writes);
+        }
+
+        await Task.WhenAll(
+            Enumerable
+                .Range(0, 10)
+                .Select(async _ => await (await client.AcquireLockAsync("cheap", options)).DisposeAsync())
+        );
+        // Each creates a session, acquires, releases and destroys the session.
+        Assert.Equal(40, writes);
+    }
+
+    // The holder is cut off, so it keeps leading until its TTL ends. The servers start no lock delay after a restore.
+    [Fact]
+    public async Task Candidate_waits_for_the_lock_delay_when_a_restore_has_undone_the_lock()
+    {
+        await using var own = new AgentProcess();
+        await own.InitializeAsync();
+        using var snapshot = new MemoryStream();
+        await own.Client.Snapshots.SaveAsync(snapshot);
+        await using var gateway = await Gateway.StartAsync(own);
+        using var cutOff = ClientOf(gateway);
+        await using var held = await cutOff.AcquireLockAsync("restored", new() { SessionTtl = TimeSpan.FromHours(1) });
+        gateway.Fault = _ => Gateway.Answer(502, "");
+        var options = new LockOptions { SessionTtl = TimeSpan.FromSeconds(3), LockDelay = TimeSpan.FromSeconds(8) };
+        var candidate = own.Client.AcquireLockAsync("restored", options);
+        await Eventually.TrueAsync(async () => (await own.Client.Sessions.ListAsync()).Value.Count == 2);
+
+        var time = System.Diagnostics.Stopwatch.StartNew();
+        await own.Client.Snapshots.RestoreAsync(new MemoryStream(snapshot.ToArray()));
+        await (await candidate.WaitAsync(Eventually.Limit)).DisposeAsync();
+        Assert.InRange(time.Elapsed, options.LockDelay, TimeSpan.MaxValue);
+    }
+
     // No test may pass because a call has timed out.
     private static PraetorClient ClientOf(Gateway gateway) =>
         new(

@@ -164,4 +164,15 @@ public sealed class LockTests(AgentProcess agent) : IClassFixture<AgentProcess>
         await (await _client.AcquireSemaphoreAsync("resized", 2)).DisposeAsync();
         await using var lease = await _client.AcquireSemaphoreAsync("resized", 3);
     }
+
+    [Fact]
+    public async Task Key_that_another_client_locks_without_flags_is_a_lock()
+    {
+        var session = await _client.Sessions.CreateAsync(new());
+        await _client.KeyValue.TransactAsync([new(KeyValueVerb.Lock, "recipe") { Session = session }]);
+        Assert.Null(await _client.TryAcquireLockAsync("recipe"));
+        await _client.KeyValue.TransactAsync([new(KeyValueVerb.Unlock, "recipe") { Session = session }]);
+        await using var lease = await _client.TryAcquireLockAsync("recipe");
+        Assert.NotNull(lease);
+    }
 }

@@ -160,4 +160,23 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
         await app.StopAsync();
         Assert.DoesNotContain((await Agent.Client.Agent.ListServicesAsync()).Values, it => it.Name == "blind");
     }
+
+    // eng/test.sh gives the loopback interface the network 192.0.2.0/24, in which this host's address is 192.0.2.1.
+    [Theory]
+    [InlineData("container", "192.0.2.2", "192.0.2.1")]
+    [InlineData("host", "192.0.2.1", "")]
+    [Trait("Needs", "Network")]
+    public async Task Application_beside_its_agent_or_in_a_container_registers_the_right_address(
+        string name,
+        string agentAddress,
+        string expected
+    )
+    {
+        await using var gateway = await Gateway.StartAsync(Agent, agentAddress);
+        await using var app = await StartAsync(
+            name,
+            it => (it.Configuration["urls"], it.Configuration["Praetor:Address"]) = ("http://*:0", $"{gateway.Address}")
+        );
+        Assert.Equal(expected, (await Agent.Client.Health.ListInstancesAsync(name)).Value.Single().Service.Address);
+    }
 }

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Configuration;
-using Praetor.Hosting;
+using Praetor.Extensions.Configuration;
 
 namespace Praetor.Packages.Tests;
 
@@ -144,7 +144,6 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
         {
             Client = { Addresses = { agent.Address }, Token = AgentProcess.RootToken },
             CacheFile = Copy,
-            Optional = false,
             LoadTimeout = Eventually.Limit,
             OnError = _errors.Enqueue,
         };

@@ -3,7 +3,13 @@ namespace Praetor.Client;
 /// <summary>What differs between a lock and a semaphore: their keys, which are those of <c>consul lock</c>.</summary>
 internal interface IClaim
 {
+    /// <summary>The key of a lock, or the prefix of a semaphore.</summary>
+    string Key { get; }
+
     SessionBehavior Behavior { get; }
+
+    /// <summary>Whether <see cref="IsFree"/> can become true without a change of the entries.</summary>
+    bool IsDelayed { get; }
 
     Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
         IPraetorClient client,
@@ -11,10 +17,12 @@ internal interface IClaim
         CancellationToken cancellationToken
     );
 
-    /// <summary>
-    /// The transaction that acquires it, and fails if the entries have changed; null while others hold it.
-    /// </summary>
-    KeyValueOperation[]? Acquire(IReadOnlyList<KeyValueEntry> entries, string session);
+    /// <summary>Whether a contender may try to acquire the claim now. Call it with every result of a read.</summary>
+    /// <exception cref="PraetorConflictException">The entries are in use for something else.</exception>
+    bool IsFree(IReadOnlyList<KeyValueEntry> entries);
+
+    /// <summary>The transaction that acquires a free claim. It fails if another contender was faster.</summary>
+    KeyValueOperation[] Acquire(IReadOnlyList<KeyValueEntry> entries, string session);
 
     bool IsHeld(IReadOnlyList<KeyValueEntry> entries, string session);
 

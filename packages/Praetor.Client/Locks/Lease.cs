@@ -1,26 +1,23 @@
-using System.Diagnostics;
-
 namespace Praetor.Client;
 
 /// <summary>
 /// One attempt to hold a claim, with a session of its own that is renewed from its creation to the disposal.
 /// </summary>
-internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions options) : ILease
+internal sealed class Lease(IPraetorClient client, ApiTransport transport, IClaim claim, LockOptions options) : ILease
 {
     // A release must not hold up a shutdown. If it fails, the session expires.
     private static readonly RequestOptions Brief = new() { Timeout = TimeSpan.FromSeconds(5) };
-    private static readonly QueryOptions Consistent = new()
-    {
-        Consistency = Consistency.Consistent,
-        WaitTime = TimeSpan.FromSeconds(15),
-    };
 
     // The holder has a source of its own: an exception of its callbacks would end the process on the timer's thread.
     // Neither is disposed, so that Lost stays usable; cancelling frees the timer.
-    private readonly CancellationTokenSource _ended = new();
+    private readonly CancellationTokenSource _ended = new(Timeout.InfiniteTimeSpan, transport.Time);
     private readonly CancellationTokenSource _lost = new();
+    private readonly ConnectionReservation _connection = new();
     private Task _renewing = Task.CompletedTask;
     private Task _watching = Task.CompletedTask;
+    private volatile string _lossReason =
+        "Its session could not be renewed in time. Check the agent and the ACL token.";
+    private bool _mayHaveWritten;
     private int _disposals;
 
     public CancellationToken Lost => _lost.Token;
@@ -29,23 +26,25 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
 
     public string SessionId { get; private set; } = "";
 
+    private QueryOptions Watch =>
+        new()
+        {
+            Consistency = Consistency.Consistent,
+            WaitTime = TimeSpan.FromSeconds(15),
+            Reservation = _connection,
+        };
+
     /// <summary>
-    /// Returns null if the session has ended meanwhile or, unless it waits, if others hold the claim.
+    /// Returns this lease if it holds the claim. Returns null if the session has expired in the meantime, or if others
+    /// hold the claim and <paramref name="waits"/> is false.
     /// </summary>
-    public static async Task<ILease?> TryAcquireAsync(
-        IPraetorClient client,
-        IClaim claim,
-        LockOptions? options,
-        bool waits,
-        CancellationToken cancellationToken
-    )
+    public async Task<ILease?> TryAcquireAsync(bool waits, CancellationToken cancellationToken)
     {
-        var lease = new Lease(client, claim, options ?? new());
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(lease._ended.Token, cancellationToken);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(options.SessionTtl, TimeSpan.Zero);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(_ended.Token, cancellationToken);
         try
         {
-            await lease.CreateSessionAsync(ended.Token).ConfigureAwait(false);
-            return await lease.ContendAsync(waits, ended.Token).ConfigureAwait(false) ? lease : null;
+            return await ContendAsync(waits, ended.Token).ConfigureAwait(false) ? this : null;
         }
         catch (OperationCanceledException)
         {
@@ -54,32 +53,73 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         }
         finally
         {
-            if (lease.FencingIndex == 0)
+            if (FencingIndex == 0)
             {
-                await lease.DisposeAsync().ConfigureAwait(false);
+                await DisposeAsync().ConfigureAwait(false);
             }
         }
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (Interlocked.Increment(ref _disposals) > 1 || SessionId is "")
+        if (Interlocked.Increment(ref _disposals) > 1)
         {
             return;
         }
 
         _ended.Cancel();
         await Task.WhenAll(_renewing, _watching).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _connection.Dispose();
 
-        // Before the session ends, which would start the lock delay. Also after an acquisition whose answer was lost.
-        Task release = client.KeyValue.TransactAsync([claim.Release(SessionId)], Brief);
-        await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await client.Sessions.DestroyAsync(SessionId, Brief).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        // The release comes first, because destroying the session of a holder would start the lock delay.
+        if (_mayHaveWritten)
+        {
+            Task release = client.KeyValue.TransactAsync([claim.Release(SessionId)], Brief);
+            await release.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        if (SessionId is not "")
+        {
+            await client.Sessions.DestroyAsync(SessionId, Brief).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task<bool> ContendAsync(bool waits, CancellationToken cancellationToken)
+    {
+        var (index, conflicts) = (0UL, 0);
+        while (true)
+        {
+            var found = await claim.ReadAsync(client, Watch.After(index), cancellationToken).ConfigureAwait(false);
+            var isFree = claim.IsFree(found.Value);
+            // An attempt that does not wait needs no session if it cannot win, and so it writes nothing.
+            if (SessionId is "" && (isFree || waits))
+            {
+                await CreateSessionAsync(cancellationToken).ConfigureAwait(false);
+            }
+
+            if (isFree && await TryApplyAsync(found.Value, cancellationToken).ConfigureAwait(false))
+            {
+                return true;
+            }
+
+            if (!waits)
+            {
+                return false;
+            }
+
+            index = Math.Max(found.Index, 1);
+            conflicts = isFree || claim.IsDelayed ? conflicts + 1 : 0;
+            if (conflicts > 0)
+            {
+                // Another contender was faster, or the lock delay is running. The end of that delay wakes no query.
+                index = 0;
+                await Backoff.WaitAsync(conflicts, transport.Time, cancellationToken).ConfigureAwait(false);
+            }
+        }
     }
 
     private async Task CreateSessionAsync(CancellationToken cancellationToken)
     {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(options.SessionTtl, TimeSpan.Zero);
         var session = new SessionDefinition
         {
             Name = $"{AppDomain.CurrentDomain.FriendlyName} on {Environment.MachineName}",
@@ -89,8 +129,11 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
             // A check could end the session before its TTL, while this process is cut off and cannot learn of it.
             NodeChecks = [],
         };
-        var sent = Stopwatch.GetTimestamp();
-        SessionId = await client.Sessions.CreateAsync(session, null, cancellationToken).ConfigureAwait(false);
+        var sent = transport.Time.GetTimestamp();
+        // This request also opens the connection that the renewals will use.
+        SessionId = await client
+            .Sessions.CreateAsync(session, new() { IsRenewal = true }, cancellationToken)
+            .ConfigureAwait(false);
         Extend(sent);
         _renewing = RenewAsync();
     }
@@ -100,7 +143,7 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
     /// </summary>
     private void Extend(long sent)
     {
-        var left = options.SessionTtl - Stopwatch.GetElapsedTime(sent);
+        var left = options.SessionTtl - transport.Time.GetElapsedTime(sent);
         _ended.CancelAfter(left > TimeSpan.Zero ? left : TimeSpan.Zero);
     }
 
@@ -109,13 +152,13 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         var pause = options.SessionTtl / 3;
         while (true)
         {
-            await Task.Delay(pause, _ended.Token).ConfigureAwait(false);
-            var sent = Stopwatch.GetTimestamp();
+            await Task.Delay(pause, transport.Time, _ended.Token).ConfigureAwait(false);
+            var sent = transport.Time.GetTimestamp();
             try
             {
                 if (!await TryConfirmAsync().ConfigureAwait(false))
                 {
-                    _ended.Cancel();
+                    EndAsTakenAway();
                     return;
                 }
 
@@ -135,67 +178,58 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
     /// </summary>
     private async Task<bool> TryConfirmAsync()
     {
-        // Leaves time to ask another agent.
-        var timeout = options.SessionTtl / 3;
-        var isAlive = await client
-            .Sessions.TryRenewAsync(SessionId, new() { Timeout = timeout }, _ended.Token)
-            .ConfigureAwait(false);
+        // The timeout leaves time to try another agent.
+        var query = new QueryOptions
+        {
+            Consistency = Consistency.Consistent,
+            Timeout = options.SessionTtl / 3,
+            IsRenewal = true,
+        };
+        var renewal = new RequestOptions { Timeout = query.Timeout, IsRenewal = true };
+        var isAlive = await client.Sessions.TryRenewAsync(SessionId, renewal, _ended.Token).ConfigureAwait(false);
         if (!isAlive || FencingIndex == 0)
         {
             return isAlive;
         }
 
-        var query = new QueryOptions { Consistency = Consistency.Consistent, Timeout = timeout };
         var found = await claim.ReadAsync(client, query, _ended.Token).ConfigureAwait(false);
         return claim.IsHeld(found.Value, SessionId);
     }
 
-    private async Task<bool> ContendAsync(bool waits, CancellationToken cancellationToken)
+    private async Task<bool> TryApplyAsync(IReadOnlyList<KeyValueEntry> entries, CancellationToken cancellationToken)
     {
-        var (index, conflicts) = (0UL, 0);
-        while (true)
-        {
-            var found = await claim.ReadAsync(client, Consistent.After(index), cancellationToken).ConfigureAwait(false);
-            index = Math.Max(found.Index, 1);
-            var operations = claim.Acquire(found.Value, SessionId);
-            if (operations is not null && await TryApplyAsync(operations, cancellationToken).ConfigureAwait(false))
-            {
-                return true;
-            }
-
-            if (!waits)
-            {
-                return false;
-            }
-
-            conflicts = operations is null ? 0 : conflicts + 1;
-            if (operations is not null)
-            {
-                // Another contender was faster, or the lock delay runs, whose end wakes no query.
-                index = 0;
-                await Backoff.WaitAsync(conflicts, cancellationToken).ConfigureAwait(false);
-            }
-        }
-    }
-
-    private async Task<bool> TryApplyAsync(KeyValueOperation[] operations, CancellationToken cancellationToken)
-    {
+        // If the response is lost, the transaction may have been applied.
+        _mayHaveWritten = true;
         try
         {
             var written = await client
-                .KeyValue.TransactAsync(operations, null, cancellationToken)
+                .KeyValue.TransactAsync(claim.Acquire(entries, SessionId), null, cancellationToken)
                 .ConfigureAwait(false);
             FencingIndex = written is [.., { ModifyIndex: > 0 } last]
                 ? last.ModifyIndex
-                : throw new PraetorUnreachableException("The agent's answer has no index.");
-            // Not only at the end of the watch, whose call may be slow to unwind.
-            _ended.Token.Register(() => _ = _lost.CancelAsync());
-            _watching = WatchAsync();
-            return true;
+                : throw new PraetorUnreachableException("The agent's response has no index.");
         }
         catch (PraetorConflictException)
         {
+            _mayHaveWritten = false;
             return false;
+        }
+
+        transport.Metrics.CountAcquired();
+        _ended.Token.Register(OnEnded);
+        _watching = WatchAsync();
+        return true;
+    }
+
+    // This does not wait for the end of the watch, whose request may be slow to unwind.
+    private void OnEnded()
+    {
+        var wasLost = Volatile.Read(ref _disposals) == 0;
+        _ = _lost.CancelAsync();
+        transport.Metrics.CountEnded(wasLost);
+        if (wasLost)
+        {
+            transport.Logger.LogLost(claim.Key, _lossReason);
         }
     }
 
@@ -205,13 +239,14 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         {
             var watch = client.WatchAsync(
                 claim.ReadAsync,
-                new() { Query = Consistent, ShouldRetry = _ => true },
+                new() { Query = Watch, ShouldRetry = _ => true },
                 _ended.Token
             );
             await foreach (var found in watch.ConfigureAwait(false))
             {
                 if (!claim.IsHeld(found.Value, SessionId))
                 {
+                    EndAsTakenAway();
                     return;
                 }
             }
@@ -220,6 +255,13 @@ internal sealed class Lease(IPraetorClient client, IClaim claim, LockOptions opt
         {
             _ended.Cancel();
             _lost.Cancel();
+            _connection.Dispose();
         }
+    }
+
+    private void EndAsTakenAway()
+    {
+        _lossReason = "Its session was invalidated, or its key was changed or deleted.";
+        _ended.Cancel();
     }
 }

@@ -11,7 +11,11 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
     // The flags by which Consul's clients recognize a semaphore.
     private const ulong Mark = 0xe0f69a2baa414de0;
 
+    public string Key => prefix;
+
     public SessionBehavior Behavior => SessionBehavior.Delete;
+
+    public bool IsDelayed => false;
 
     private string StateKey => prefix + ".lock";
 
@@ -21,18 +25,16 @@ internal sealed class SemaphoreClaim(string prefix, int limit, ReadOnlyMemory<by
         CancellationToken cancellationToken
     ) => client.KeyValue.ListAsync(prefix, query, cancellationToken);
 
-    public KeyValueOperation[]? Acquire(IReadOnlyList<KeyValueEntry> entries, string session)
-    {
-        var holders =
-            HoldersOf(entries)
-            ?? throw new PraetorConflictException(
+    public bool IsFree(IReadOnlyList<KeyValueEntry> entries) =>
+        HoldersOf(entries) is { } holders
+            ? holders.Count < limit
+            : throw new PraetorConflictException(
                 $"The key {StateKey} exists, and is not a semaphore with the limit {limit}."
             );
-        if (holders.Count >= limit)
-        {
-            return null;
-        }
 
+    public KeyValueOperation[] Acquire(IReadOnlyList<KeyValueEntry> entries, string session)
+    {
+        var holders = HoldersOf(entries) ?? [];
         var state = new SemaphoreState(limit, holders.Append(session).ToDictionary(it => it, _ => true));
         return
         [

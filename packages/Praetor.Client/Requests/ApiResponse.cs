@@ -40,12 +40,16 @@ internal static class ApiResponse
             response.Content = null;
         }
 
+        var fingerprint = new HashCode();
+        fingerprint.AddBytes(body);
+        fingerprint.Add(Header("X-Consul-Results-Filtered-By-ACLs"));
         return new(isAbsent ? null : body, Number("X-Consul-Index"))
         {
             KnownLeader = Header("X-Consul-KnownLeader") == "true",
             LastContact = TimeSpan.FromMilliseconds(Math.Min(Number("X-Consul-LastContact"), uint.MaxValue)),
             IsFilteredByAcls = Header("X-Consul-Results-Filtered-By-ACLs") == "true",
             CacheAge = Header("X-Cache") == "HIT" ? response.Headers.Age ?? TimeSpan.Zero : null,
+            Fingerprint = fingerprint.ToHashCode(),
         };
 
         string? Header(string name) => response.Headers.TryGetValues(name, out var values) ? values.First() : null;

@@ -33,7 +33,9 @@ internal static class ApiStreams
         return index;
     }
 
-    /// <summary>Splits the response body into items. <paramref name="lengthOfFirst"/> is 0 for an incomplete item.</summary>
+    /// <summary>
+    /// Splits the response body into items. <paramref name="lengthOfFirst"/> is 0 for an incomplete item.
+    /// </summary>
     public static async IAsyncEnumerable<T> StreamAsync<T>(
         this ApiTransport transport,
         ApiRequest request,

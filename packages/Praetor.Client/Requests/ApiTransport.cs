@@ -13,7 +13,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     private static readonly ActivitySource Activities = new(PraetorClient.Name);
 
     private readonly Uri[] _agents = options.ResolveAddresses();
-    private readonly (string? Token, string? File) _token = options.ResolveToken();
+    private readonly TokenSource _token = options.ResolveToken();
     private readonly string? _datacenter = options.Datacenter;
     private readonly TimeSpan _timeout =
         options.Timeout > TimeSpan.Zero
@@ -22,6 +22,12 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     private readonly string? _serverName = options.Tls.ResolveServerName();
     private int _current;
     private long _quietUntil;
+
+    public ILogger Logger => logger;
+
+    public TimeProvider Time { get; } = options.TimeProvider ?? TimeProvider.System;
+
+    public ClientMetrics Metrics { get; init; } = ClientMetrics.Shared;
 
     public static void Configure(HttpClient client)
     {
@@ -60,12 +66,16 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             var agent = (first + attempt) % _agents.Length;
             activity?.SetTag("server.address", _agents[agent].Host).SetTag("server.port", _agents[agent].Port);
+            var started = Time.GetTimestamp();
             try
             {
-                return await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
+                var response = await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
+                Metrics.RecordRequest(request, Time.GetElapsedTime(started), null);
+                return response;
             }
             catch (PraetorException failure)
             {
+                Metrics.RecordRequest(request, Time.GetElapsedTime(started), failure);
                 Log(request, _agents[agent], failure);
                 if (failure.IsOutage)
                 {
@@ -90,10 +100,10 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     /// <summary>Warns once a minute of what a failover or a retry would hide.</summary>
     private void Log(ApiRequest request, Uri agent, PraetorException failure)
     {
-        var (level, now) = (LogLevel.Debug, Environment.TickCount64);
+        var (level, now) = (LogLevel.Debug, Time.GetTimestamp());
         if ((failure.IsOutage || failure is PraetorDeniedException) && now >= Volatile.Read(ref _quietUntil))
         {
-            Volatile.Write(ref _quietUntil, now + 60_000);
+            Volatile.Write(ref _quietUntil, now + (60 * Time.TimestampFrequency));
             level = LogLevel.Warning;
         }
 
@@ -118,16 +128,41 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         CancellationToken cancellationToken
     )
     {
-        var token = request.Options?.Token ?? await ReadTokenAsync(cancellationToken).ConfigureAwait(false);
+        var token = request.Options?.Token ?? await _token.ReadAsync(cancellationToken).ConfigureAwait(false);
         if (token.AsSpan().ContainsAnyExceptInRange(' ', '~'))
         {
             throw new PraetorDeniedException("The token is not one line of ASCII.");
         }
 
+        if (request.Download is not null || request.Upload is not null)
+        {
+            return await ExchangeAsync(agent, request, token, ConnectionPool.Waiting, cancellationToken)
+                .ConfigureAwait(false);
+        }
+
+        if (request.Method == HttpMethod.Get && request.Options is QueryOptions { IsWaiting: true } query)
+        {
+            return await RequestBlockingAsync(agent, request, query, token, cancellationToken).ConfigureAwait(false);
+        }
+
+        var isRenewal = request.Options is { IsRenewal: true } || request.Route is "agent/check/update/";
+        var pool = isRenewal ? ConnectionPool.Renewals : ConnectionPool.Requests;
+        return await ExchangeAsync(agent, request, token, pool, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async Task<QueryResult<byte[]?>> ExchangeAsync(
+        Uri agent,
+        ApiRequest request,
+        string? token,
+        ConnectionPool pool,
+        CancellationToken cancellationToken
+    )
+    {
         var timeout = request.TimeoutWith(_timeout);
-        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        deadline.CancelAfter(timeout);
+        using var timer = new CancellationTokenSource(timeout, Time);
+        using var deadline = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timer.Token);
         using var message = request.ToMessage(agent, _datacenter, token);
+        message.Options.Set(ConnectionPools.Key, pool);
         // The handler expects this name in the certificate.
         message.Headers.Host = agent.Scheme == "https" ? _serverName : null;
         try
@@ -152,25 +187,6 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
                 $"The agent at {agent.Authority} did not answer within {timeout}.",
                 late
             );
-        }
-    }
-
-    private async Task<string?> ReadTokenAsync(CancellationToken cancellationToken)
-    {
-        if (string.IsNullOrEmpty(_token.File))
-        {
-            return _token.Token;
-        }
-
-        try
-        {
-            var token = (await File.ReadAllTextAsync(_token.File, cancellationToken).ConfigureAwait(false)).Trim();
-            // The file is being rewritten. Without a token the call would succeed, with empty lists.
-            return token.Length > 0 ? token : throw new IOException($"{_token.File} is empty.");
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            throw new PraetorDeniedException($"The token file cannot be read: {failure.Message}", failure);
         }
     }
 

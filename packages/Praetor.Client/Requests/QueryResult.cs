@@ -21,6 +21,9 @@ public sealed record QueryResult<T>(T Value, ulong Index)
     /// <summary>The age of a result from the agent's cache (<c>Age</c>). Null if the servers were asked.</summary>
     public TimeSpan? CacheAge { get; init; }
 
+    /// <summary>A hash of the response. A change of ACL permissions changes a response without a new index.</summary>
+    internal int Fingerprint { get; init; }
+
     internal QueryResult<TOther> With<TOther>(TOther value) =>
         new(value, Index)
         {
@@ -28,5 +31,6 @@ public sealed record QueryResult<T>(T Value, ulong Index)
             LastContact = LastContact,
             IsFilteredByAcls = IsFilteredByAcls,
             CacheAge = CacheAge,
+            Fingerprint = Fingerprint,
         };
 }

@@ -11,6 +11,9 @@ public class RequestOptions
 
     /// <summary>Replaces <see cref="PraetorClientOptions.Timeout"/>.</summary>
     public TimeSpan? Timeout { get; init; }
+
+    /// <summary>Whether a lock depends on this request, so that it must not wait behind others.</summary>
+    internal bool IsRenewal { get; init; }
 }
 
 /// <summary>The options of a read.</summary>
@@ -75,9 +78,16 @@ public sealed class QueryOptions : RequestOptions
     /// </summary>
     public bool MergeCentralConfig { get; init; }
 
-    internal QueryOptions After(ulong index) =>
+    /// <summary>The place that the watch or lock keeps between its queries.</summary>
+    internal ConnectionReservation? Reservation { get; init; }
+
+    internal bool IsWaiting => WaitIndex > 0 || Reservation is not null;
+
+    internal QueryOptions After(ulong index, ConnectionReservation? reservation = null) =>
         new()
         {
+            Reservation = Reservation ?? reservation,
+            IsRenewal = IsRenewal,
             Token = Token,
             Datacenter = Datacenter,
             Timeout = Timeout,
@@ -107,6 +117,8 @@ public enum Consistency
     /// <summary>The answer has every write that was acknowledged before (<c>?consistent</c>).</summary>
     Consistent,
 
-    /// <summary>Like <see cref="Default"/>, even if the agent has <c>discovery_max_stale</c> (<c>?leader</c>).</summary>
+    /// <summary>
+    /// Like <see cref="Default"/>, even if the agent has <c>discovery_max_stale</c> (<c>?leader</c>).
+    /// </summary>
     Leader,
 }

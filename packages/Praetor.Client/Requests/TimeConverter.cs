@@ -3,7 +3,9 @@ using System.Text.Json.Serialization;
 
 namespace Praetor.Client;
 
-/// <summary>The agent writes a time that is not set as the beginning of the year 1. That time is read as null.</summary>
+/// <summary>
+/// The agent writes a time that is not set as the beginning of the year 1. That time is read as null.
+/// </summary>
 internal sealed class TimeConverter : JsonConverter<DateTimeOffset?>
 {
     public override DateTimeOffset? Read(

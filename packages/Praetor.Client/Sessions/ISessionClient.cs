@@ -1,6 +1,6 @@
 namespace Praetor.Client;
 
-/// <summary>Sessions, which hold locks. <see cref="LockExtensions"/> creates and renews its own.</summary>
+/// <summary>Sessions, which hold locks. <see cref="ILockProvider"/> creates and renews its own.</summary>
 /// <remarks>Every call can fail with a <see cref="PraetorException"/>.</remarks>
 public partial interface ISessionClient
 {

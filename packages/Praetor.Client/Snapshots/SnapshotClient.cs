@@ -24,7 +24,9 @@ internal sealed partial class SnapshotClient
             cancellationToken
         );
 
-    /// <summary>Unlike <see cref="StreamContent"/>, it leaves the stream open for the next agent and for the caller.</summary>
+    /// <summary>
+    /// Unlike <see cref="StreamContent"/>, it leaves the stream open for the next agent and for the caller.
+    /// </summary>
     private sealed class BorrowedContent(Stream source) : HttpContent
     {
         protected override Task SerializeToStreamAsync(Stream stream, TransportContext? context) =>

@@ -6,9 +6,13 @@ internal static class Backoff
     /// Waits 0.2 s after the first failure and up to 5 s after later ones, less up to half, so that clients do not
     /// return together.
     /// </summary>
-    public static Task WaitAsync(int failures, CancellationToken cancellationToken)
+    public static Task WaitAsync(int failures, TimeProvider time, CancellationToken cancellationToken)
     {
         var seconds = Math.Min(0.1 * Math.Pow(2, failures), 5);
-        return Task.Delay(TimeSpan.FromSeconds(seconds * (1 - Random.Shared.NextDouble() / 2)), cancellationToken);
+        return Task.Delay(
+            TimeSpan.FromSeconds(seconds * (1 - Random.Shared.NextDouble() / 2)),
+            time,
+            cancellationToken
+        );
     }
 }

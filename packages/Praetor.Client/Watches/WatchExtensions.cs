@@ -3,10 +3,15 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Client;
 
 /// <summary>
-/// Follows a read with blocking queries. A watch yields the current result, and then one for each new index and after
-/// each outage. It may skip a state or repeat one, and ends only by cancellation or with a
+/// Follows a read with blocking queries. A watch yields the current result, and then a result after each change and
+/// after each outage. It may skip a state or repeat one. It ends only by cancellation, or with a
 /// <see cref="PraetorException"/> that it does not retry.
 /// </summary>
+/// <remarks>
+/// Equal watches share one connection. If there is no connection left for a new watch, the watch throws
+/// <see cref="PraetorConnectionLimitException"/>. A change of ACL permissions wakes no query, so a watch notices it
+/// after at most <see cref="QueryOptions.WaitTime"/>.
+/// </remarks>
 public static class WatchExtensions
 {
     // Bounds the load of data that changes all the time, and of an endpoint that does not block.
@@ -57,14 +62,18 @@ public static class WatchExtensions
     )
     {
         options ??= new();
+        var time = (client as PraetorClient)?.Time ?? TimeProvider.System;
+        using var connection = new ConnectionReservation();
         var (index, failures) = (options.Query.WaitIndex, 0);
+        int? fingerprint = null;
         while (true)
         {
-            var interval = Task.Delay(IntervalMin, cancellationToken);
+            var interval = Task.Delay(IntervalMin, time, cancellationToken);
             QueryResult<T> result;
             try
             {
-                result = await read(client, options.Query.After(index), cancellationToken).ConfigureAwait(false);
+                result = await read(client, options.Query.After(index, connection), cancellationToken)
+                    .ConfigureAwait(false);
             }
             catch (PraetorException failure)
             {
@@ -75,14 +84,16 @@ public static class WatchExtensions
 
                 // The agent may return with other data and a lower index.
                 index = 0;
-                await Backoff.WaitAsync(++failures, cancellationToken).ConfigureAwait(false);
+                await Backoff.WaitAsync(++failures, time, cancellationToken).ConfigureAwait(false);
                 continue;
             }
 
             // A lower index, as after a restore, replaces ours. With 0 the next call would not block.
-            var previous = index;
-            (index, failures) = (Math.Max(result.Index, 1), 0);
-            if (index != previous)
+            var previous = (index, fingerprint ?? result.Fingerprint);
+            index = Math.Max(result.Index, 1);
+            fingerprint = result.Fingerprint;
+            failures = 0;
+            if ((index, result.Fingerprint) != previous)
             {
                 yield return result;
             }

@@ -11,53 +11,92 @@ using Praetor.Client;
 namespace Praetor.Hosting;
 
 /// <summary>
-/// Takes the hosts <c>SERVICE</c> and <c>SERVICE.service.consul</c>. The agent is not asked about any other, nor about
-/// one in the section <c>Services</c>.
+/// Creates providers for the hosts that <see cref="ServiceName"/> accepts. The agent is not queried for any other host,
+/// nor for a host in the section <c>Services</c>.
 /// </summary>
-internal sealed partial class EndpointProviderFactory(
-    IPraetorClient client,
-    IConfiguration configuration,
-    IOptions<PraetorServiceOptions> options,
-    ILogger<CatalogEndpointProvider> logger
-) : IServiceEndpointProviderFactory
+internal sealed partial class EndpointProviderFactory : IServiceEndpointProviderFactory
 {
-    private readonly InstanceReader _reader = new();
+    private readonly IConfiguration _configuration;
+    private readonly bool _isEnabled;
+    private readonly ILogger _logger;
+    private readonly InstanceReader _reader;
+    private readonly RecentFailures _failures;
+    private readonly Dictionary<string, int> _upstreams = new(StringComparer.OrdinalIgnoreCase);
+
+    public EndpointProviderFactory(
+        IPraetorClient client,
+        IConfiguration configuration,
+        IOptions<PraetorClientOptions> clientOptions,
+        IOptions<PraetorDiscoveryOptions> options,
+        IOptionsMonitor<PraetorServiceOptions> serviceOptions,
+        IEnumerable<AddedService> services,
+        ILogger<CatalogEndpointProvider> logger
+    )
+    {
+        _configuration = configuration;
+        _isEnabled = options.Value.Enabled;
+        _logger = logger;
+        _reader = new(client, clientOptions.Value.TimeProvider ?? TimeProvider.System);
+        _failures = new(_reader.Time);
+        // An application that does not register itself can have a sidecar too.
+        configuration.GetSection("Praetor:Service:Upstreams").Bind(_upstreams);
+        foreach (var (name, port) in services.SelectMany(it => serviceOptions.Get(it.OptionsName).Upstreams))
+        {
+            _upstreams[name] = port;
+        }
+    }
 
     public bool TryCreateProvider(
         ServiceEndpointQuery query,
         [NotNullWhen(true)] out IServiceEndpointProvider? provider
     )
     {
-        var name = ServiceHost().Match(query.ServiceName).Groups[1].Value;
-        provider =
-            name is "" or "localhost" ? null
-            : options.Value.Upstreams.TryGetValue(name, out var port) ? new SidecarEndpointProvider(port)
-            : EndsWithPort().IsMatch($"{query}") || HasConfiguredAddress(query) ? null
-            : new CatalogEndpointProvider(client, name, query, _reader, logger);
+        provider = _isEnabled ? Create(query) : null;
         return provider is not null;
+    }
+
+    private IServiceEndpointProvider? Create(ServiceEndpointQuery query)
+    {
+        if (ServiceName.Parse(query.ServiceName, out var tag) is not { } service)
+        {
+            return null;
+        }
+
+        if (
+            service is { Datacenter: null, IsPreparedQuery: false }
+            && _upstreams.TryGetValue(service.Name, out var port)
+        )
+        {
+            // The sidecar adds TLS.
+            return new SidecarEndpointProvider(
+                new([new(new($"http://{IPAddress.Loopback}:{port}"), 1)], "", _failures)
+            );
+        }
+
+        if (EndsWithPort().IsMatch($"{query}") || HasConfiguredAddress(query))
+        {
+            return null;
+        }
+
+        var selection = new EndpointSelection(query.IncludedSchemes, query.EndpointName is [_, ..] named ? named : tag);
+        return new CatalogEndpointProvider(service, selection, _reader, _failures, _logger);
     }
 
     // Applications keep other settings in that section too, such as Services:Orders:Timeout.
     private bool HasConfiguredAddress(ServiceEndpointQuery query) =>
         new[] { "http", "https", query.EndpointName ?? "default" }.Any(it =>
-            configuration.GetSection($"Services:{query.ServiceName}:{it}").Exists()
+            _configuration.GetSection($"Services:{query.ServiceName}:{it}").Exists()
         );
 
-    [GeneratedRegex(@"^([\w-]+)(?:\.service\.consul)?$")]
-    private static partial Regex ServiceHost();
-
-    // A caller that names a port means a host.
+    // A URL with a port names a host, and not a service.
     [GeneratedRegex(@":\d+/?$")]
     private static partial Regex EndsWithPort();
 
-    private sealed class SidecarEndpointProvider(int port) : IServiceEndpointProvider
+    private sealed class SidecarEndpointProvider(Destinations sidecar) : IServiceEndpointProvider
     {
         public ValueTask PopulateAsync(IServiceEndpointBuilder endpoints, CancellationToken cancellationToken)
         {
-            // The sidecar adds TLS.
-            endpoints.Endpoints.Add(
-                ServiceEndpoint.Create(new UriEndPoint(new($"http://{IPAddress.Loopback}:{port}")))
-            );
+            sidecar.AddTo(endpoints);
             endpoints.AddChangeToken(new CancellationChangeToken(CancellationToken.None));
             return ValueTask.CompletedTask;
         }

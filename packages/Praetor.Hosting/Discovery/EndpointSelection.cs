@@ -2,50 +2,101 @@ using System.Globalization;
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Text;
-using Microsoft.Extensions.ServiceDiscovery;
 using Praetor.Client;
 
 namespace Praetor.Hosting;
 
-/// <summary>Which instances answer a query, and at which addresses.</summary>
-internal static class EndpointSelection
+/// <summary>Selects the instances that match a URL, and their addresses.</summary>
+/// <param name="schemes">The URL's schemes in the order of preference, such as those of <c>https+http</c>.</param>
+/// <param name="tag">The tag that an instance must have, or null.</param>
+internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? tag)
 {
-    /// <summary>
-    /// Takes the first of the query's schemes that a healthy instance has. One that names no scheme has the last:
-    /// <c>http</c> of <c>https+http</c>.
-    /// </summary>
-    public static Uri[] Select(IReadOnlyList<ServiceEntry> instances, ServiceEndpointQuery query)
+    private readonly IReadOnlyList<string> _schemes = schemes.Count > 0 ? schemes : ["https", "http"];
+
+    /// <summary>Uses the first scheme that a healthy instance has. The result is sorted by address.</summary>
+    public Destination[] Select(IReadOnlyList<ServiceEntry> instances)
     {
-        var schemes = query.IncludedSchemes.Count > 0 ? query.IncludedSchemes : ["https", "http"];
-        var usable = instances
-            .Where(it => it.Status != CheckStatus.Critical && IsReachable(it))
-            .Where(it =>
-                query.EndpointName is not { Length: > 0 } tag
-                || it.Service.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase)
+        var usable = instances.Where(it => IsHealthy(it) && HasTag(it) && IsReachable(it)).ToList();
+        return _schemes
+            .Select(scheme =>
+                usable
+                    .Select(it => DestinationOf(it, scheme))
+                    .OfType<Destination>()
+                    .OrderBy(it => it.Address.AbsoluteUri, StringComparer.Ordinal)
+                    .ToArray()
             )
-            .ToList();
-        return schemes
-            .Select(scheme => usable.Select(it => AddressOf(it, scheme, schemes[^1])).OfType<Uri>().ToArray())
             .FirstOrDefault(it => it.Length > 0, []);
     }
 
-    private static Uri? AddressOf(ServiceEntry instance, string scheme, string defaultScheme)
+    /// <summary>Says why <see cref="Select"/> has found nothing, and what to do.</summary>
+    public string ExplainEmpty(QueryResult<IReadOnlyList<ServiceEntry>> found)
     {
-        var meta = instance.Service.Meta;
-        var port =
-            meta.GetValueOrDefault(OwnInstance.SchemeKey, defaultScheme) == scheme ? instance.Service.Port
-            : int.TryParse(
-                meta.GetValueOrDefault(OwnInstance.PortKey(scheme)),
-                CultureInfo.InvariantCulture,
-                out var other
-            )
-                ? other
-            : 0;
+        const string Permissions = "service:read for the service and node:read for its nodes";
+        var healthy = found.Value.Where(IsHealthy).ToList();
+        if (found.IsFilteredByAcls)
+        {
+            return $"ACLs hide its instances. The ACL token needs {Permissions}.";
+        }
+
+        // The agent does not tell a request without a token that ACLs have filtered the response.
+        if (found.Value.Count == 0)
+        {
+            return $"The catalog shows none. Check the name. With ACLs, also check that a token with {Permissions} is set.";
+        }
+
+        if (healthy.Count == 0)
+        {
+            return "All its instances are critical. Look at their health checks.";
+        }
+
+        if (!healthy.Any(HasTag))
+        {
+            return $"No healthy instance has the tag '{tag}'.";
+        }
+
+        return healthy.Where(HasTag).Any(IsReachable)
+            ? $"No healthy instance has a port for {string.Join(" or ", _schemes)}. Check the URL's scheme."
+            : "The addresses of its healthy instances are not valid, or are loopback addresses of another host.";
+    }
+
+    private static bool IsHealthy(ServiceEntry instance) => instance.Status != CheckStatus.Critical;
+
+    private bool HasTag(ServiceEntry instance) =>
+        tag is null || instance.Service.Tags.Contains(tag, StringComparer.OrdinalIgnoreCase);
+
+    private Destination? DestinationOf(ServiceEntry instance, string scheme)
+    {
+        var port = PortOf(instance.Service, scheme);
+        var weights = instance.Service.Weights;
+        var weight = instance.Status == CheckStatus.Warning ? weights?.Warning : weights?.Passing;
         return
             port is > 0 and <= ushort.MaxValue
             && Uri.TryCreate($"{new UriBuilder(scheme, instance.Host, port)}", UriKind.Absolute, out var address)
-            ? address
+            ? new(address, Math.Max(weight ?? 1, 0))
             : null;
+    }
+
+    private int PortOf(ServiceInstance service, string scheme)
+    {
+        if (SchemeOf(service) == scheme)
+        {
+            return service.Port;
+        }
+
+        var other = service.Meta.GetValueOrDefault(OwnInstance.PortKey(scheme));
+        return int.TryParse(other, CultureInfo.InvariantCulture, out var port) ? port : 0;
+    }
+
+    // An instance that names no scheme has the URL's last one, which is http for https+http.
+    private string SchemeOf(ServiceInstance service)
+    {
+        if (service.Meta.TryGetValue(OwnInstance.SchemeKey, out var scheme))
+        {
+            return scheme;
+        }
+
+        var isSecure = bool.TryParse(service.Meta.GetValueOrDefault(OwnInstance.SecureKey), out var secure) && secure;
+        return isSecure ? "https" : _schemes[^1];
     }
 
     // The loopback address of another machine would lead to whatever has that port on this one.

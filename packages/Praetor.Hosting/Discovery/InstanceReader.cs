@@ -1,47 +1,73 @@
 using System.Collections.Concurrent;
-using System.Diagnostics;
+using System.Net;
 using Praetor.Client;
 
 namespace Praetor.Hosting;
 
 /// <summary>
-/// Reads instances for all providers, and remembers them: Microsoft's resolver drops a provider after some idle
-/// seconds.
+/// Reads instances for all providers. It also remembers them, because Microsoft's resolver drops a provider after some
+/// idle seconds.
 /// </summary>
-internal sealed class InstanceReader
+internal sealed class InstanceReader(IPraetorClient client, TimeProvider time)
 {
     // The pause before a retry, and two heartbeats.
     private static readonly TimeSpan RecoveryMax = TimeSpan.FromSeconds(15);
 
+    // This time is short, so that the client soon leaves an agent that hangs.
+    private static readonly TimeSpan RequestMax = TimeSpan.FromSeconds(5);
+
     // One entry for each service that had instances when it was last read. They do not expire, since an outage has no
     // limit.
-    private readonly ConcurrentDictionary<string, Known> _known = new(StringComparer.OrdinalIgnoreCase);
+    private readonly ConcurrentDictionary<ServiceName, Known> _known = new();
 
-    // An agent takes 200 connections from one address, and heartbeats and locks need some. A stranger may choose the
-    // unknown names.
+    // Locks and the application's watches need connections too. An attacker may choose the unknown names.
     private readonly Budget _forKnown = new(Waits: new(64), Reads: new(8), Pause: TimeSpan.FromSeconds(1));
     private readonly Budget _forUnknown = new(Waits: new(8), Reads: new(8), Pause: TimeSpan.FromSeconds(5));
 
-    public IReadOnlyList<ServiceEntry> LastKnown(string service) => _known.GetValueOrDefault(service)?.Instances ?? [];
+    public TimeProvider Time => time;
 
-    public void NoteFailure(string service) => _known.GetValueOrDefault(service)?.SinceFailure = Stopwatch.StartNew();
+    public IReadOnlyList<ServiceEntry> LastKnown(ServiceName service) =>
+        _known.GetValueOrDefault(service)?.Instances ?? [];
 
-    public async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ReadAsync(
-        IPraetorClient client,
-        string service,
+    /// <summary>Yields the instances until it is cancelled. It retries every failure.</summary>
+    public IAsyncEnumerable<QueryResult<IReadOnlyList<ServiceEntry>>> WatchAsync(
+        ServiceName service,
+        Action<PraetorException> onFailure,
+        CancellationToken cancellationToken
+    )
+    {
+        var options = new WatchOptions
+        {
+            ShouldRetry = failure =>
+            {
+                _known.GetValueOrDefault(service)?.FailedAt = time.GetTimestamp();
+                onFailure(failure);
+                return true;
+            },
+        };
+        return client.WatchAsync(
+            (_, query, token) => ReadAsync(service, query.WaitIndex, token),
+            options,
+            cancellationToken
+        );
+    }
+
+    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> ReadAsync(
+        ServiceName service,
         ulong index,
         CancellationToken cancellationToken
     )
     {
-        var found = await RequestAsync(client, service, index, cancellationToken).ConfigureAwait(false);
+        var found = await WaitOrPollAsync(service, index, cancellationToken).ConfigureAwait(false);
         // An agent that returns has lost its instances or let their checks expire, so they get time to report.
         while (
             found.Value.All(it => it.Status == CheckStatus.Critical)
-            && _known.GetValueOrDefault(service)?.SinceFailure?.Elapsed < RecoveryMax
+            && _known.GetValueOrDefault(service)?.FailedAt is { } failed
+            && time.GetElapsedTime(failed) < RecoveryMax
         )
         {
-            await Task.Delay(_forKnown.Pause, cancellationToken).ConfigureAwait(false);
-            found = await RequestAsync(client, service, 0, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(_forKnown.Pause, time, cancellationToken).ConfigureAwait(false);
+            found = await WaitOrPollAsync(service, 0, cancellationToken).ConfigureAwait(false);
         }
 
         if (found.Value.Count > 0)
@@ -56,46 +82,82 @@ internal sealed class InstanceReader
         return found;
     }
 
-    /// <summary>Waits at the agent if the budget has a connection for that, and polls otherwise.</summary>
-    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> RequestAsync(
-        IPraetorClient client,
-        string service,
+    /// <summary>Sends a blocking query if there is a connection for it, and polls otherwise.</summary>
+    private async Task<QueryResult<IReadOnlyList<ServiceEntry>>> WaitOrPollAsync(
+        ServiceName service,
         ulong index,
         CancellationToken cancellationToken
     )
     {
         var budget = _known.ContainsKey(service) ? _forKnown : _forUnknown;
-        var waits = index > 0 && await budget.Waits.WaitAsync(budget.Pause, cancellationToken).ConfigureAwait(false);
-        if (!waits)
+        if (
+            index > 0
+            && !service.IsPreparedQuery
+            && await budget.Waits.WaitAsync(0, cancellationToken).ConfigureAwait(false)
+        )
         {
-            await budget.Reads.WaitAsync(cancellationToken).ConfigureAwait(false);
+            try
+            {
+                return await ListAsync(service, index, cancellationToken).ConfigureAwait(false);
+            }
+            catch (PraetorConnectionLimitException)
+            {
+                // Locks and watches have taken the connections. Polling needs none of its own.
+            }
+            finally
+            {
+                budget.Waits.Release();
+            }
         }
 
+        await Task.Delay(index > 0 ? budget.Pause : TimeSpan.Zero, time, cancellationToken).ConfigureAwait(false);
+        await budget.Reads.WaitAsync(cancellationToken).ConfigureAwait(false);
         try
         {
-            // Stale, as in DNS, so that services are found without a leader. Both times are short, to leave an agent
-            // that hangs.
-            var query = new QueryOptions
-            {
-                Consistency = Consistency.Stale,
-                Timeout = TimeSpan.FromSeconds(5),
-                WaitTime = TimeSpan.FromSeconds(10),
-                WaitIndex = waits ? index : 0,
-            };
-            return await client
-                .Health.ListInstancesAsync(service, null, query, cancellationToken)
-                .ConfigureAwait(false);
+            return service.IsPreparedQuery
+                ? new(await ExecuteAsync(service, cancellationToken).ConfigureAwait(false), index + 1)
+                : await ListAsync(service, 0, cancellationToken).ConfigureAwait(false);
         }
         finally
         {
-            (waits ? budget.Waits : budget.Reads).Release();
+            budget.Reads.Release();
         }
     }
+
+    private Task<QueryResult<IReadOnlyList<ServiceEntry>>> ListAsync(
+        ServiceName service,
+        ulong index,
+        CancellationToken cancellationToken
+    ) => client.Health.ListInstancesAsync(service.Name, null, QueryFor(service, index), cancellationToken);
+
+    private async Task<IReadOnlyList<ServiceEntry>> ExecuteAsync(ServiceName query, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var execution = client.PreparedQueries.ExecuteAsync(query.Name, QueryFor(query, 0), cancellationToken);
+            return (await execution.ConfigureAwait(false)).Nodes;
+        }
+        catch (PraetorException missing) when (missing.StatusCode == HttpStatusCode.NotFound)
+        {
+            return [];
+        }
+    }
+
+    // The read is stale, as in DNS, so that services are found without a leader.
+    private static QueryOptions QueryFor(ServiceName service, ulong index) =>
+        new()
+        {
+            Datacenter = service.Datacenter,
+            Consistency = Consistency.Stale,
+            Timeout = RequestMax,
+            WaitTime = 2 * RequestMax,
+            WaitIndex = index,
+        };
 
     private sealed record Budget(SemaphoreSlim Waits, SemaphoreSlim Reads, TimeSpan Pause);
 
     private sealed record Known(IReadOnlyList<ServiceEntry> Instances)
     {
-        public Stopwatch? SinceFailure { get; set; }
+        public long? FailedAt { get; set; }
     }
 }

@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using Microsoft.AspNetCore.Http;
 using Praetor.Client;
 
@@ -8,19 +9,22 @@ internal sealed class OwnInstance
 {
     public const string SchemeKey = "scheme";
     public const string MachineKey = "praetor-machine";
+
+    /// <summary>Steeltoe and Spring Cloud mark an instance that serves HTTPS with this key.</summary>
+    public const string SecureKey = "secure";
     private const string RunKey = "praetor-run";
 
-    private readonly PraetorServiceOptions _options;
     private readonly string _run = Guid.NewGuid().ToString("N")[..8];
     private readonly string? _address;
     private readonly int _port;
+    private readonly AddressFamily _family;
     private readonly Dictionary<string, string> _meta;
 
-    public OwnInstance(PraetorServiceOptions options, IEnumerable<string> addresses)
+    public OwnInstance(PraetorServiceOptions options, List<BindingAddress> all)
     {
-        var all = addresses.Select(BindingAddress.Parse).Where(it => !it.IsUnixPipe && !it.IsNamedPipe).ToList();
         var bound = all.Find(it => it.Port == options.Port) ?? all.FirstOrDefault();
-        _options = options;
+        Options = options;
+        _family = bound?.Host is "0.0.0.0" ? AddressFamily.InterNetwork : AddressFamily.Unspecified;
         _port = options.Port ?? bound?.Port ?? 0;
         _address =
             options.Address
@@ -31,18 +35,26 @@ internal sealed class OwnInstance
             };
         _meta = new(options.Meta);
         _meta.TryAdd(SchemeKey, bound?.Scheme ?? "http");
+        _meta.TryAdd(SecureKey, _meta[SchemeKey] is "https" ? "true" : "false");
         _meta.TryAdd(MachineKey, Environment.MachineName);
         _meta[RunKey] = _run;
+        Ports = [_port];
         // With a configured port, the bound ones may be hidden behind a mapping.
         if (options.Port is null && all.Find(it => it.Host == bound?.Host && it.Scheme != bound.Scheme) is { } other)
         {
             _meta.TryAdd(PortKey(other.Scheme), $"{other.Port}");
+            Ports = [_port, other.Port];
         }
 
         Id = options.Id ?? $"{options.Name}-{_address ?? Environment.MachineName}-{(_port > 0 ? $"{_port}" : _run)}";
     }
 
+    public PraetorServiceOptions Options { get; }
+
     public string Id { get; }
+
+    /// <summary>The ports at which clients find the instance.</summary>
+    public int[] Ports { get; }
 
     public string CheckId => $"service:{Id}";
 
@@ -52,17 +64,20 @@ internal sealed class OwnInstance
     public bool IsReplacedIn(IReadOnlyDictionary<string, ServiceInstance> registered) =>
         registered.TryGetValue(Id, out var current) && current.Meta.GetValueOrDefault(RunKey) != _run;
 
-    public ServiceRegistration ToRegistration(CheckStatus status) =>
+    /// <summary>Returns the address to register. Null means the address of the agent's node.</summary>
+    public async Task<string?> FindAddressAsync(Uri agent) =>
+        _address ?? await RouteToAgent.FindLocalAddressAsync(agent, _family).ConfigureAwait(false);
+
+    public ServiceRegistration ToRegistration(string? address, CheckStatus status) =>
         new()
         {
-            Name = _options.Name,
+            Name = Options.Name,
             Id = Id,
-            Address = _address,
+            Address = address,
             Port = _port,
-            Tags = [.. _options.Tags],
+            Tags = [.. Options.Tags],
             Meta = _meta,
-            SidecarUpstreams =
-                _options.Sidecar || _options.Upstreams.Count > 0 ? _options.Upstreams.AsReadOnly() : null,
+            SidecarUpstreams = Options.Sidecar || Options.Upstreams.Count > 0 ? Options.Upstreams.AsReadOnly() : null,
             Checks =
             [
                 new()
@@ -70,8 +85,8 @@ internal sealed class OwnInstance
                     CheckId = CheckId,
                     Name = "Health checks of the application",
                     Status = status,
-                    Ttl = _options.HeartbeatInterval * 3,
-                    DeregisterCriticalServiceAfter = _options.DeregisterCriticalAfter,
+                    Ttl = Options.HeartbeatInterval * 3,
+                    DeregisterCriticalServiceAfter = Options.DeregisterCriticalAfter,
                 },
             ],
         };

@@ -3,6 +3,12 @@ namespace Praetor.Hosting;
 /// <summary>How the application is registered. Read once, at the start.</summary>
 public sealed class PraetorServiceOptions
 {
+    /// <summary>
+    /// Whether the service is registered. The default is the setting <c>Praetor:Enabled</c>, which is true by default.
+    /// An application under <c>WebApplicationFactory</c> is never registered.
+    /// </summary>
+    public bool Enabled { get; set; } = true;
+
     /// <summary>The name that all instances share: letters, digits, <c>-</c> and <c>_</c>.</summary>
     public string Name { get; set; } = "";
 
@@ -13,8 +19,9 @@ public sealed class PraetorServiceOptions
     public string? Id { get; set; }
 
     /// <summary>
-    /// Null means the first address that the server has bound; if that is all interfaces, the address of the agent's
-    /// node. Set it when the agent is on another machine or outside the container.
+    /// Null means the first address that the server has bound. If the server listens on all interfaces, null means the
+    /// address of the agent's node if the agent is on this host, and otherwise this host's address on the route to the
+    /// agent. An empty string always means the address of the agent's node.
     /// </summary>
     public string? Address { get; set; }
 
@@ -26,7 +33,7 @@ public sealed class PraetorServiceOptions
 
     /// <summary>
     /// Metadata of the instance. <c>scheme</c> is added, as <c>http</c> or <c>https</c>, unless it is set here; so are
-    /// the port of a second scheme (<c>http-port</c>) and keys that begin with <c>praetor-</c>.
+    /// <c>secure</c>, the port of a second scheme (<c>http-port</c>) and keys that begin with <c>praetor-</c>.
     /// </summary>
     public IDictionary<string, string> Meta { get; } = new Dictionary<string, string>();
 

@@ -133,7 +133,7 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
                 Port = 80,
             }
         );
-        await _client.KeyValue.PutStringAsync("a/needle", "a needle");
+        await _client.KeyValue.PutStringAsync("a/needle", "a needle in hay");
 
         Assert.Equal(80, (await _client.Agent.GetServiceAsync("ordered")).Value?.Port);
         Assert.Equal("a/needle", Assert.Single((await _client.KeyValue.SearchAsync(contains: "needle")).Value).Key);

@@ -2,12 +2,12 @@ using System.Threading.Channels;
 using Microsoft.Extensions.Configuration;
 using Praetor.Client;
 
-namespace Praetor.Hosting;
+namespace Praetor.Extensions.Configuration;
 
 /// <summary>
-/// Replaces all settings with each answer, so that deleted keys disappear. A failure leaves them as they are.
+/// Replaces all settings with each response, so that deleted keys disappear. A failure leaves them as they are.
 /// </summary>
-internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfigurationSource source)
+internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, PraetorConfigurationSource source)
     : ConfigurationProvider,
         IDisposable
 {
@@ -32,22 +32,23 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
         try
         {
 #pragma warning disable VSTHRD002 // Configuration has no asynchronous load, and the client needs no SynchronizationContext.
-            Apply(ReadAsync(client, new() { Timeout = source.LoadTimeout }, default).GetAwaiter().GetResult().Value);
+            Apply(ReadFirstAsync(client).GetAwaiter().GetResult().Value);
 #pragma warning restore VSTHRD002
         }
         catch (Exception failure)
         {
-            // Also whatever the application's validation throws.
-            Report(failure);
+            // This includes whatever the application's validation throws.
             var hasCopy = File.Exists(source.CacheFile) && Try(() => Data = LastGoodCopy.Read(source.CacheFile));
-            if (!hasCopy && !source.Optional)
+            if (!hasCopy && !(source.Optional && failure is PraetorException))
             {
                 client.Dispose();
                 throw new InvalidOperationException(
-                    $"The configuration below {prefix} cannot be loaded: {failure.Message}",
+                    $"The configuration cannot be loaded from {layout.Description}: {failure.Message}",
                     failure
                 );
             }
+
+            Report(failure);
         }
 
         _watching = WatchAsync(client);
@@ -66,23 +67,19 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
 #pragma warning restore VSTHRD002
     }
 
-    private async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadAsync(
-        IPraetorClient client,
-        QueryOptions query,
-        CancellationToken cancellationToken
-    )
+    private async Task<QueryResult<IReadOnlyList<KeyValueEntry>>> ReadFirstAsync(PraetorClient client)
     {
-        var found = await client.KeyValue.ListAsync(prefix, query, cancellationToken).ConfigureAwait(false);
-        if (found.Value.Count > 0 && !found.IsFilteredByAcls)
+        var timeout = source.LoadTimeout / 2;
+        try
         {
-            return found;
+            return await layout.ReadAsync(client, new() { Timeout = timeout }, default).ConfigureAwait(false);
         }
-
-        // A list leaves out what the token may not read, but the read of one key is denied.
-        var now = new QueryOptions { Timeout = query.Timeout };
-        await client.KeyValue.GetAsync(prefix, now, cancellationToken).ConfigureAwait(false);
-        // The right may be newer than the first list.
-        return await client.KeyValue.ListAsync(prefix, now, cancellationToken).ConfigureAwait(false);
+        catch (PraetorException failure) when (failure.IsTransient)
+        {
+            // Without a leader, any server still has the settings. The watch replaces them when a leader is back.
+            var stale = new QueryOptions { Timeout = timeout, Consistency = Consistency.Stale };
+            return await layout.ReadAsync(client, stale, default).ConfigureAwait(false);
+        }
     }
 
     /// <summary>Apart from the watch, so that a slow or full disk delays neither the start nor a change.</summary>
@@ -114,7 +111,7 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
                 return true;
             },
         };
-        await foreach (var found in client.WatchAsync(ReadAsync, options, _stopping.Token).ConfigureAwait(false))
+        await foreach (var found in client.WatchAsync(layout.ReadAsync, options, _stopping.Token).ConfigureAwait(false))
         {
             if (Try(() => Apply(found.Value)))
             {
@@ -125,34 +122,28 @@ internal sealed class KeyValueConfigurationProvider(string prefix, PraetorConfig
 
     private Dictionary<string, string?> SettingsOf(IReadOnlyList<KeyValueEntry> entries)
     {
-        var settings = new Dictionary<string, string?>(StringComparer.OrdinalIgnoreCase);
-        // The console stores a folder as a key that ends with a slash.
-        foreach (var entry in entries.Where(it => !it.Key.EndsWith('/')))
-        {
-            // Rights tell Db/Host from db/Host and Db:Host, so none may override another.
-            if (!settings.TryAdd(entry.Key[prefix.Length..].Replace('/', ':'), entry.GetString().TrimStart('\uFEFF')))
-            {
-                throw new InvalidOperationException($"The key {entry.Key} names the same setting as another.");
-            }
-        }
-
+        var settings = layout.Parse(entries);
         // Anyone who may write a key could otherwise have the token, or any file, sent to an address of theirs.
-        if (settings.Keys.Where(ClientConfiguration.IsOwnSetting).ToList() is [_, ..] own)
+        if (settings.Keys.Where(IsOwnSetting).ToList() is [_, ..] own)
         {
             own.ForEach(it => settings.Remove(it));
             Report(
-                new InvalidOperationException($"The keys below {prefix} that configure Praetor itself are ignored.")
+                new InvalidOperationException($"The settings for Praetor itself in {layout.Description} are ignored.")
             );
         }
 
         return settings;
     }
 
+    private static bool IsOwnSetting(string key) =>
+        key.StartsWith("Praetor:", StringComparison.OrdinalIgnoreCase)
+        || key.Equals("ConnectionStrings:praetor", StringComparison.OrdinalIgnoreCase);
+
     private void Apply(IReadOnlyList<KeyValueEntry> entries)
     {
         if (entries.Count == 0 && !source.Optional)
         {
-            throw new InvalidOperationException($"There are no keys below {prefix}.");
+            throw new InvalidOperationException(layout.MissingMessage);
         }
 
         var settings = SettingsOf(entries);

@@ -1,7 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
-namespace Praetor.Hosting;
+namespace Praetor.Extensions.Configuration;
 
 /// <summary>
 /// The settings as one JSON object in a file, which is replaced atomically and may be shared by several instances.

@@ -1,0 +1,72 @@
+using Microsoft.Extensions.ServiceDiscovery;
+
+namespace Praetor.Hosting;
+
+/// <summary>An address of a healthy instance, with its weight for the instance's current status.</summary>
+internal sealed record Destination(Uri Address, int Weight);
+
+/// <summary>
+/// The instances that a provider has found for a URL, and the choice among them. The provider passes this object to
+/// <see cref="DiscoveryHandler"/> as a feature of its result. All members are thread-safe.
+/// </summary>
+/// <param name="all">The destinations, sorted by address.</param>
+/// <param name="problem">If there are no destinations: a text that names the service and the reason.</param>
+/// <param name="failures">The addresses that have recently failed.</param>
+internal sealed class Destinations(Destination[] all, string problem, RecentFailures failures)
+{
+    private readonly bool _hasWeights = all.Any(it => it.Weight != all[0].Weight);
+    private uint _requests = (uint)Random.Shared.Next();
+
+    public Destination[] All => all;
+
+    public string Problem => problem;
+
+    public RecentFailures Failures => failures;
+
+    /// <summary>Adds the addresses as endpoints too, for users of the resolver such as YARP.</summary>
+    public void AddTo(IServiceEndpointBuilder endpoints)
+    {
+        endpoints.Features.Set(this);
+        foreach (var destination in all)
+        {
+            endpoints.Endpoints.Add(ServiceEndpoint.Create(new UriEndPoint(destination.Address)));
+        }
+    }
+
+    /// <summary>
+    /// Prefers an instance that this request has not tried and that has not failed recently. If the request has tried
+    /// all instances, it avoids only the last of them.
+    /// </summary>
+    public Uri Choose(Uri[] tried)
+    {
+        var candidates = all;
+        if (tried.Length > 0)
+        {
+            candidates = Prefer(candidates, it => it.Address != tried[^1]);
+            candidates = Prefer(candidates, it => !tried.Contains(it.Address));
+        }
+
+        if (!failures.IsEmpty)
+        {
+            candidates = Prefer(candidates, it => !failures.Contains(it.Address));
+        }
+
+        return _hasWeights ? ChooseByWeight(candidates) : ChooseInTurn(candidates, isRetry: tried.Length > 0);
+    }
+
+    private static Destination[] Prefer(Destination[] candidates, Predicate<Destination> isPreferred) =>
+        Array.FindAll(candidates, isPreferred) is [_, ..] preferred ? preferred : candidates;
+
+    // A retry does not advance the counter. Otherwise, the next request would start at the failing instance again.
+    private Uri ChooseInTurn(Destination[] candidates, bool isRetry)
+    {
+        var number = isRetry ? (uint)Random.Shared.Next() : Interlocked.Increment(ref _requests);
+        return candidates[number % candidates.Length].Address;
+    }
+
+    private static Uri ChooseByWeight(Destination[] candidates)
+    {
+        var point = Random.Shared.NextInt64(candidates.Sum(it => (long)it.Weight));
+        return (Array.Find(candidates, it => (point -= it.Weight) < 0) ?? candidates[0]).Address;
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text.RegularExpressions;
+
+namespace Praetor.Hosting;
+
+/// <summary>What the host of a URL selects in the catalog. The forms are those of Consul's DNS interface.</summary>
+/// <param name="Name">The service or the prepared query, in lower case.</param>
+/// <param name="Datacenter">Null means the client's datacenter.</param>
+/// <param name="IsPreparedQuery">Whether <paramref name="Name"/> is a prepared query.</param>
+internal sealed partial record ServiceName(string Name, string? Datacenter, bool IsPreparedQuery)
+{
+    /// <summary>
+    /// Accepts <c>NAME</c>, <c>[TAG.]NAME.service[.DATACENTER].consul</c> and <c>NAME.query[.DATACENTER].consul</c>.
+    /// It returns null for any other host.
+    /// </summary>
+    public static ServiceName? Parse(string host, out string? tag)
+    {
+        var groups = Forms().Match(host.ToLowerInvariant()).Groups;
+        tag = Optional("tag");
+        return Optional("name") is { } name && host is not "localhost"
+            ? new(name, Optional("dc"), Optional("query") is not null)
+            : null;
+
+        string? Optional(string group) => groups[group].Success ? groups[group].Value : null;
+    }
+
+    public override string ToString() =>
+        $"the {(IsPreparedQuery ? "prepared query" : "service")} '{Name}'{(Datacenter is null ? "" : $" in {Datacenter}")}";
+
+    [GeneratedRegex(
+        @"^(?:(?<name>[\w-]+)|(?:(?:(?<tag>[\w.-]+)\.)?(?<name>[\w-]+)\.service|(?<name>[\w-]+)\.(?<query>query))"
+            + @"(?:\.(?<dc>[\w-]+)(?:\.dc)?)?\.consul)$"
+    )]
+    private static partial Regex Forms();
+}

@@ -1,0 +1,51 @@
+using System.Net;
+using System.Net.Sockets;
+
+namespace Praetor.Hosting;
+
+/// <summary>Finds the address of an application that is not on its agent's host, such as one in a container.</summary>
+internal static class RouteToAgent
+{
+    /// <summary>
+    /// Returns this host's address on the route to the agent. Returns null if the agent runs on this host, or if there
+    /// is no such route. The agent then uses its node's address.
+    /// </summary>
+    public static async Task<string?> FindLocalAddressAsync(Uri agent, AddressFamily family)
+    {
+        if (agent.Scheme is "unix" || agent.IsLoopback)
+        {
+            return null;
+        }
+
+        foreach (var remote in await ResolveAsync(agent, family).ConfigureAwait(false))
+        {
+            try
+            {
+                // Connecting a UDP socket selects the route, and sends nothing.
+                using var socket = new Socket(remote.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
+                await socket.ConnectAsync(remote, agent.Port).ConfigureAwait(false);
+                var local = (socket.LocalEndPoint as IPEndPoint)?.Address;
+                return IPAddress.IsLoopback(remote) || remote.Equals(local) ? null : local?.ToString();
+            }
+            catch (SocketException)
+            {
+                // There is no route for this address, for example because the host has no IPv6.
+            }
+        }
+
+        return null;
+    }
+
+    private static async Task<IPAddress[]> ResolveAsync(Uri agent, AddressFamily family)
+    {
+        try
+        {
+            return await Dns.GetHostAddressesAsync(agent.IdnHost, family).ConfigureAwait(false);
+        }
+        catch (SocketException)
+        {
+            // Either the registration fails too and is repeated, or only an HTTP proxy knows the name.
+            return [];
+        }
+    }
+}
