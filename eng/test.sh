@@ -19,7 +19,7 @@ export DOTNET_TieredPGO=0
 
 # The longest stages come first, so that the short ones fill the time in which the long ones wait.
 ci=(end-to-end field console traffic templates xds go dotnet docs deploy format)
-only_full=(walkthroughs containers packages mutants hunts)
+only_full=(walkthroughs samples containers packages mutants hunts)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
 case "${1:-}" in -h | --help) usage && exit ;; esac

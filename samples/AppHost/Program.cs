@@ -1,5 +1,5 @@
 var builder = DistributedApplication.CreateBuilder(args);
-var praetor = builder.AddPraetor();
+var praetor = builder.AddPraetor("registry").WithKeyValue("shop/Prices/Discount", "5");
 
 builder
     .AddProject<Projects.Orders>("orders")

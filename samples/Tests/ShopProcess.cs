@@ -8,22 +8,33 @@ internal sealed class ShopProcess : IDisposable
     private readonly HttpClient _http = new() { BaseAddress = new($"http://127.0.0.1:{Ports.Free()}") };
     private readonly Process _process;
 
-    public ShopProcess(string project, Uri agent) =>
-        _process = Process.Start(
-            "dotnet",
-            [
-                Path.Combine(AppContext.BaseDirectory, $"../../{project}/debug/{project}.dll"),
-                $"--urls={_http.BaseAddress}",
-                $"--Praetor:Address={agent}",
-                $"--Praetor:Token={AgentProcess.RootToken}",
-                "--Logging:LogLevel:Default=None",
-                "--hostBuilder:reloadConfigOnChange=false",
-            ]
+    /// <param name="project">The name of a sample.</param>
+    /// <param name="agent">The address of the agent.</param>
+    /// <param name="published">A directory in <c>artifacts/samples/published</c>, or null.</param>
+    public ShopProcess(string project, Uri agent, string? published = null)
+    {
+        var directory = Path.Combine(
+            AppContext.BaseDirectory,
+            published is null ? $"../../{project}/debug" : $"../../../published/{published}"
         );
+        string[] arguments =
+        [
+            $"--urls={_http.BaseAddress}",
+            $"--Praetor:Address={agent}",
+            $"--Praetor:Token={AgentProcess.RootToken}",
+            "--Logging:LogLevel:Default=None",
+            "--hostBuilder:reloadConfigOnChange=false",
+        ];
+        _process = published is null
+            ? Process.Start("dotnet", [Path.Combine(directory, $"{project}.dll"), .. arguments])
+            : Process.Start(Path.Combine(directory, project), arguments);
+    }
 
     public int Id => _process.Id;
 
     public Task<string> GetAsync() => _http.GetStringAsync("/");
+
+    public void Kill() => _process.Kill();
 
     public async Task TerminateAsync()
     {
