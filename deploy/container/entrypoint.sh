@@ -3,6 +3,10 @@
 # run as they are, and so does every other program.
 set -eu
 
+# Process 1 must collect the processes that a check's command leaves behind. tini is started here and not by the
+# Dockerfile, because Consul's Helm chart replaces the image's entry point and then calls this script.
+[ $$ != 1 ] || exec tini -- "$0" "$@"
+
 data=${CONSUL_DATA_DIR:-/consul/data}
 config=${CONSUL_CONFIG_DIR:-/consul/config}
 
