@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what stages of the tests need beside the .NET SDK: Debian packages, which takes root or sudo, npm packages, and programs of conda-forge.
 #
-#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, console, other-tools, consul, mesh, s3, firewalls, clocks
+#   eng/setup.sh GROUP...    native, go, clients, template-partners, deploy, packages, containers, image, kubernetes, console, other-tools, consul, mesh, s3, firewalls, clocks
 set -euo pipefail
 # Stages run beside each other, and only one of them can install at a time.
 [ -n "${PRAETOR_SETUP_LOCKED:-}" ] || PRAETOR_SETUP_LOCKED=1 exec flock --close "$0" "$0" "$@"
@@ -106,6 +106,21 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need mmdebstrap mmdebstrap
     need podman podman
     ;;
+  image)
+    need buildah buildah
+    need mmdebstrap mmdebstrap
+    need /usr/lib/binfmt.d/qemu-aarch64.conf qemu-user-static
+    ;;
+  kubernetes)
+    need containerd containerd
+    need /usr/lib/cni/bridge containernetworking-plugins
+    need /usr/share/doc/busybox-static busybox-static
+    need iptables iptables
+    need conntrack conntrack
+    need openssl openssl
+    # Later kubelets do not start with version 1 of control groups, or with Debian 12's containerd.
+    programs+=(kubernetes-{server,node,client}=1.34 kubernetes-helm etcd coredns)
+    ;;
   console)
     need chromium chromium
     need /usr/share/doc/fonts-inter fonts-inter
@@ -140,10 +155,11 @@ for folder in "${folders[@]}"; do
   npm ci --prefix "$folder" --loglevel error --no-audit --no-fund
 done
 
-for name in "${programs[@]}"; do
+for program in "${programs[@]}"; do
+  name=${program%%=*}
   [ ! -d "artifacts/programs/$name/conda-meta" ] || continue
   echo "Installing $name of conda-forge into artifacts/programs, with micromamba"
-  micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "$name" >/dev/null
+  micromamba create -q -y -p "$PWD/artifacts/programs/$name" -c conda-forge "$program" >/dev/null
 done
 
 if [ -n "${dashboard:-}" ] && [ ! -d "$dashboard/bin" ]; then

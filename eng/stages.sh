@@ -178,11 +178,8 @@ stage_containers() {
   require_namespaces --net --mount --pid --cgroup --fork
   eng/setup.sh containers
   use_native_executable
-  export PRAETOR_BASE=$PWD/artifacts/debian.tar
-  if [ ! -e "$PRAETOR_BASE" ]; then
-    mmdebstrap --quiet --variant=essential --include=apt,ca-certificates,tini,passwd bookworm "$run/debian.tar"
-    mv "$run/debian.tar" "$PRAETOR_BASE"
-  fi
+  PRAETOR_BASE=$(eng/image-base.sh amd64)
+  export PRAETOR_BASE
   for case in tests/end-to-end/containers/*; do
     [ "${case##*/}" != engine.py ] || continue
     echo "= ${case##*/}"
@@ -195,6 +192,16 @@ stage_overload() {
   eng/setup.sh clients
   use_executable
   suite tests/end-to-end/overload/run "$PRAETOR_BINARY"
+}
+
+# The image and the Helm chart on a real Kubernetes node. It needs version 1 of control groups, so it runs only when it is named.
+stage_kubernetes() {
+  require_namespaces --net --mount --pid --cgroup --fork
+  eng/setup.sh image kubernetes
+  use_native_executable
+  eng/image.sh "$PRAETOR_BINARY" amd64 "$run/image.tar"
+  for program in kubernetes-{server,node,client,helm} etcd coredns; do PATH=$PWD/artifacts/programs/$program/bin:$PATH; done
+  suite tests/end-to-end/kubernetes/run "$PRAETOR_BINARY" "$run/image.tar"
 }
 
 stage_mutants() {

@@ -81,7 +81,7 @@ run_in_background() {
 
 for stage in "${stages[@]}"; do
   # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `field` have missed deadlines of 8 seconds.
-  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|overload)$ ]]; then
+  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|overload|kubernetes)$ ]]; then
     wait
     echo "== $stage"
     run "$stage"

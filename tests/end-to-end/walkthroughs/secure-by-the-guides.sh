@@ -71,6 +71,7 @@ not_run acl-bootstrap-reset # The reader fills in the index and the leader; secu
 followed
 
 guide deploy/README.md
+for phrase in 'skopeo copy' 'docker compose'; do not_run "$phrase"; done # They need a container engine.
 for host in $all; do at "$host" rm /etc/consul.d/{tls,acl}.hcl; done
 roll secure.hcl
 eventually "secure.hcl refuses the write too" output 'Permission denied' fails at c1 consul kv put web/port 1
