@@ -55,5 +55,9 @@ public abstract class ApiCommand : Command
     /// <exception cref="ApiException">The file cannot be read.</exception>
     protected ApiClient ConnectWith(CommandContext context, string tokenFile) => _http.Connect(context, tokenFile);
 
+    /// <summary>A further client of the same agent, with another token. The caller disposes it.</summary>
+    protected ApiClient ConnectWithToken(CommandContext context, string secret) =>
+        _http.Connect(context, tokenFile: "", token: secret);
+
     private protected override bool IsShared(GoFlag flag) => _http.Has(flag.Name);
 }

@@ -107,7 +107,7 @@ internal sealed class HttpFlags
 
     /// <summary>A client of the agent that environment and flags name.</summary>
     /// <exception cref="ApiException">They name a scheme or a file that is not there.</exception>
-    public ApiClient Connect(CommandContext context, string? tokenFile = null)
+    public ApiClient Connect(CommandContext context, string? tokenFile = null, string? token = null)
     {
         void Warn(string variable, string error)
         {
@@ -123,7 +123,7 @@ internal sealed class HttpFlags
             settings with
             {
                 Address = _address.Value.Length > 0 ? _address.Value : settings.Address,
-                Token = Over(settings.Token, _token),
+                Token = token ?? Over(settings.Token, _token),
                 TokenFile = tokenFile ?? Over(settings.TokenFile, _tokenFile),
                 Datacenter = Over(settings.Datacenter, _datacenter),
                 Namespace = _namespace ?? settings.Namespace,

@@ -1,5 +1,5 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Hcl;
-using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
@@ -15,55 +15,19 @@ internal static class ServiceDefinitionFile
     /// <returns>Consul's error text, or null.</returns>
     public static string? Read(string path, List<NamedDefinition> definitions)
     {
-        if (!Directory.Exists(path))
+        var files = new List<ConfigFile>();
+        if (ConfigFile.Read(path, files) is { } error)
         {
-            return IsConfiguration(path) || !File.Exists(path)
-                ? ReadFile(path, definitions)
-                : $"file {path} has unknown extension; must be .hcl or .json, or config format must be set";
+            return error;
         }
 
-        foreach (var file in Directory.EnumerateFiles(path).Where(IsConfiguration).Order(StringComparer.Ordinal))
-        {
-            if (ReadFile(file, definitions) is { } error)
-            {
-                return error;
-            }
-        }
-
-        return null;
-    }
-
-    private static bool IsConfiguration(string path) =>
-        path.EndsWith(".json", StringComparison.Ordinal) || path.EndsWith(".hcl", StringComparison.Ordinal);
-
-    private static string? ReadFile(string path, List<NamedDefinition> definitions)
-    {
-        string text;
-        try
-        {
-            text = File.ReadAllText(path);
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-        {
-            return $"config: Open failed on {path}. {FileFailure.Opening(path, failure)}";
-        }
-
-        var isRead = path.EndsWith(".json", StringComparison.Ordinal)
-            ? JsonTree.TryRead(text, out var root, out var error)
-            : HclTree.TryRead(text, out root, out error);
-        if (!isRead)
-        {
-            return $"failed to parse {path}: {error}";
-        }
-
-        foreach (var entry in root.Entries)
-        {
-            if (IsNamed(entry, "service") || IsNamed(entry, "services"))
-            {
-                definitions.AddRange(Objects(entry.Value).Select(Definition));
-            }
-        }
-
+        definitions.AddRange(
+            files
+                .SelectMany(static file => file.Root.Entries)
+                .Where(static entry => IsNamed(entry, "service") || IsNamed(entry, "services"))
+                .SelectMany(static entry => Objects(entry.Value))
+                .Select(Definition)
+        );
         return null;
     }
 

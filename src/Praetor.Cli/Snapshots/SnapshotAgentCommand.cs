@@ -2,6 +2,7 @@ using Praetor.Cli.Running;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
 
@@ -12,6 +13,8 @@ namespace Praetor.Cli.Snapshots;
 internal sealed class SnapshotAgentCommand : ApiCommand
 {
     private readonly S3Flags _s3;
+    private readonly SnapshotAgentFiles _files;
+    private readonly SnapshotAgentLogin _login;
     private readonly GoFlag<GoDuration> _interval;
     private readonly GoFlag<long> _retain;
     private readonly GoFlag<long> _failuresMax;
@@ -20,12 +23,15 @@ internal sealed class SnapshotAgentCommand : ApiCommand
     private readonly GoFlag<string> _bucket;
     private readonly GoFlag<string> _keyPrefix;
     private readonly GoFlag<bool> _encryption;
+    private readonly GoFlag<bool> _requiresKms;
     private readonly GoFlag<string> _kmsKey;
 
     public SnapshotAgentCommand()
         : base(HttpFlagKinds.Client | HttpFlagKinds.Server)
     {
         _s3 = new S3Flags(Flags);
+        _files = new SnapshotAgentFiles(Flags);
+        _login = new SnapshotAgentLogin(Flags);
         _interval = Flags.AddDuration(
             "interval",
             GoDuration.FromSeconds(3600),
@@ -59,6 +65,11 @@ internal sealed class SnapshotAgentCommand : ApiCommand
             false,
             "Asks the object store to encrypt the backups with a key that it manages."
         );
+        _requiresKms = Flags.AddBool(
+            "aws-s3-enable-kms",
+            false,
+            "Makes the command fail unless -aws-s3-kms-key is set."
+        );
         _kmsKey = Flags.AddString(
             "aws-s3-kms-key",
             "",
@@ -78,6 +89,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
             key.
 
                 $ praetor snapshot agent -interval 30m -retain 48 -local-path /var/backups/consul
+                $ praetor snapshot agent -config-dir /etc/consul-snapshot.d
             """;
 
     private BackupPlace Place =>
@@ -100,6 +112,11 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
+        if (_files.Apply(warning => context.Error.WriteLine($"Warning: {warning}")) is { } error)
+        {
+            return Fail(context, $"Error starting the snapshot agent: {error}");
+        }
+
         var plan = new BackupPlan(Place, _interval.Value.ToTimeSpan(), int.CreateSaturating(_retain.Value));
         if (FaultOf(arguments, plan) is { } fault)
         {
@@ -112,14 +129,45 @@ internal sealed class SnapshotAgentCommand : ApiCommand
             "Error starting the snapshot agent",
             async client =>
             {
-                var agent = new SnapshotAgent(client, Reading, plan, context);
-                var isGood =
-                    plan.Interval == TimeSpan.Zero
-                        ? await agent.TryBackUpOnceAsync(ended.Token)
-                        : await agent.RunAsync(_lockKey.Value, int.CreateSaturating(_failuresMax.Value), ended.Token);
-                return isGood ? ExitCodes.Success : ExitCodes.Failure;
+                if (await _login.LoginAsync(client, cancellationToken) is not { } token)
+                {
+                    return await BackUpAsync(client, plan, context, ended.Token);
+                }
+
+                using var loggedIn = ConnectWithToken(context, token.SecretID);
+                var exit = await BackUpAsync(loggedIn, plan, context, ended.Token);
+                await LogOutAsync(loggedIn, context, cancellationToken);
+                return exit;
             }
         );
+    }
+
+    private async Task<int> BackUpAsync(
+        ApiClient client,
+        BackupPlan plan,
+        CommandContext context,
+        CancellationToken ended
+    )
+    {
+        var agent = new SnapshotAgent(client, Reading, plan, context);
+        var isGood =
+            plan.Interval == TimeSpan.Zero
+                ? await agent.TryBackUpOnceAsync(ended)
+                : await agent.RunAsync(_lockKey.Value, int.CreateSaturating(_failuresMax.Value), ended);
+        return isGood ? ExitCodes.Success : ExitCodes.Failure;
+    }
+
+    private static async Task LogOutAsync(ApiClient client, CommandContext context, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.Login.LogoutAsync(secret: null, cancellationToken);
+        }
+        catch (ApiException failure)
+        {
+            // In a pod, the server may stop before the snapshot agent does. The backups are not affected.
+            context.Error.WriteLine($"Warning: The ACL token of the login was not deleted: {failure.Message}");
+        }
     }
 
     private string? FaultOf(IReadOnlyList<string> arguments, BackupPlan plan)
@@ -134,6 +182,11 @@ internal sealed class SnapshotAgentCommand : ApiCommand
             return "-interval, -retain and -max-failures cannot be negative";
         }
 
-        return plan.Place.Fault();
+        if (_requiresKms.Value && _kmsKey.Value.Length == 0)
+        {
+            return "encryption with KMS needs a key. Set -aws-s3-kms-key, or s3_kms_key in the file";
+        }
+
+        return _login.Fault ?? plan.Place.Fault();
     }
 }

@@ -1,0 +1,57 @@
+using Praetor.Foundation.Hcl;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Running;
+
+/// <summary>A parsed configuration file in HCL or JSON.</summary>
+internal sealed record ConfigFile(string Path, ObjectNode Root)
+{
+    /// <summary>Adds a file to the list, or the files of a directory in the order of their names.</summary>
+    /// <returns>Consul's error text, or null.</returns>
+    public static string? Read(string path, List<ConfigFile> files)
+    {
+        if (!Directory.Exists(path))
+        {
+            return IsConfiguration(path) || !File.Exists(path)
+                ? ReadFile(path, files)
+                : $"file {path} has unknown extension; must be .hcl or .json, or config format must be set";
+        }
+
+        foreach (var file in Directory.EnumerateFiles(path).Where(IsConfiguration).Order(StringComparer.Ordinal))
+        {
+            if (ReadFile(file, files) is { } error)
+            {
+                return error;
+            }
+        }
+
+        return null;
+    }
+
+    private static bool IsConfiguration(string path) =>
+        path.EndsWith(".json", StringComparison.Ordinal) || path.EndsWith(".hcl", StringComparison.Ordinal);
+
+    private static string? ReadFile(string path, List<ConfigFile> files)
+    {
+        string text;
+        try
+        {
+            text = File.ReadAllText(path);
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        {
+            return $"config: Open failed on {path}. {FileFailure.Opening(path, failure)}";
+        }
+
+        var isRead = path.EndsWith(".json", StringComparison.Ordinal)
+            ? JsonTree.TryRead(text, out var root, out var error)
+            : HclTree.TryRead(text, out root, out error);
+        if (!isRead)
+        {
+            return $"failed to parse {path}: {error}";
+        }
+
+        files.Add(new ConfigFile(path, root));
+        return null;
+    }
+}
