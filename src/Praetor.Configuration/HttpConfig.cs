@@ -39,6 +39,9 @@ public sealed record HttpConfig
     /// <summary>Most bytes in request headers.</summary>
     public required int MaxHeaderBytes { get; init; }
 
+    /// <summary>How long clients and requests may take.</summary>
+    public required HttpTimeouts Timeouts { get; init; }
+
     /// <summary>How long a blocking query waits if it has no ?wait.</summary>
     public required GoDuration DefaultQueryTime { get; init; }
 
@@ -64,6 +67,7 @@ public sealed record HttpConfig
             AllowWriteFrom = read.Get(HttpKeys.AllowWriteFrom),
             AllowedHosts = read.Get(HttpKeys.AllowedHosts),
             MaxHeaderBytes = read.Get(HttpKeys.MaxHeaderBytes) is > 0 and var bytes ? bytes : MaxHeaderBytesDefault,
+            Timeouts = HttpTimeouts.From(read),
             DefaultQueryTime = read.Get(HttpKeys.DefaultQueryTime),
             MaxQueryTime = read.Get(HttpKeys.MaxQueryTime),
             UseCache = read.Get(HttpKeys.UseCache),

@@ -34,6 +34,9 @@ public sealed record PerformanceConfig
     /// <summary>Whether a client agent may answer a read without a call of its own.</summary>
     public required bool SharesReads { get; init; }
 
+    /// <summary>Whether a server limits its xDS streams to its share of the proxies.</summary>
+    public required bool BalancesXdsStreams { get; init; }
+
     internal static PerformanceConfig Read(ConfigReader read) =>
         new()
         {
@@ -45,5 +48,7 @@ public sealed record PerformanceConfig
             ServesStreams = read.Get(PerformanceKeys.RpcEnableStreaming),
             UsesStreams = read.Get(PerformanceKeys.UseStreamingBackend),
             SharesReads = read.Get(PerformanceKeys.ShareReads),
+            BalancesXdsStreams =
+                read.Get(PerformanceKeys.XdsLoadBalancing) && read.Get(PerformanceKeys.XdsLoadBalancingInPerformance),
         };
 }

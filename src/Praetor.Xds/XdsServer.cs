@@ -88,6 +88,9 @@ public sealed class XdsServer
     /// <summary>Null in a client agent.</summary>
     internal SessionLimit? Sessions { get; }
 
+    /// <summary>Whether a server limits its streams to its share of the catalog's proxies.</summary>
+    internal bool BalancesStreams => _agent.Config.Performance.BalancesXdsStreams;
+
     internal TokenResolver Tokens => _agent.TokenResolver;
 
     internal string NodeName => _agent.Config.Node.Name;

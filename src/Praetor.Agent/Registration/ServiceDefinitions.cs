@@ -20,7 +20,8 @@ internal static class ServiceDefinitions
             Address = definition.Address,
             TaggedAddresses = TaggedAddresses(definition),
             Meta = definition.Meta,
-            Port = definition.Port,
+            Port = PortOf(definition),
+            Ports = definition.Ports is [] ? null : definition.Ports,
             SocketPath = definition.SocketPath,
             Weights = definition.Weights ?? new Weights { Passing = 1, Warning = 1 },
             EnableTagOverride = definition.EnableTagOverride,
@@ -32,6 +33,9 @@ internal static class ServiceDefinitions
                 SidecarService = null,
             },
         };
+
+    /// <summary>The definition's only port, or the default among its named ports.</summary>
+    public static int PortOf(ServiceDefinition definition) => NamedPorts.PortOf(definition.Port, definition.Ports);
 
     /// <summary>
     /// The definition's <c>Check</c> and then its <c>Checks</c>: the order in which Consul numbers them.
@@ -51,7 +55,7 @@ internal static class ServiceDefinitions
         }
 
         var family = address.GetAddressBytes().Length == 4 ? "ipv4" : "ipv6";
-        var own = new ServiceAddress { Address = definition.Address, Port = definition.Port };
+        var own = new ServiceAddress { Address = definition.Address, Port = PortOf(definition) };
         var tagged = new SortedList<string, ServiceAddress>(StringComparer.Ordinal)
         {
             ["lan_" + family] = own,

@@ -46,12 +46,13 @@ internal static class Sidecars
     {
         var ownerId = owner.ID.Length > 0 ? owner.ID : owner.Name;
         var proxy = sidecar.Proxy ?? ConnectProxyConfig.Empty;
+        var ownPort = ServiceDefinitions.PortOf(sidecar);
         var definition = sidecar with
         {
             Kind = ServiceKinds.ConnectProxy,
             ID = IdOf(ownerId),
             Name = sidecar.Name.Length > 0 ? sidecar.Name : owner.Name + IdSuffix,
-            Port = sidecar.Port > 0 || sidecar.SocketPath.Length > 0 ? sidecar.Port : port,
+            Port = ownPort > 0 || sidecar.SocketPath.Length > 0 ? ownPort : port,
             Tags = sidecar.Tags ?? owner.Tags,
             Meta = sidecar.Meta ?? owner.Meta,
             Token = sidecar.Token.Length > 0 ? sidecar.Token : owner.Token,
@@ -69,7 +70,7 @@ internal static class Sidecars
                 LocalServicePort =
                     proxy.LocalServicePort > 0 || proxy.LocalServiceSocketPath.Length > 0
                         ? proxy.LocalServicePort
-                        : owner.Port,
+                        : ServiceDefinitions.PortOf(owner),
             },
         };
         return ServiceDefinitions.ChecksOf(sidecar).Count > 0

@@ -13,7 +13,7 @@ namespace Praetor.Cli.Services;
 internal static class DefinitionJson
 {
     /// <summary>Members that are lists; the blocks of every other name are merged into one object.</summary>
-    private static readonly string[] Lists = ["CHECKS", "UPSTREAMS", "PATHS", "ENVOYEXTENSIONS"];
+    private static readonly string[] Lists = ["CHECKS", "UPSTREAMS", "PATHS", "PORTS", "ENVOYEXTENSIONS"];
 
     /// <summary>Members whose own members have names of the author's, which stay as they are.</summary>
     private static readonly string[] OwnNames = ["META", "HEADER", "CONFIG", "TAGGEDADDRESSES", "ARGUMENTS"];

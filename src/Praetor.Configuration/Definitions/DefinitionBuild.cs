@@ -47,12 +47,16 @@ internal static class DefinitionBuild
                 yield return $"Invalid weight definition for service {name}: {wrongWeights}";
             }
 
+            var port = service.Get(ServiceDefinitionKeys.Port);
+            var ports = ServiceConversion.PortsOf(service);
+            if (NamedPorts.FaultOf(port, ports) is { } wrongPorts)
+            {
+                yield return $"invalid ports for service {name}: {wrongPorts}";
+            }
+
             if (
                 service.Get(ServiceDefinitionKeys.SocketPath).Length > 0
-                && (
-                    service.Get(ServiceDefinitionKeys.Port) != 0
-                    || service.Get(ServiceDefinitionKeys.Address).Length > 0
-                )
+                && (NamedPorts.PortOf(port, ports) != 0 || service.Get(ServiceDefinitionKeys.Address).Length > 0)
             )
             {
                 yield return $"service {name} cannot have both socket path {service.Get(ServiceDefinitionKeys.SocketPath)} and address/port";

@@ -53,6 +53,7 @@ internal static class ProxyConversion
             DestinationPartition = raw.Get(UpstreamKeys.DestinationPartition),
             DestinationPeer = raw.Get(UpstreamKeys.DestinationPeer),
             DestinationName = raw.Get(UpstreamKeys.DestinationName),
+            DestinationPort = raw.Get(UpstreamKeys.DestinationPort),
             Datacenter = raw.Get(UpstreamKeys.Datacenter),
             LocalBindAddress = raw.Get(UpstreamKeys.LocalBindAddress),
             LocalBindPort = raw.Get(UpstreamKeys.LocalBindPort),

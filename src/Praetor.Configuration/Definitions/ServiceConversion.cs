@@ -26,6 +26,7 @@ internal static class ServiceConversion
             TaggedAddresses = TaggedAddresses(raw),
             Meta = raw.Has(ServiceDefinitionKeys.Meta) ? raw.Get(ServiceDefinitionKeys.Meta) : null,
             Port = raw.Get(ServiceDefinitionKeys.Port),
+            Ports = PortsOf(raw),
             SocketPath = raw.Get(ServiceDefinitionKeys.SocketPath),
             Checks = [.. ChecksOf(raw).Select(CheckConversion.ToType)],
             Weights = new Weights
@@ -56,6 +57,17 @@ internal static class ServiceConversion
                             : null,
                     }
                     : null,
+        };
+
+    public static IReadOnlyList<NamedPort>? PortsOf(RawConfig service) =>
+        service.Get(ServiceDefinitionKeys.Ports) is { Count: > 0 } ports ? [.. ports.Select(ToPort)] : null;
+
+    private static NamedPort ToPort(RawConfig raw) =>
+        new()
+        {
+            Name = raw.Get(NamedPortKeys.Name),
+            Port = raw.Get(NamedPortKeys.Port),
+            Default = raw.Get(NamedPortKeys.Default),
         };
 
     private static SortedList<string, ServiceAddress>? TaggedAddresses(RawConfig raw)

@@ -50,6 +50,42 @@ internal static class HttpKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<GoDuration> ReadHeaderTimeout = Keys.Duration(
+            "http_config.read_header_timeout",
+            "0s",
+            "How long a client may take to send the headers of a request. 0 means 30 seconds."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<GoDuration> ReadTimeout = Keys.Duration(
+            "http_config.read_timeout",
+            "0s",
+            "How long a client may take to send the body of a request before the agent closes the connection. "
+                + "0 means no limit."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<GoDuration> WriteTimeout = Keys.Duration(
+            "http_config.write_timeout",
+            "0s",
+            "How long a request may take until its response is complete. After that time, the agent closes the "
+                + "connection, even for a blocking query or a snapshot. 0 means no limit."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<GoDuration> IdleTimeout = Keys.Duration(
+            "http_config.idle_timeout",
+            "0s",
+            "How long the agent keeps a connection open between two requests. 0 means 130 seconds."
+        )
+        .HasEffect();
+
+    public static readonly ConfigKey<bool> DisableKvKeyValidation = Keys.Bool(
+        "disable_kv_key_validation",
+        false,
+        "Ignored. Praetor accepts every KV key that Consul 1.16 accepts, as if this setting were true."
+    );
+
     public static readonly ConfigKey<GoDuration> DefaultQueryTime = Keys.Duration(
             "default_query_time",
             "300s",

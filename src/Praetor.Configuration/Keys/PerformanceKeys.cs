@@ -58,6 +58,23 @@ internal static class PerformanceKeys
         .ClientOnly()
         .HasEffect();
 
+    public static readonly ConfigKey<bool> XdsLoadBalancing = Keys.Bool(
+            "enable_xds_load_balancing",
+            true,
+            "Makes a server close the xDS streams that exceed its share of the proxies, so that those proxies "
+                + "connect to other servers. Set it to false if a load balancer distributes the streams."
+        )
+        .ServerOnly()
+        .HasEffect();
+
+    public static readonly ConfigKey<bool> XdsLoadBalancingInPerformance = Keys.Bool(
+            "performance.enable_xds_load_balancing",
+            true,
+            "The same setting as enable_xds_load_balancing. If either key is false, the server does not limit its streams."
+        )
+        .ServerOnly()
+        .HasEffect();
+
     public static readonly ConfigKey<bool> UseStreamingBackend = Keys.Bool(
             "use_streaming_backend",
             true,

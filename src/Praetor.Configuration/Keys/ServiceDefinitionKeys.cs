@@ -56,6 +56,13 @@ internal static class ServiceDefinitionKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<IReadOnlyList<RawConfig>> Ports = Keys.Records(
+            "ports",
+            () => NamedPortKeys.Schema,
+            "The named ports of an instance that has several, instead of port."
+        )
+        .HasEffect();
+
     public static readonly ConfigKey<string> SocketPath = Keys.Text(
             "socket_path",
             "",

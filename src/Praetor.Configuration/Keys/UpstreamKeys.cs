@@ -43,6 +43,13 @@ internal static class UpstreamKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<string> DestinationPort = Keys.Text(
+            "destination_port",
+            "",
+            "Unsupported. Leave it empty, because the catalog rejects a proxy that selects a named port."
+        )
+        .HasEffect();
+
     public static readonly ConfigKey<string> Datacenter = Keys.Text(
             "datacenter",
             "",

@@ -17,17 +17,19 @@ public sealed class WeakDecoder
     private const int PathKeyLengthMax = 128;
 
     private readonly DecodeErrors _errors = new();
+    private readonly Func<ObjectEntry, bool>? _isIgnored;
 
-    private WeakDecoder() { }
+    private WeakDecoder(Func<ObjectEntry, bool>? isIgnored) => _isIgnored = isIgnored;
 
     /// <summary>Decodes a tree into a record, and collects the errors instead of stopping at the first.</summary>
     /// <param name="node">The text as a tree.</param>
     /// <param name="errors">The values of wrong types, and the keys that the record does not have.</param>
+    /// <param name="isIgnored">Selects the unknown keys that are not errors. Without it, every unknown key is.</param>
     /// <returns>The record; fields that the text does not set, or that are wrong, have their defaults.</returns>
-    public static T Read<T>(ObjectNode node, out DecodeErrors errors)
+    public static T Read<T>(ObjectNode node, out DecodeErrors errors, Func<ObjectEntry, bool>? isIgnored = null)
         where T : IWireRecord<T>, IShapedRecord
     {
-        var decoder = new WeakDecoder();
+        var decoder = new WeakDecoder(isIgnored);
         errors = decoder._errors;
         var reader = new MsgPackReader(decoder.Record(node, T.Shape, ""), MsgPackReader.RequestDepthMax);
         return T.ReadMsgPack(ref reader);
@@ -55,7 +57,10 @@ public sealed class WeakDecoder
         {
             if (shape.Find(entry.Key) is not { } field)
             {
-                _errors.Unknown(Join(path, entry.Key));
+                if (_isIgnored?.Invoke(entry) != true)
+                {
+                    _errors.Unknown(Join(path, entry.Key));
+                }
             }
             else if (Value(entry.Value, field.Value, Join(path, field.Name)) is { } value)
             {

@@ -84,6 +84,7 @@ internal static class CheckMessage
             Udp = definition.Udp,
             OsService = definition.OSService,
             TcpUseTls = definition.TcpUseTls,
+            SessionName = definition.SessionName,
         };
 
     private static HealthCheckDefinition ToRecord(this Protos.HealthCheckDefinition message) =>
@@ -114,5 +115,6 @@ internal static class CheckMessage
             Udp = message.Udp,
             OSService = message.OsService,
             TcpUseTls = message.TcpUseTls,
+            SessionName = message.SessionName,
         };
 }

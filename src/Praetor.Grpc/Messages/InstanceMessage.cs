@@ -62,6 +62,7 @@ internal static class InstanceMessage
             Address = service.Address,
             Meta = { service.Meta.ToPairs() },
             Port = service.Port,
+            Ports = { service.Ports.Each(ToMessage) },
             Weights = service.Weights?.ToMessage(),
             EnableTagOverride = service.EnableTagOverride,
             Proxy = service.Proxy.ToMessage(),
@@ -92,6 +93,7 @@ internal static class InstanceMessage
             Address = message.Address,
             Meta = message.Meta.ToMap(),
             Port = message.Port,
+            Ports = message.Ports.ToRecords(ToRecord),
             Weights = message.Weights?.ToRecord(),
             EnableTagOverride = message.EnableTagOverride,
             Proxy = (message.Proxy ?? new()).ToRecord(),
@@ -105,6 +107,22 @@ internal static class InstanceMessage
             SocketPath = message.SocketPath,
             PeerName = message.PeerName,
             Locality = message.Locality?.ToRecord(),
+        };
+
+    private static Protos.NamedPort ToMessage(NamedPort port) =>
+        new()
+        {
+            Name = port.Name,
+            Port = port.Port,
+            IsDefault = port.Default,
+        };
+
+    private static NamedPort ToRecord(Protos.NamedPort message) =>
+        new()
+        {
+            Name = message.Name,
+            Port = message.Port,
+            Default = message.IsDefault,
         };
 
     private static Protos.Weights ToMessage(this Weights weights) =>

@@ -21,6 +21,7 @@ internal static class AgentServices
             Tags = service.Tags ?? [],
             Meta = service.Meta ?? WireMap<string>.Empty,
             Port = service.Port,
+            Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,
             TaggedAddresses = service.TaggedAddresses,

@@ -43,6 +43,8 @@ internal sealed class CatalogWriteEndpoints(ApiSettings settings, ApiAgent agent
             (request, datacenter) =>
                 request with
                 {
+                    // A Consul leader drops the named ports, so the default port must already be in Port.
+                    Service = request.Service is { } service ? NamedPorts.Normalize(service) : null,
                     Datacenter = request.Datacenter.Length > 0 ? request.Datacenter : datacenter,
                     Token = exchange.TokenOr(request.Token),
                 }

@@ -195,6 +195,16 @@ internal sealed partial class ApiExchange : IDisposable
     /// </summary>
     public Stream OpenBody() => _request.Body;
 
+    /// <summary>Aborts the request unless its whole body has been read. Any thread may call this method.</summary>
+    public void AbortIfBodyIsIncomplete()
+    {
+        // Kestrel marks the trailers as available at the end of every body, even if there are none.
+        if (_features.Get<IHttpRequestTrailersFeature>() is { Available: false })
+        {
+            Abort();
+        }
+    }
+
     /// <summary>Answers with a status and nothing else.</summary>
     public ValueTask RespondAsync(int status)
     {

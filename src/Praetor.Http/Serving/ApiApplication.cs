@@ -54,6 +54,12 @@ internal sealed partial class ApiApplication(
     {
         var began = Stopwatch.GetTimestamp();
         using var span = RequestSpan.Begin(context);
+        var timeouts = settings.Timeouts;
+        using var reading =
+            timeouts.Read > TimeSpan.Zero && context.BodyLength != 0
+                ? new RequestDeadline(timeouts.Read, context.AbortIfBodyIsIncomplete)
+                : null;
+        using var writing = timeouts.Write > TimeSpan.Zero ? new RequestDeadline(timeouts.Write, context.Close) : null;
         try
         {
             await DispatchAsync(context);

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using System.Net;
 using Praetor.Acl.Tokens;
+using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Network;
 using Praetor.Http.WebUi;
@@ -44,6 +45,9 @@ public sealed record ApiSettings
 
     /// <summary>How many bytes a request line may have, and all headers together.</summary>
     public int HeaderBytesMax { get; init; } = 1024 * 1024;
+
+    /// <summary>How long clients and requests may take.</summary>
+    public HttpTimeouts Timeouts { get; init; } = new();
 
     /// <summary>What paths must not begin with: those endpoints are closed.</summary>
     public IReadOnlyList<string> BlockedPrefixes { get; init; } = [];

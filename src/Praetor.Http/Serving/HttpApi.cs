@@ -118,6 +118,7 @@ public static class HttpApi
         [
             new ConfigEntryEndpoints(settings, agent).Routes,
             new ExportedServicesEndpoints(agent).Routes,
+            new ImportedServicesEndpoints(agent).Routes,
             new PeeringEndpoints(agent).Routes,
             new IntentionEndpoints(settings, agent).Routes,
             new AuthorizeEndpoint(settings, agent).Routes,

@@ -129,6 +129,15 @@ public sealed class HttpServer : IAsyncDisposable
         options.Limits.MinRequestBodyDataRate = BodyRateMin;
         options.Limits.MinResponseDataRate = new MinDataRate(2048, TimeSpan.FromSeconds(10));
         options.Limits.MaxResponseBufferSize = 16 * 1024;
+        if (settings.Timeouts.ReadHeader > TimeSpan.Zero)
+        {
+            options.Limits.RequestHeadersTimeout = settings.Timeouts.ReadHeader;
+        }
+
+        if (settings.Timeouts.Idle > TimeSpan.Zero)
+        {
+            options.Limits.KeepAliveTimeout = settings.Timeouts.Idle;
+        }
     }
 
     /// <summary>

@@ -191,7 +191,8 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             Service = service.Service,
             Tags = service.Tags,
             Meta = service.Meta,
-            Port = service.Port,
+            Port = NamedPorts.PortOf(service.Port, service.Ports),
+            Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,
             TaggedAddresses = service.TaggedAddresses,
@@ -241,5 +242,6 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
             Grpc = definition.Grpc,
             GrpcUseTls = definition.GrpcUseTls,
             OSService = definition.OSService,
+            SessionName = definition.SessionName,
         };
 }

@@ -74,6 +74,7 @@ public static class CatalogSizes
         NameLength.FaultOf(
             ("Check ID", check.CheckID),
             ("Check status", check.Status),
+            ("Session name", check.Definition.SessionName),
             ("Service name", check.ServiceName)
         );
 

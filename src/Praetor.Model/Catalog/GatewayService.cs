@@ -45,6 +45,11 @@ public sealed partial record GatewayService : IRaftIndexed
     [JsonField(OmitEmpty = true)]
     public string Sni { get; init; } = "";
 
+    /// <inheritdoc cref="ConfigEntries.Gateways.LinkedService.DisableAutoHostRewrite"/>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool DisableAutoHostRewrite { get; init; }
+
     /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
     [JsonField(OmitEmpty = true)]
     public bool FromWildcard { get; init; }

@@ -123,4 +123,12 @@ public sealed partial record HealthCheckDefinition
     [FieldName("TTL")]
     [JsonField(Duration = DurationForm.NumberReadsText, OmitEmpty = true)]
     public GoDuration Ttl { get; init; }
+
+    /// <summary>
+    /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
+    /// when a session with this name is created, and critical when the last such session is destroyed or invalidated.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public string SessionName { get; init; } = "";
 }

@@ -40,6 +40,15 @@ public sealed partial record NodeService : IRaftIndexed
     [JsonField(OmitEmpty = true)]
     public int Port { get; init; }
 
+    /// <summary>
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
+    /// the default port.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    [FilterField(Ignore = true)]
+    public IReadOnlyList<NamedPort>? Ports { get; init; }
+
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     [JsonField(OmitEmpty = true)]
     public string SocketPath { get; init; } = "";

@@ -21,6 +21,7 @@ public static class ServiceKindRules
         MultiError.First(
             KindFaults(service)
                 .Concat(SidecarFaults(service))
+                .Concat(NamedPorts.FaultOf(service.Port, service.Ports) is { } ports ? [ports] : [])
                 .Concat(
                     service.Locality is { Region.Length: 0, Zone.Length: > 0 }
                         ? ["zone cannot be set without region"]
@@ -114,6 +115,8 @@ public static class ServiceKindRules
             { DestinationType: not ("" or "service" or "prepared_query") } =>
                 $"unknown upstream destination type: {GoQuote.Quote(upstream.DestinationType)}",
             { DestinationName: "" } => "upstream destination name cannot be empty",
+            { DestinationPort: not "" } =>
+                "upstream DestinationPort is unsupported in Praetor. Remove it to reach the default port of the service",
             { CentrallyConfigured: true } => null,
             { DestinationName: Wildcard } => "upstream destination name cannot be a wildcard",
             { LocalBindPort: 0, LocalBindSocketPath: "" } =>

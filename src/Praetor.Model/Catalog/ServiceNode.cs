@@ -57,6 +57,12 @@ public sealed partial record ServiceNode : IRaftIndexed
     /// <inheritdoc cref="NodeService.Port"/>
     public int ServicePort { get; init; }
 
+    /// <inheritdoc cref="NodeService.Ports"/>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    [FilterField(Ignore = true)]
+    public IReadOnlyList<NamedPort>? ServicePorts { get; init; }
+
     /// <inheritdoc cref="NodeService.SocketPath"/>
     public string ServiceSocketPath { get; init; } = "";
 

@@ -38,7 +38,10 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
     where T : class, IConfigEntryRecord<T>
 {
     public override ConfigEntry Read(ObjectNode text, out DecodeErrors errors) =>
-        ConfigEntry.Of(Name, WeakDecoder.Read<T>(text, out errors));
+        ConfigEntry.Of(Name, WeakDecoder.Read<T>(text, out errors, IsEmptyAndUnsupported));
+
+    private bool IsEmptyAndUnsupported(ObjectEntry field) =>
+        UnsupportedFields.Has(Name, field.Key) && UnsupportedFields.IsEmpty(field.Value);
 
     public override ConfigEntry Normalize(ConfigEntry entry)
     {

@@ -70,5 +70,7 @@ public static class ConfigEntryKinds
         Array.Find(Writable, it => it.Name == kind) ?? throw new InvariantException($"The kind {kind} has no record.");
 
     /// <summary>What is answered for a kind that does not exist.</summary>
-    public static string InvalidKindText(string kind) => $"invalid config entry kind: {kind}";
+    public static string InvalidKindText(string kind) =>
+        $"invalid config entry kind: {kind}"
+        + (UnsupportedFields.HasKind(kind) ? ". This kind of newer Consul versions is unsupported in Praetor" : "");
 }

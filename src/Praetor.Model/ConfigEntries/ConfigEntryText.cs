@@ -38,10 +38,7 @@ public static class ConfigEntryText
         DecodeErrors errors;
         try
         {
-            entry = kind.Read(
-                kind.Name is ConfigEntryKinds.ApiGateway or ConfigEntryKinds.HttpRoute ? WithoutUnset(fields) : fields,
-                out errors
-            );
+            entry = kind.Read(fields, out errors);
         }
         catch (WireFormatException)
         {
@@ -50,7 +47,7 @@ public static class ConfigEntryText
             return false;
         }
 
-        fault = FaultOf(errors);
+        fault = FaultOf(kind.Name, errors);
         if (fault is not null)
         {
             entry = null;
@@ -59,7 +56,7 @@ public static class ConfigEntryText
         return entry is not null;
     }
 
-    private static string? FaultOf(DecodeErrors errors)
+    private static string? FaultOf(string kind, DecodeErrors errors)
     {
         if (errors.WrongValuesText is { Length: > 0 } wrong)
         {
@@ -68,40 +65,11 @@ public static class ConfigEntryText
 
         if (errors.UnknownKeys is { Count: > 0 } unknown)
         {
-            return MultiError.Format(MultiError.First(unknown.Select(InvalidKeyText)));
+            return MultiError.Format(MultiError.First(unknown.Select(path => InvalidKeyText(kind, path))));
         }
 
         return null;
     }
-
-    /// <summary>
-    /// Consul's newer Go client sends these fields, which Praetor does not have, also while they are not set.
-    /// </summary>
-    private static ObjectNode WithoutUnset(ObjectNode text) =>
-        text with
-        {
-            Entries =
-            [
-                .. from field in text.Entries
-                where !(field.Key is "ExtProc" or "ExtAuthz" or "TLS" && IsUnset(field.Value))
-                select field with
-                {
-                    Value = WithoutUnsetWithin(field.Value),
-                },
-            ],
-        };
-
-    private static ValueNode WithoutUnsetWithin(ValueNode value) =>
-        value switch
-        {
-            ObjectNode map => WithoutUnset(map),
-            ListNode list => list with { Items = [.. list.Items.Select(WithoutUnsetWithin)] },
-            _ => value,
-        };
-
-    private static bool IsUnset(ValueNode value) =>
-        value is NullNode or TruthNode { Value: false }
-        || (value is ObjectNode map && map.Entries.All(static it => IsUnset(it.Value)));
 
     private static (string? Kind, string? Fault) KindOf(ObjectNode text) =>
         text.Entries.LastOrDefault(IsKind)?.Value switch
@@ -118,11 +86,17 @@ public static class ConfigEntryText
     /// <summary>Clients send back what they have read, with the indexes.</summary>
     private static bool IsIndex(ObjectEntry field) => field.Key is "CreateIndex" or "ModifyIndex";
 
-    private static string InvalidKeyText(string key) =>
-        $"invalid config key {GoQuote.Quote(key)}"
-        + (
-            key.EndsWith("namespace", StringComparison.OrdinalIgnoreCase)
-                ? ", namespaces are a consul enterprise feature"
-                : ""
-        );
+    private static string InvalidKeyText(string kind, string path)
+    {
+        var text = $"invalid config key {GoQuote.Quote(path)}";
+        if (UnsupportedFields.Has(kind, path[(path.LastIndexOf('.') + 1)..]))
+        {
+            return text
+                + ": this field of newer Consul versions is unsupported in Praetor. Remove it or leave it empty";
+        }
+
+        return path.EndsWith("namespace", StringComparison.OrdinalIgnoreCase)
+            ? text + ", namespaces are a consul enterprise feature"
+            : text;
+    }
 }

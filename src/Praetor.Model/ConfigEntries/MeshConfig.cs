@@ -22,6 +22,14 @@ public sealed partial record MeshConfig : ConfigEntryRecord, IConfigEntryRecord<
     [JsonField(OmitEmpty = true)]
     public bool AllowEnablingPermissiveMutualTls { get; init; }
 
+    /// <summary>
+    /// Whether Envoy rejects routes that lead to a cluster which it does not have. With <c>false</c>, Envoy accepts the
+    /// routes, and only the requests for the missing cluster fail. The default is <c>true</c>.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool? ValidateClusters { get; init; }
+
     /// <summary>The TLS versions and cipher suites for connections between proxies.</summary>
     [FieldName("TLS")]
     [JsonField(OmitEmpty = true)]

@@ -18,9 +18,16 @@ public static class NewerFields
     /// <exception cref="Foundation.Wire.WireFormatException">A peer has sent fields of other types.</exception>
     public static IReadOnlyList<string> In(ConfigEntry entry)
     {
-        var fields = entry.Kind switch
+        IEnumerable<(string Name, bool IsSet)> fields = entry.Kind switch
         {
-            ConfigEntryKinds.Mesh => [("HTTP.Incoming", entry.As<MeshConfig>().Http?.Incoming is not null)],
+            ConfigEntryKinds.Mesh => Of(entry.As<MeshConfig>()),
+            ConfigEntryKinds.ServiceRouter => (entry.As<ServiceRouter>().Routes ?? []).Select(static it =>
+                ("CaseInsensitive", it.Match?.Http?.CaseInsensitive == true)
+            ),
+            ConfigEntryKinds.TerminatingGateway => (entry.As<TerminatingGateway>().Services ?? []).Select(static it =>
+                ("DisableAutoHostRewrite", it.DisableAutoHostRewrite)
+            ),
+            ConfigEntryKinds.JwtProvider => [("UseSNI", entry.As<JwtProvider>().JsonWebKeySet?.Remote?.UseSni == true)],
             ConfigEntryKinds.ServiceDefaults => Of(entry.As<ServiceDefaults>()),
             ConfigEntryKinds.ProxyDefaults => Of(entry.As<ProxyDefaults>()),
             ConfigEntryKinds.ServiceResolver => Of(entry.As<ServiceResolver>()),
@@ -43,6 +50,9 @@ public static class NewerFields
         return [.. fields.Where(static it => it.IsSet).Select(static it => it.Name).Distinct(StringComparer.Ordinal)];
     }
 
+    private static IEnumerable<(string Name, bool IsSet)> Of(MeshConfig mesh) =>
+        [("HTTP.Incoming", mesh.Http?.Incoming is not null), ("ValidateClusters", mesh.ValidateClusters is not null)];
+
     private static IEnumerable<(string Name, bool IsSet)> Of(ServiceDefaults defaults) =>
         [
             ("RateLimits", defaults.RateLimits is not null),
@@ -62,6 +72,7 @@ public static class NewerFields
         [
             ("PrioritizeByLocality", resolver.PrioritizeByLocality is { Mode: not "" }),
             ("Policy", resolver.Failover?.Values.Any(static it => it.Policy is { Mode: not "" }) == true),
+            ("a negative RequestTimeout", resolver.RequestTimeout.Nanoseconds < 0),
         ];
 
     private static IEnumerable<(string Name, bool IsSet)> Of(HeaderMatch header) =>

@@ -18,7 +18,8 @@ public sealed partial record DowngradeReport : QueryMeta
 public sealed partial record DowngradeObstacle
 {
     /// <summary>
-    /// The kind of a config entry, or <c>token</c>, <c>role</c>, <c>binding-rule</c> or <c>auth-method</c>.
+    /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
+    /// <c>binding-rule</c> or <c>auth-method</c>.
     /// </summary>
     public string Kind { get; init; } = "";
 

@@ -31,6 +31,14 @@ public sealed partial record Upstream
     [JsonField(Aliases = ["destination_name"])]
     public string DestinationName { get; init; } = "";
 
+    /// <summary>
+    /// This field of newer Consul versions is unsupported. Leave it empty. An upstream always reaches the default port.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true, Aliases = ["destination_port"])]
+    [FilterField(Ignore = true)]
+    public string DestinationPort { get; init; } = "";
+
     /// <summary>The datacenter of the upstream. The default is the local datacenter.</summary>
     public string Datacenter { get; init; } = "";
 

@@ -64,4 +64,8 @@ public sealed partial record AgentHealthCheckDefinition
     /// <inheritdoc cref="CheckType.GrpcUseTls"/>
     [FieldName("GRPCUseTLS")]
     public bool GrpcUseTls { get; init; }
+
+    /// <inheritdoc cref="Catalog.HealthCheckDefinition.SessionName"/>
+    [JsonField(OmitEmpty = true)]
+    public string SessionName { get; init; } = "";
 }

@@ -26,6 +26,10 @@ public sealed partial record AgentService
     /// <inheritdoc cref="NodeService.Port"/>
     public int Port { get; init; }
 
+    /// <inheritdoc cref="NodeService.Ports"/>
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<NamedPort>? Ports { get; init; }
+
     /// <inheritdoc cref="NodeService.Address"/>
     public string Address { get; init; } = "";
 

@@ -26,6 +26,10 @@ public sealed partial record AgentUpstream
     /// <inheritdoc cref="Upstream.DestinationName"/>
     public string DestinationName { get; init; } = "";
 
+    /// <inheritdoc cref="Upstream.DestinationPort"/>
+    [JsonField(OmitEmpty = true)]
+    public string DestinationPort { get; init; } = "";
+
     /// <inheritdoc cref="Upstream.Datacenter"/>
     [JsonField(OmitEmpty = true)]
     public string Datacenter { get; init; } = "";
@@ -66,6 +70,7 @@ public sealed partial record AgentUpstream
             DestinationNamespace = upstream.DestinationNamespace,
             DestinationPeer = upstream.DestinationPeer,
             DestinationName = upstream.DestinationName,
+            DestinationPort = upstream.DestinationPort,
             Datacenter = upstream.Datacenter,
             LocalBindAddress = upstream.LocalBindAddress,
             LocalBindPort = upstream.LocalBindPort,
@@ -84,6 +89,7 @@ public sealed partial record AgentUpstream
             DestinationNamespace = DestinationNamespace,
             DestinationPeer = DestinationPeer,
             DestinationName = DestinationName,
+            DestinationPort = DestinationPort,
             Datacenter = Datacenter,
             LocalBindAddress = LocalBindAddress,
             LocalBindPort = LocalBindPort,

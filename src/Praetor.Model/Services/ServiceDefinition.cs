@@ -39,6 +39,11 @@ public sealed partial record ServiceDefinition
     /// <inheritdoc cref="NodeService.Port"/>
     public int Port { get; init; }
 
+    /// <inheritdoc cref="NodeService.Ports"/>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<NamedPort>? Ports { get; init; }
+
     /// <inheritdoc cref="NodeService.SocketPath"/>
     public string SocketPath { get; init; } = "";
 

@@ -73,6 +73,11 @@ internal static class WatchedHealth
         json.WriteString("GRPC", definition.Grpc);
         json.WriteString("OSService", definition.OSService);
         json.WriteBoolean("GRPCUseTLS", definition.GrpcUseTls);
+        if (definition.SessionName.Length > 0)
+        {
+            json.WriteString("SessionName", definition.SessionName);
+        }
+
         json.WriteEndObject();
     }
 
@@ -85,6 +90,7 @@ internal static class WatchedHealth
             Tags = service.Tags,
             Meta = service.Meta,
             Port = service.Port,
+            Ports = service.Ports,
             Address = service.Address,
             SocketPath = service.SocketPath,
             TaggedAddresses = service.TaggedAddresses,

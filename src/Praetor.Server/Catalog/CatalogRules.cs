@@ -147,9 +147,10 @@ internal static class CatalogRules
             return RpcError.Invalid("Invalid service address");
         }
 
-        return ServiceKindRules.FaultsOf(service) is { Count: > 0 } faults
+        var normalized = NamedPorts.Normalize(service);
+        return ServiceKindRules.FaultsOf(normalized) is { Count: > 0 } faults
             ? RpcError.Invalid(MultiError.Format(faults))
-            : service with
+            : normalized with
             {
                 ID = service.ID.Length > 0 ? service.ID : service.Service,
             };

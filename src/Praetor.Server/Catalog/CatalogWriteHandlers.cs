@@ -9,7 +9,12 @@ using Praetor.State.Catalog;
 namespace Praetor.Server.Catalog;
 
 /// <summary>Changes of the catalog: <c>Catalog.Register</c> and <c>Catalog.Deregister</c>.</summary>
-internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store, RecordLocks locks)
+internal sealed class CatalogWriteHandlers(
+    Proposals proposals,
+    StateStore store,
+    RecordLocks locks,
+    ServerDirectory servers
+)
 {
     public void AddTo(MethodTable table)
     {
@@ -59,6 +64,12 @@ internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store
         if (UnknownServiceOf(completed) is { } unknown)
         {
             return RpcError.Invalid(unknown);
+        }
+
+        NodeService[] services = completed.Service is { } service ? [service] : [];
+        if (NewerCatalogFields.FaultOf(services, completed.Checks ?? [], servers) is { } newer)
+        {
+            return RpcError.Invalid(newer);
         }
 
         return await ProposeAsync(completed, caller);

@@ -130,6 +130,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
                 CertFile = service.CertFile,
                 KeyFile = service.KeyFile,
                 Sni = service.Sni,
+                DisableAutoHostRewrite = service.DisableAutoHostRewrite,
             };
 
     private static GatewayService LinkOf(ConfigEntry gateway, string service) =>

@@ -60,9 +60,14 @@ internal static class ImportRules
     }
 
     /// <summary>
-    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses.
+    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses. A Consul
+    /// server would drop named ports, so with such a server the instances keep only their default port.
     /// </summary>
-    public static List<ImportedInstance> Rewritten(string peer, IReadOnlyList<CheckServiceNode> instances)
+    public static List<ImportedInstance> Rewritten(
+        string peer,
+        IReadOnlyList<CheckServiceNode> instances,
+        bool hasConsulServer = false
+    )
     {
         // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest
         // form is taken: each entry of the log repeats the node, so one long form would make a message a thousand times
@@ -78,7 +83,7 @@ internal static class ImportRules
         {
             var (node, service) = (
                 nodes[instance.Node?.Name ?? ""],
-                Rewritten(peer, instance.Service ?? NodeService.Empty)
+                Rewritten(peer, instance.Service ?? NodeService.Empty, hasConsulServer)
             );
             rewritten.Add(new(node, service, [.. (instance.Checks ?? []).Select(it => Rewritten(it, node, service))]));
         }
@@ -181,10 +186,12 @@ internal static class ImportRules
         return null;
     }
 
-    private static NodeService Rewritten(string peer, NodeService service) =>
+    private static NodeService Rewritten(string peer, NodeService service, bool hasConsulServer) =>
         ExportedInstances.WithoutVirtualAddress(service) with
         {
             PeerName = peer,
+            Ports =
+                hasConsulServer || NamedPorts.FaultOf(service.Port, service.Ports) is not null ? null : service.Ports,
             Weights = service.Weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax }
                 ? service.Weights
                 : new() { Passing = 1, Warning = 1 },

@@ -80,7 +80,9 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         await PaceAsync((instances.Count + stored) / 8, cancellationToken);
 
         var began = parts.Time.GetTimestamp();
-        var (view, wanted) = (parts.Store.View(), ImportRules.Rewritten(peering.Name, instances));
+        var view = parts.Store.View();
+        var hasConsulServer = parts.Servers.ConsulServer(inAnyDatacenter: false) is not null;
+        var wanted = ImportRules.Rewritten(peering.Name, instances, hasConsulServer);
         var plan = new ImportPlan(view, peering.Name, name, wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);
         var comparing = (int)parts.Time.GetElapsedTime(began).TotalMilliseconds * CostOfMillisecond;

@@ -5,6 +5,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
+using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.PeerStreams;
@@ -19,6 +20,8 @@ internal sealed record StreamParts
     public required StreamStatuses Statuses { get; init; }
 
     public required ServerSettings Settings { get; init; }
+
+    public required ServerDirectory Servers { get; init; }
 
     /// <summary>Reads the roots that a peer sends.</summary>
     public required ICertificateIssuer Certificates { get; init; }

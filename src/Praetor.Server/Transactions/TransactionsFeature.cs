@@ -10,6 +10,7 @@ internal static class TransactionsFeature
             core.Store,
             core.RecordLocks,
             core.LockDelays,
+            core.Directory,
             core.Settings
         ).AddTo(core.Methods);
 }

@@ -1,8 +1,10 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Entries;
+using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
+using Praetor.Server.Catalog;
 using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.State;
@@ -45,6 +47,7 @@ internal static class DowngradeHandler
                 .Select(static name =>
                     (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, which crash Consul")
                 ),
+            .. view.NodeDumps(null).Value.SelectMany(NewerIn),
             .. view.PreparedQueries(null)
                 .Value.Where(static it => it.Service.SamenessGroup.Length > 0)
                 .Select(static it => ("query", it.ID, "SamenessGroup")),
@@ -70,6 +73,12 @@ internal static class DowngradeHandler
                 Uses = it.Uses,
             });
     }
+
+    private static IEnumerable<(string Kind, string Name, string Uses)> NewerIn(NodeDump node) =>
+        [
+            .. (node.Services ?? []).Select(it => ("service", $"{node.Node}/{it.ID}", NewerCatalogFields.In(it))),
+            .. (node.Checks ?? []).Select(it => ("check", $"{node.Node}/{it.CheckID}", NewerCatalogFields.In(it))),
+        ];
 
     private static string NewerIn(ConfigEntry entry)
     {

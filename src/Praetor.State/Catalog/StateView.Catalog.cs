@@ -199,6 +199,7 @@ public sealed partial class StateView
             // As recorded: never null here, though it may be in the service itself.
             ServiceMeta = service.Meta ?? WireMap<string>.Empty,
             ServicePort = service.Port,
+            ServicePorts = service.Ports,
             ServiceSocketPath = service.SocketPath,
             ServiceEnableTagOverride = service.EnableTagOverride,
             ServiceProxy = service.Proxy,

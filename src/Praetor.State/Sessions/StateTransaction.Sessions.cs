@@ -13,7 +13,7 @@ public sealed partial class StateTransaction
 
     /// <summary>
     /// Creates a session with the ID, and everything else, that the entry decided. Its node must exist, and so must
-    /// its checks, none of them critical.
+    /// its checks, none of them critical. A check that the session itself sets to passing may be critical.
     /// </summary>
     public WriteOutcome SessionCreate(Session session)
     {
@@ -40,7 +40,7 @@ public sealed partial class StateTransaction
                 return WriteOutcome.Refused($"Missing check '{id}' registration");
             }
 
-            if (check.Status == HealthStatus.Critical)
+            if (check.Status == HealthStatus.Critical && Schema.SessionNameOf(check) != session.Name)
             {
                 return WriteOutcome.Refused($"Check '{id}' is in {HealthStatus.Critical} state");
             }
@@ -56,6 +56,7 @@ public sealed partial class StateTransaction
             }
         );
         IndexTable.Set(_store, IndexTable.Sessions, Index);
+        SetSessionChecks(session, HealthStatus.Passing, "The session exists");
         return WriteOutcome.Done;
     }
 
@@ -93,6 +94,8 @@ public sealed partial class StateTransaction
                 _lockDelays.Add(new LockDelay(entry.Key, delay));
             }
         }
+
+        FailSessionChecks(session);
     }
 
     private void EndSessionsOfCheck(string node, string check, string what)

@@ -1,3 +1,4 @@
+using Praetor.Model.Catalog;
 using Praetor.Model.Sessions;
 using Praetor.State.Tables;
 using Praetor.State.Watches;
@@ -18,6 +19,11 @@ public sealed partial class StateView
         watch?.AddKey(this, Schema.Sessions.Tree, key);
         return new(SessionsIndex(), Schema.Sessions.Find(_view, key));
     }
+
+    /// <summary>The checks of the type <c>session</c> whose status the session sets.</summary>
+    public IReadOnlyList<HealthCheck> ChecksSetBy(Session session) =>
+        ListOf(Schema.ChecksBySessionName.Prefix(_view, Keys.Of(session.Node, session.Name)))
+            .FindAll(check => check.Definition.SessionName == session.Name);
 
     /// <summary>All sessions, by ID.</summary>
     public Indexed<IReadOnlyList<Session>> SessionList(WatchSet? watch)

@@ -124,13 +124,27 @@ internal static partial class Schema
         static (check, ref keys) => keys.Add(check.PeerName, check.Status)
     );
 
+    /// <summary>This cluster's checks of the type <c>session</c>, by node and session name.</summary>
+    public static readonly TableIndex<HealthCheck> ChecksBySessionName = new(
+        StoreTree.ChecksBySessionName,
+        isUnique: false,
+        static (check, ref keys) =>
+        {
+            if (SessionNameOf(check) is { } name)
+            {
+                keys.Add(check.Node, name);
+            }
+        }
+    );
+
     /// <summary>Checks by peer, node and check ID.</summary>
     public static readonly Table<HealthCheck> Checks = new(
         StoreTree.Checks,
         static check => Keys.Of(check.PeerName, check.Node, check.CheckID),
         ChecksByService,
         ChecksByServiceName,
-        ChecksByStatus
+        ChecksByStatus,
+        ChecksBySessionName
     );
 
     /// <summary>Keys of the KV store by the session that holds them.</summary>
@@ -227,4 +241,8 @@ internal static partial class Schema
         MemoryMarshal.TryGetArray(key.Memory, out var array) && array.Array is { } own && own.Length == key.Length
             ? own
             : key.Span.ToArray();
+
+    /// <summary>The name of the sessions that set the check's status; null for any other check.</summary>
+    public static string? SessionNameOf(HealthCheck check) =>
+        check is { Type: "session", PeerName: "", Definition.SessionName: { Length: > 0 } name } ? name : null;
 }

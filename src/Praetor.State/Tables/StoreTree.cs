@@ -16,6 +16,7 @@ internal enum StoreTree
     ChecksByService,
     ChecksByServiceName,
     ChecksByStatus,
+    ChecksBySessionName,
     Kv,
     KvBySession,
     Tombstones,

@@ -232,6 +232,9 @@ internal sealed record JwtProviders : Derived<KnownProviders>
                     new UpstreamTlsContext
                     {
                         CommonTlsContext = new() { ValidationContext = TrustOf(settings.TlsCertificates) },
+
+                        // RFC 6066, section 3, does not allow an IP address as a server name.
+                        Sni = remote.UseSni && uri.HostNameType == UriHostNameType.Dns ? uri.IdnHost : "",
                     }
                 )
             );

@@ -284,7 +284,7 @@ internal sealed class ServedProxy : IDisposable
             _session?.Dispose();
             _session = null;
         }
-        else if (_node.Length > 0 && _server.Sessions is { } sessions)
+        else if (_node.Length > 0 && _server is { BalancesStreams: true, Sessions: { } sessions })
         {
             _session ??= sessions.TryOpen(NameCase.Lower($"{_node}/{Id}"), _wake) ?? throw StreamEnds.TooManyStreams;
         }

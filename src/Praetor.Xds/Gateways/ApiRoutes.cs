@@ -59,7 +59,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
         // Envoy drains a replaced listener for minutes. One without the RBAC filter must not get routes that rely on
         // that filter.
         var name = string.Create(CultureInfo.InvariantCulture, $"{port}{(policies.HasAny ? "_jwt" : "")}");
-        return Frontend.RoutesOf(name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
+        return Frontend.RoutesOf(context, name, port, [.. hosts.OrderBy(static it => it.Name, StringComparer.Ordinal)]);
     }
 
     private static (int Path, int Headers, int Query) RankOf(HttpRouteMatch match) =>

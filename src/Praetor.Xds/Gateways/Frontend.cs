@@ -100,10 +100,16 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
     /// The routes of a port. Each domain goes to the first host that has it, also with the port appended: Envoy rejects
     /// one that is there twice.
     /// </summary>
+    /// <param name="context">Provides the <c>mesh</c> config entry.</param>
     /// <param name="name">That of the resource.</param>
     /// <param name="port">The listener's.</param>
     /// <param name="hosts">They are changed.</param>
-    public static RouteConfiguration RoutesOf(string name, int port, IReadOnlyList<VirtualHost> hosts)
+    public static RouteConfiguration RoutesOf(
+        RenderContext context,
+        string name,
+        int port,
+        IReadOnlyList<VirtualHost> hosts
+    )
     {
         var claimed = new HashSet<string>(NameCase.Comparer);
         var named = hosts.Select(host => host.Domains.Where(claimed.Add).ToList()).ToList();
@@ -123,7 +129,7 @@ internal sealed class Frontend(RenderContext context, ProxyRegistration proxy)
         {
             Name = name,
             VirtualHosts = { hosts.Where(static it => it.Domains.Count > 0) },
-            ValidateClusters = true,
+            ValidateClusters = ChainRoutes.ValidatesClusters(context),
         };
     }
 

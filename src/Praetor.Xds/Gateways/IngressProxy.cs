@@ -121,7 +121,7 @@ internal sealed class IngressProxy(
         FilterChain Add(string name, List<VirtualHost> hosts, TransportSocket? tls)
         {
             var manager = _style.Http(context, $"ingress_upstream_{name}", listener.Protocol, []);
-            routes.Add(Frontend.RoutesOf(name, listener.Port, hosts));
+            routes.Add(Frontend.RoutesOf(context, name, listener.Port, hosts));
             chains.Add(new FilterChain { Filters = { _style.WithRoutesNamed(manager, name) }, TransportSocket = tls });
             context.Budget.Charge(chains[^1].CalculateSize());
             return chains[^1];

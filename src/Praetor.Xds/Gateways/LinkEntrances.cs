@@ -90,7 +90,8 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
             var query = new MeshInstancesQuery(Service, "", subset.Filter) { IsBehindGateway = true };
             var instances = new LoadAssignment(name, query) { OnlyPassing = subset.OnlyPassing };
             var route = ChainRoutes.ToCluster(name);
-            (route.Route_.AutoHostRewrite, route.Route_.Timeout) = (true, resolver.RequestTimeout.IfPositive());
+            route.Route_.AutoHostRewrite = !Link.DisableAutoHostRewrite;
+            route.Route_.Timeout = ChainRoutes.TimeoutOf(resolver.RequestTimeout);
             route.Route_.HashPolicy.Add(ChainRoutes.HashesOf(resolver.LoadBalancer));
             yield return Of(
                 gateway.Reaching(context, instances, resources).Balanced(resolver.LoadBalancer),
@@ -192,7 +193,7 @@ internal sealed record LinkEntrances(Gateway Gateway, GatewayService Link) : Der
         }
 
         var routes = ChainRoutes.ForAllHosts(name, name, [route]);
-        routes.ValidateClusters = true;
+        routes.ValidateClusters = ChainRoutes.ValidatesClusters(context);
         CallerPatterns.KeepHeader(manager, routes, peers);
         resources.Add(routes);
         return [Gateway.Style.WithRoutesNamed(manager, name)];

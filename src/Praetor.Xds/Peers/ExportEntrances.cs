@@ -87,7 +87,7 @@ internal sealed class ExportEntrances(RenderContext context, Gateway gateway, Re
     private Filter RouterOf(string service, Backend backend, string statPrefix)
     {
         var routes = ChainRoutes.ForAllHosts(service, service, backend.Routes);
-        routes.ValidateClusters = true;
+        routes.ValidateClusters = ChainRoutes.ValidatesClusters(context);
         resources.Add(routes);
         Routes.Add(service);
 

@@ -33,7 +33,7 @@ internal static class ChainRoutes
         if (start.Routes is not { } routes)
         {
             var action = ActionOf(chain, start, budget);
-            action.Timeout = start.Resolver?.RequestTimeout.IfPositive();
+            action.Timeout = TimeoutOf(start.Resolver?.RequestTimeout ?? GoDuration.Zero);
             return
             [
                 new Route
@@ -62,6 +62,12 @@ internal static class ChainRoutes
                 },
             },
         };
+
+    /// <summary>
+    /// Whether Envoy rejects a route configuration that names a missing cluster. Consul 1.16 always asks for that.
+    /// </summary>
+    public static bool ValidatesClusters(RenderContext context) =>
+        MeshIdentity.MeshOf(context)?.ValidateClusters ?? true;
 
     /// <summary>The route of all requests to one cluster.</summary>
     public static Route ToCluster(string cluster) =>
@@ -105,7 +111,7 @@ internal static class ChainRoutes
     }
 
     /// <summary>Zero is Envoy's default. A negative one switches the timeout off, for which Envoy wants zero.</summary>
-    private static Duration? TimeoutOf(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
+    public static Duration? TimeoutOf(GoDuration time) => time < GoDuration.Zero ? new Duration() : time.IfPositive();
 
     public static RouteMatch MatchOf(HttpRequestMatch http, RenderBudget budget)
     {
@@ -116,6 +122,7 @@ internal static class ChainRoutes
             { PathRegex.Length: > 0 } => new() { SafeRegex = Matchers.UsersPattern(http.PathRegex, budget) },
             _ => new() { Prefix = "/" },
         };
+        match.CaseSensitive = http.CaseInsensitive ? false : null;
         match.Headers.Add(Matchers.HeadersOf(http.Header, http.Methods, budget));
         match.QueryParameters.Add((http.QueryParam ?? []).Select(parameter => ParameterOf(parameter, budget)));
         return match;

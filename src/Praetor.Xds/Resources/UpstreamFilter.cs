@@ -77,7 +77,7 @@ internal sealed record UpstreamFilter(UpstreamTarget Upstream, ListenerStyle Sty
             Upstream.Name,
             ChainRoutes.Of(chain, context.Budget)
         );
-        configuration.ValidateClusters = true;
+        configuration.ValidateClusters = ChainRoutes.ValidatesClusters(context);
         routes.Add(configuration);
         return Style.WithRoutesNamed(Style.Http(context, $"upstream.{chain.StatName()}", protocol, []), Upstream.Name);
     }

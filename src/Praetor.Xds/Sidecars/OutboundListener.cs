@@ -213,7 +213,14 @@ internal sealed class OutboundListener(
                     var routes = string.Create(CultureInfo.InvariantCulture, $"destination.{destination.Port}.~http");
                     byPort.TryAdd(
                         destination.Port,
-                        (destination.Protocol, new RouteConfiguration { Name = routes, ValidateClusters = true })
+                        (
+                            destination.Protocol,
+                            new RouteConfiguration
+                            {
+                                Name = routes,
+                                ValidateClusters = ChainRoutes.ValidatesClusters(context),
+                            }
+                        )
                     );
                     byPort[destination.Port].Routes.VirtualHosts.Add(HostOf(address, destination.Port, cluster));
                     continue;

@@ -77,6 +77,7 @@ internal static partial class HttpInterface
             KvValueSizeMax = (long)config.Limits.KvMaxValueSize,
             TxnBodySizeMax = (long)config.Limits.TxnMaxRequestLength,
             HeaderBytesMax = config.Http.MaxHeaderBytes,
+            Timeouts = config.Http.Timeouts,
             BlockedPrefixes = config.Http.BlockEndpoints,
             WritersFrom = config.Http.WriterNetworks,
             AllowedHosts = config.Http.AllowedHosts,

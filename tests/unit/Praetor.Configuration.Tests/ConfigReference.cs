@@ -52,6 +52,7 @@ internal static class ConfigReference
         Table(page, "Health check definition: `check` and `checks`", CheckDefinitionKeys.Schema.Keys);
         Table(page, "Service definition: `service` and `services`", ServiceDefinitionKeys.Schema.Keys);
         Table(page, "Tagged address of a service: `tagged_addresses`", ServiceAddressKeys.Schema.Keys);
+        Table(page, "Named port of a service: `ports`", NamedPortKeys.Schema.Keys);
         Table(page, "Proxy of a service: `proxy`", ProxyKeys.Schema.Keys);
         Table(page, "Upstream of a proxy: `upstreams`", UpstreamKeys.Schema.Keys);
         Table(page, "Exposed path of a proxy: `expose.paths`", ExposePathKeys.Schema.Keys);

@@ -135,6 +135,13 @@ public sealed class EveryKeyTests
                                 or "performance.share_reads"
                                 or "limits.queue_timeout"
                                 or "limits.state_max_size_mb"
+                                or "disable_kv_key_validation"
+                                or "enable_xds_load_balancing"
+                                or "performance.enable_xds_load_balancing"
+                                or "http_config.read_header_timeout"
+                                or "http_config.read_timeout"
+                                or "http_config.write_timeout"
+                                or "http_config.idle_timeout"
                                 or "http_config.allowed_hosts",
                     key.Path
                 )

@@ -174,6 +174,8 @@ internal sealed record KeySample(string Path, string Type, string Note)
                 or "dns_config.allow_stale"
                 or "dns_config.enable_additional_node_meta_txt"
                 or "enable_central_service_config"
+                or "enable_xds_load_balancing"
+                or "performance.enable_xds_load_balancing"
                 or "encrypt_verify_incoming"
                 or "encrypt_verify_outgoing"
                 or "http_config.use_cache"

@@ -78,4 +78,12 @@ public sealed partial record LinkedService
     [FieldName("SNI")]
     [JsonField(OmitEmpty = true)]
     public string Sni { get; init; } = "";
+
+    /// <summary>
+    /// Whether the gateway keeps the client's <c>Host</c> header. Otherwise, the gateway replaces the header if the
+    /// address of the service instance is a DNS name.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool DisableAutoHostRewrite { get; init; }
 }

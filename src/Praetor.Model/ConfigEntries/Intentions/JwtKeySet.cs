@@ -60,6 +60,15 @@ public sealed partial record RemoteKeySet
     [JsonField(OmitEmpty = true)]
     public bool FetchAsynchronously { get; init; }
 
+    /// <summary>
+    /// Whether Envoy sends the host name of <c>URI</c> as the TLS server name (SNI). The built-in proxy always sends
+    /// that name.
+    /// </summary>
+    [FieldName("UseSNI")]
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool UseSni { get; init; }
+
     /// <summary>Defines how the proxy retries a failed download.</summary>
     [JsonField(OmitEmpty = true)]
     public KeySetRetryPolicy? RetryPolicy { get; init; }

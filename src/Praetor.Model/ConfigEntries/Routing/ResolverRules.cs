@@ -28,8 +28,7 @@ internal static class ResolverRules
             (failover, _) =>
                 After($"Bad Failover[{GoQuote.Quote(failover.Key)}]", FaultOf(failover.Value, failover.Key, resolver))
         )
-        ?? FaultOfTimeout("ConnectTimeout", resolver.ConnectTimeout)
-        ?? FaultOfTimeout("RequestTimeout", resolver.RequestTimeout)
+        ?? FaultOfConnectTimeout(resolver.ConnectTimeout)
         ?? (resolver.LoadBalancer is { } balancer ? LoadBalancerRules.FaultOf(balancer) : null);
 
     private static string? FaultOfSubset(string name, ServiceSubset subset)
@@ -139,6 +138,6 @@ internal static class ResolverRules
             static (field, _) => field.Value.Length > 0 ? $"Setting {field.Name} requires Consul Enterprise" : null
         );
 
-    private static string? FaultOfTimeout(string name, GoDuration timeout) =>
-        timeout < GoDuration.Zero ? $"Bad {name} '{timeout}', must be >= 0" : null;
+    private static string? FaultOfConnectTimeout(GoDuration timeout) =>
+        timeout < GoDuration.Zero ? $"Bad ConnectTimeout '{timeout}', must be >= 0" : null;
 }

@@ -14,7 +14,9 @@ public sealed partial record ServiceResolver : ConfigEntryRecord, IConfigEntryRe
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration ConnectTimeout { get; init; }
 
-    /// <inheritdoc cref="ServiceRouteDestination.RequestTimeout"/>
+    /// <summary>
+    /// The timeout for a whole HTTP request. A negative value disables the timeout. The default is chosen by the proxy.
+    /// </summary>
     [JsonField(OmitEmpty = true, Duration = DurationForm.Text)]
     public GoDuration RequestTimeout { get; init; }
 

@@ -83,6 +83,14 @@ public sealed partial record HttpRequestMatch
     [JsonField(OmitEmpty = true)]
     public string PathRegex { get; init; } = "";
 
+    /// <summary>
+    /// Whether <c>PathExact</c> and <c>PathPrefix</c> ignore case. To make <c>PathRegex</c> ignore case, start it with
+    /// <c>(?i)</c>.
+    /// </summary>
+    [WireField(OmitEmpty = true)]
+    [JsonField(OmitEmpty = true)]
+    public bool CaseInsensitive { get; init; }
+
     /// <summary>Conditions on the request's HTTP headers.</summary>
     [JsonField(OmitEmpty = true)]
     public IReadOnlyList<HeaderMatch>? Header { get; init; }

@@ -1,4 +1,6 @@
-"""When a second server joins, the first ends the xDS streams beyond its share, refuses them afterwards, and the second takes them."""
+"""When a second server joins, the first ends the xDS streams beyond its share, refuses them afterwards, and the second takes them.
+The second server has enable_xds_load_balancing = false, so it takes more than its share.
+"""
 import select
 
 from http2 import *
@@ -29,10 +31,12 @@ for proxy in PROXIES:
 streams = {proxy: connect(first, proxy) for proxy in PROXIES}
 check(all(is_served for _, is_served in streams.values()), "a single server serves all proxies")
 
-second = Agent("-retry-join", first.host, config=config, which=1, role=("-server",))
+second = Agent("-retry-join", first.host, config={**config, "enable_xds_load_balancing": False}, which=1, role=("-server",))
 drained = until(lambda: [proxy for proxy, (connection, _) in streams.items() if has_ended(connection)])
 if check(len(drained) == 1, "one stream of four is ended", drained):
     check(not connect(first, drained[0])[1], "the first server refuses that proxy")
     check(connect(second, drained[0])[1], "the second serves it")
     check(until(lambda: len(first.get("/v1/praetor/proxies").json) == 3), "the first keeps the others")
+    more = [connect(second, proxy) for proxy in PROXIES]
+    check(all(is_served for _, is_served in more), "a server without load balancing serves all proxies")
 done()

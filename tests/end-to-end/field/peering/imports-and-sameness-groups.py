@@ -3,12 +3,13 @@ from acl import *
 from mesh import *
 
 PEERING = {"connect": {"enabled": True}, "ports": {"grpc_tls": 8503}}
+PORTS = [{"Name": "sql", "Port": 5432, "Default": True}]
 home = AclAgent(config={**acl_config(tokens={"default": "root"}), **PEERING})
 peers = {name: Agent(config=PEERING, which=n + 1) for n, name in enumerate(("east", "west"))}
 
 
 def register(agent, address, status="passing", check="up"):
-    must(agent.put("/v1/catalog/register", {"Node": "box", "Address": address, "Service": {"Service": "db", "Port": 5432},
+    must(agent.put("/v1/catalog/register", {"Node": "box", "Address": address, "Service": {"Service": "db", "Ports": PORTS},
                                             "Check": {"CheckID": check, "Name": "up", "ServiceID": "db", "Status": status}}))
 
 
@@ -31,6 +32,10 @@ for n, (name, peer) in enumerate(peers.items()):
 east, west = peers.values()
 check(east.get("/v1/exported-services").json == [{"Service": "db", "Consumers": {"Peers": ["home"]}}], "the list of exports names the peers of the group")
 check([it["Name"] for it in east.get("/v1/internal/ui/exported-services?peer=home").json] == ["db"], "and so does the console's list")
+imports = home.get("/v1/imported-services").json["ImportedServices"]
+check(imports == [{"Service": "db", "SourcePeer": "east"}, {"Service": "db", "SourcePeer": "west"}], "the list of imports names each peer", imports)
+check(home.get("/v1/imported-services", headers=header(home.token('key "k" { policy = "read" }'))).json["ImportedServices"] == [], "the list of imports needs permissions")
+check(home.get("/v1/health/service/db?peer=east").json[0]["Service"].get("Ports") == PORTS, "named ports are imported")
 check(addresses("") == [] and "db" not in home.get("/v1/catalog/services").json, "imports are in no local list")
 check(home.short("db.service.west.peer.consul") == ["10.0.2.1"] and home.short("box.node.east.peer.consul") == ["10.0.1.1"], "DNS answers for services and nodes of peers")
 listed = [(it["Name"], it.get("PeerName")) for it in home.get("/v1/internal/ui/services").json]

@@ -1,6 +1,7 @@
 using System.Text;
 using Praetor.Foundation.Hcl;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
 using Xunit;
 
 namespace Praetor.Model.Tests.ConfigEntries;
@@ -54,6 +55,33 @@ public sealed class NewerFieldsTests
         "'TLS':{'Enabled':false},'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp','Default':null}]",
         ""
     )]
+    [InlineData("mesh", "'ValidateClusters':false", "ValidateClusters")]
+    [InlineData(
+        "service-router",
+        "'Routes':[{'Match':{'HTTP':{'PathPrefix':'/a','case_insensitive':true}}}]",
+        "CaseInsensitive"
+    )]
+    [InlineData("service-router", "'Routes':[{'Match':{'HTTP':{'PathPrefix':'/a','CaseInsensitive':false}}}]", "")]
+    [InlineData("service-resolver", "'RequestTimeout':'-1s'", "a negative RequestTimeout")]
+    [InlineData(
+        "terminating-gateway",
+        "'Services':[{'Name':'b','DisableAutoHostRewrite':true}]",
+        "DisableAutoHostRewrite"
+    )]
+    [InlineData("jwt-provider", "'JSONWebKeySet':{'Remote':{'URI':'https://a.test/keys','use_sni':true}}", "UseSNI")]
+    [InlineData("mesh", "'TLS':{'Incoming':{'ECDHCurves':[]}}", "")]
+    [InlineData(
+        "terminating-gateway",
+        "'CredentialInjection':null,'Services':[{'Name':'b','Credential':{'Mode':''}}]",
+        ""
+    )]
+    [InlineData("service-defaults", "'UpstreamConfig':{'Defaults':{'PassiveHealthCheck':{'consecutive_5xx':0}}}", "")]
+    [InlineData(
+        "http-route",
+        "'Rules':[{'Matches':[{'Headers':[{'Match':'present','Name':'h','Invert':false}]}]}]",
+        ""
+    )]
+    [InlineData("tcp-route", "'Services':[{'Name':'b','TLS':null,'Limits':{'MaxConnections':0}}]", "")]
     public void Valid_entry_names_what_Consul_1_16_lacks(string kind, string fields, string newer)
     {
         var (entry, fault) = Read(kind, fields);
@@ -108,22 +136,34 @@ public sealed class NewerFieldsTests
     [InlineData(
         "api-gateway",
         "'TLS':{'Enabled':true},'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp'}]",
-        "invalid config key"
+        "\"TLS\": this field of newer Consul versions is unsupported"
     )]
     [InlineData(
         "api-gateway",
         "'Listeners':[{'Name':'l','Port':1,'Protocol':'tcp','Override':{'JWT':{'Providers':[{'Name':'p'}]}}}]",
         "not supported when using TCP"
     )]
-    [InlineData("http-route", "'Rules':[{'Filters':{'ExtAuthz':{'Service':'a'}}}]", "invalid config key")]
+    [InlineData("http-route", "'Rules':[{'Filters':{'ExtAuthz':{'Service':'a'}}}]", "ExtAuthz\": this field")]
     [InlineData(
         "http-route",
         "'Rules':[{'Filters':{'RetryFilter':{'RetryOn':['always']}}}]",
         "invalid retry condition"
     )]
     [InlineData("file-system-certificate", "'Certificate':'/c'", "must both be paths")]
+    [InlineData("mesh", "'TLS':{'Incoming':{'ECDHCurves':['X25519']}}", "ECDHCurves\": this field")]
+    [InlineData("ingress-gateway", "'Defaults':{'PassiveHealthCheck':{'ConsecutiveGatewayFailure':3}}", "unsupported")]
+    [InlineData("terminating-gateway", "'Services':[{'Name':'b','Credential':{'Mode':'inject'}}]", "unsupported")]
+    [InlineData("service-router", "'Invert':false", "invalid config key")]
     public void Invalid_entry_is_refused(string kind, string fields, string fault) =>
         Assert.Contains(fault, Read(kind, fields).Fault, StringComparison.Ordinal);
+
+    [Fact]
+    public void Empty_value_in_a_map_is_kept_although_an_unsupported_field_has_its_name()
+    {
+        var (entry, _) = Read("tcp-route", "'Meta':{'TLS':''}");
+
+        Assert.Equal(["TLS"], entry?.As<TcpRoute>().Meta?.Keys);
+    }
 
     private static (ConfigEntry? Entry, string? Fault) Read(string name, string fields)
     {

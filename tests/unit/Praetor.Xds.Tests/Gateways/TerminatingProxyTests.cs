@@ -63,6 +63,32 @@ public sealed class TerminatingProxyTests
         Assert.Equal("raw_buffer", chains[1].FilterChainMatch.TransportProtocol);
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Link_can_keep_the_host_header(bool keepsHost)
+    {
+        var link = Links("a")[0] with { DisableAutoHostRewrite = keepsHost };
+
+        var routes = Assert.Single(new RenderedGateway(Kind, new([AllHttp]) { Links = [link] }).Routes);
+
+        Assert.Equal(!keepsHost, routes.VirtualHosts[0].Routes[0].Route_.AutoHostRewrite);
+    }
+
+    [Fact]
+    public void Config_entries_can_disable_the_timeout_and_the_validation_of_clusters()
+    {
+        var resolver = Entry<ServiceResolver>(ConfigEntryKinds.ServiceResolver, "{'Name':'a','RequestTimeout':'-1s'}");
+        var mesh = Entry<MeshConfig>(ConfigEntryKinds.Mesh, "{'ValidateClusters':false}");
+
+        var routes = Assert.Single(
+            new RenderedGateway(Kind, new([AllHttp, resolver, mesh]) { Links = Links("a") }).Routes
+        );
+
+        Assert.False(routes.ValidateClusters);
+        Assert.Equal(TimeSpan.Zero, routes.VirtualHosts[0].Routes[0].Route_.Timeout.ToTimeSpan());
+    }
+
     private static GatewayService[] Links(params string[] services) =>
         [
             .. services.Select(it => new GatewayService

@@ -68,3 +68,14 @@ operations:
     uses: [dc, consistency, max_stale, blocking, filter]
     responses:
       200: list of ResolvedExportedService; The services and their consumers.
+
+  - id: listImportedServices
+    call: GET /v1/imported-services
+    summary: List imported services
+    description: >-
+      Returns the services that cluster peers export to this cluster. A service is listed once for each peer from which
+      it has at least one instance.
+    permission: "`service:read` and `node:read` on all names, or `service:write` on any service. Without these permissions, the list is empty."
+    uses: [dc, consistency, max_stale, blocking]
+    responses:
+      200: ImportedServiceList; The services and their peers.

@@ -1,0 +1,137 @@
+using System.Text;
+using Praetor.Model;
+using Praetor.Model.Catalog;
+using Praetor.Model.Json;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+using Praetor.Model.Transactions;
+using Praetor.Server.Catalog;
+using Praetor.Server.PeerStreams;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Gossip;
+using Xunit;
+
+namespace Praetor.Server.Tests.Catalog;
+
+/// <summary>Named ports and session checks, which Consul 1.16 does not have.</summary>
+public sealed class NewerCatalogFieldsTests
+{
+    private static readonly RegisterRequest OnNode = new() { Node = "n", Address = "10.0.0.1" };
+    private static readonly NodeService Web = ServiceWith(
+        "'Ports':[{'Name':'admin','Port':81},{'Name':'http','Port':80,'Default':true}]"
+    );
+    private static readonly HealthCheck Alive = new()
+    {
+        Node = "n",
+        CheckID = "alive",
+        Definition = new() { SessionName = "esm" },
+    };
+
+    [Theory]
+    [InlineData("'Port':80,'Ports':null", null)]
+    [InlineData("'Port':80,'Ports':[{'Name':'a','Port':80,'Default':true}]", null)]
+    [InlineData("'Connect':{'Native':true},'Ports':[{'Name':'a','Port':80,'Default':true}]", null)]
+    [InlineData("'Port':81,'Ports':[{'Name':'a','Port':80,'Default':true}]", "Port differs from the default port")]
+    [InlineData("'Ports':[{'Name':'a','Port':80}]", "exactly one port")]
+    [InlineData("'Ports':[{'Name':'a','Port':65536,'Default':true}]", "between 1 and 65535")]
+    [InlineData("'Ports':[{'Name':'a','Port':80,'Default':true},{'Name':'A','Port':81}]", "more than once")]
+    [InlineData(
+        "'Kind':'connect-proxy','Port':80,'Proxy':{'DestinationServiceName':'a','Upstreams':[{'DestinationName':'b','LocalBindPort':1,'DestinationPort':''}]}",
+        null
+    )]
+    [InlineData(
+        "'Kind':'connect-proxy','Port':80,'Proxy':{'DestinationServiceName':'a','Upstreams':[{'DestinationName':'b','LocalBindPort':1,'DestinationPort':'http'}]}",
+        "DestinationPort is unsupported"
+    )]
+    public void Ports_are_validated_and_the_default_becomes_the_port(string fields, string? error)
+    {
+        var result = CatalogRules.Apply(OnNode with { Service = ServiceWith(fields) });
+
+        if (error is null)
+        {
+            Assert.Equal(80, result.Value.Service?.Port);
+        }
+        else
+        {
+            Assert.Contains(error, result.Error?.Text, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Leader_rejects_the_fields_while_a_Consul_server_is_a_member()
+    {
+        await using var server = await StartAsync(revision: "abcdef");
+        await server.CallAsync(CatalogMethods.Register, OnNode with { Service = ServiceWith("'Ports':[]") });
+
+        var ports = await server.TryAsync(CatalogMethods.Register, OnNode with { Service = Web });
+        var check = await server.TryAsync(CatalogMethods.Register, OnNode with { Check = Alive });
+        var transaction = await server.CallAsync(TxnMethods.Apply, SetBoth());
+
+        string[] expected = ["service \"web\" uses Ports", "check \"alive\" uses SessionName"];
+        Assert.Equal(expected, new[] { ports, check }.Select(static it => it.Error?.Text.Split(',')[0]));
+        Assert.Equal(expected, transaction.Errors?.Select(static it => it.What.Split(',')[0]));
+    }
+
+    [Fact]
+    public async Task Stored_fields_are_obstacles_to_a_downgrade()
+    {
+        await using var server = await StartAsync(Release.Revision);
+        await server.CallAsync(CatalogMethods.Register, OnNode);
+        Assert.Null((await server.CallAsync(TxnMethods.Apply, SetBoth())).Errors);
+
+        var report = await server.CallAsync(VerificationMethods.DowngradeReport, new DCSpecificRequest());
+
+        Assert.Equal(
+            ["service n/web Ports", "check n/alive SessionName"],
+            report.Obstacles?.Select(static it => $"{it.Kind} {it.Name} {it.Uses}")
+        );
+    }
+
+    [Theory]
+    [InlineData(false, 2)]
+    [InlineData(true, null)]
+    public void Import_keeps_named_ports_unless_a_Consul_server_is_a_member(bool hasConsulServer, int? count)
+    {
+        var sent = new CheckServiceNode
+        {
+            Node = new() { Name = "n" },
+            Service = NamedPorts.Normalize(Web),
+        };
+
+        var imported = Assert.Single(ImportRules.Rewritten("east", [sent], hasConsulServer)).Service;
+
+        Assert.Equal((80, count), (imported.Port, imported.Ports?.Count));
+    }
+
+    private static NodeService ServiceWith(string fields) =>
+        GoJson.Decode<NodeService>(Encoding.UTF8.GetBytes($"{{'Service':'web',{fields}}}".Replace('\'', '"')));
+
+    private static TxnRequest SetBoth() =>
+        new()
+        {
+            Ops =
+            [
+                new TxnOp
+                {
+                    Service = new()
+                    {
+                        Verb = TxnVerb.Set,
+                        Node = "n",
+                        Service = Web,
+                    },
+                },
+                new TxnOp
+                {
+                    Check = new() { Verb = TxnVerb.Set, Check = Alive },
+                },
+            ],
+        };
+
+    /// <summary>The revision in a member's tags says whether the member runs Praetor or Consul.</summary>
+    private static Task<RunningServer> StartAsync(string revision)
+    {
+        var tags = RunningServer.Tags("dc1");
+        tags["build"] = $"1.16.4:{revision}";
+        return RunningServer.StartAsync(LonePool.Of("alpha", tags, TimeProvider.System), wan: null);
+    }
+}

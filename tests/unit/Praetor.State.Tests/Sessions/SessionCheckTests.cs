@@ -1,0 +1,103 @@
+using Praetor.Model.Catalog;
+using Praetor.Model.Sessions;
+using Xunit;
+
+namespace Praetor.State.Tests.Sessions;
+
+/// <summary>Checks of the type <c>session</c>. Each check has the ID of the session name that it follows.</summary>
+public sealed class SessionCheckTests
+{
+    private readonly StateStoreTesting _state = new();
+
+    public SessionCheckTests() => _state.Register("n");
+
+    [Fact]
+    public void Check_passes_until_the_last_session_with_its_name_is_destroyed()
+    {
+        AddCheck("esm");
+        Assert.False(Create("other", "ESM", dependsOn: "esm").IsDone);
+        Assert.True(Create("first", "esm", dependsOn: "esm").IsDone);
+        Assert.Equal(HealthStatus.Passing, StatusOf("esm"));
+        Create("second", "esm");
+        Create("lock", "leader", dependsOn: "esm");
+
+        _state.Apply(transaction => transaction.SessionDestroy("first"));
+        Assert.Equal(HealthStatus.Passing, StatusOf("esm"));
+
+        _state.Apply(transaction => transaction.SessionDestroy("second"));
+        Assert.Equal(HealthStatus.Critical, StatusOf("esm"));
+        Assert.Empty(_state.Now.SessionList(null).Value);
+    }
+
+    [Fact]
+    public void Check_of_another_type_ignores_sessions()
+    {
+        AddCheck("esm", type: "http");
+        Create("first", "esm");
+
+        Assert.Equal(HealthStatus.Critical, StatusOf("esm"));
+    }
+
+    [Fact]
+    public void Node_is_deleted_with_checks_and_sessions_that_depend_on_each_other()
+    {
+        AddChain(3);
+
+        _state.Apply(transaction => transaction.DeleteNode("n"));
+
+        Assert.Empty(_state.Now.NodeChecks(null, "n").Value);
+        Assert.Empty(_state.Now.SessionList(null).Value);
+    }
+
+    [Fact]
+    public void Long_chain_of_checks_and_sessions_needs_no_deep_stack()
+    {
+        AddChain(1000);
+        var thread = new Thread(
+            () => _state.Apply(transaction => transaction.SessionDestroy("s0")),
+            maxStackSize: 256 * 1024
+        );
+
+        thread.Start();
+        thread.Join();
+
+        Assert.Equal(HealthStatus.Critical, StatusOf("c999"));
+    }
+
+    private void AddChain(int length)
+    {
+        for (var at = 0; at < length; at++)
+        {
+            AddCheck($"c{at}");
+            Assert.True(Create($"s{at}", $"c{at}", dependsOn: $"c{Math.Max(at - 1, 0)}").IsDone);
+        }
+    }
+
+    private void AddCheck(string name, string type = "session") =>
+        _state.Apply(transaction =>
+            transaction.EnsureCheck(
+                new HealthCheck
+                {
+                    Node = "n",
+                    CheckID = name,
+                    Type = type,
+                    Definition = new() { SessionName = name },
+                }
+            )
+        );
+
+    private WriteOutcome Create(string id, string name, string? dependsOn = null) =>
+        _state.Apply(transaction =>
+            transaction.SessionCreate(
+                new Session
+                {
+                    ID = id,
+                    Name = name,
+                    Node = "n",
+                    NodeChecks = dependsOn is null ? [] : [dependsOn],
+                }
+            )
+        );
+
+    private string? StatusOf(string check) => _state.Now.FindCheck("n", check)?.Status;
+}
