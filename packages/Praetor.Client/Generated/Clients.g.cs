@@ -3485,6 +3485,20 @@ public partial interface IPeeringClient
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
     );
+
+    /// <summary>
+    /// Returns the services that cluster peers export to this cluster. A service is listed once for each peer from
+    /// which it has at least one instance. <c>GET /v1/imported-services</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>service:read</c> and <c>node:read</c> on all names, or <c>service:write</c> on any service.
+    /// Without these permissions, the list is empty.
+    /// </remarks>
+    /// <returns>The services and their peers.</returns>
+    Task<QueryResult<ImportedServiceList>> ListImportedServicesAsync(
+        QueryOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
 }
 
 internal sealed partial class PeeringClient(ApiTransport transport) : IPeeringClient
@@ -3550,6 +3564,15 @@ internal sealed partial class PeeringClient(ApiTransport transport) : IPeeringCl
         transport.ListAsync(
             new ApiRequest(HttpMethod.Get, "exported-services", options),
             ModelJson.Default.ResolvedExportedServiceArray,
+            cancellationToken);
+
+    public Task<QueryResult<ImportedServiceList>> ListImportedServicesAsync(
+        QueryOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.QueryAsync(
+            new ApiRequest(HttpMethod.Get, "imported-services", options),
+            ModelJson.Default.ImportedServiceList,
             cancellationToken);
 }
 

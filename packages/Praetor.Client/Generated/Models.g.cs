@@ -1460,6 +1460,12 @@ public sealed partial class CatalogService
     /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
     public int ServicePort { get; init; }
 
+    /// <summary>
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
+    /// the default port.
+    /// </summary>
+    public IReadOnlyList<NamedPort> ServicePorts { get => field ?? []; init; }
+
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     public string ServiceSocketPath { get => field ?? ""; init; }
 
@@ -2094,7 +2100,8 @@ public sealed partial class DiscoveryChain
 public sealed partial class DowngradeObstacle
 {
     /// <summary>
-    /// The kind of a config entry, or <c>token</c>, <c>role</c>, <c>binding-rule</c> or <c>auth-method</c>.
+    /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
+    /// <c>binding-rule</c> or <c>auth-method</c>.
     /// </summary>
     public string Kind { get => field ?? ""; init; }
 
@@ -2356,6 +2363,12 @@ public sealed partial class GatewayService
     [JsonPropertyName("SNI")]
     public string Sni { get => field ?? ""; init; }
 
+    /// <summary>
+    /// Whether the gateway keeps the client's <c>Host</c> header. Otherwise, the gateway replaces the header if the
+    /// address of the service instance is a DNS name.
+    /// </summary>
+    public bool DisableAutoHostRewrite { get; init; }
+
     /// <summary>Whether the link comes from the service name <c>*</c> in the gateway's config entry.</summary>
     public bool FromWildcard { get; init; }
 
@@ -2610,6 +2623,12 @@ public sealed partial class HealthCheckDefinition : ApiObject
     /// </summary>
     [JsonPropertyName("TTL")]
     public TimeSpan? Ttl { get; set; }
+
+    /// <summary>
+    /// For a check of the type <c>session</c>, the name of a session on the check's node. The check becomes passing
+    /// when a session with this name is created, and critical when the last such session is destroyed or invalidated.
+    /// </summary>
+    public string? SessionName { get; set; }
 }
 
 /// <summary>The type of <c>HttpRouteRule.Filters</c>.</summary>
@@ -2684,6 +2703,12 @@ public sealed partial class HttpRequestMatch : ApiObject
 
     /// <summary>Matches if the whole path matches this regular expression (RE2 syntax).</summary>
     public string? PathRegex { get; set; }
+
+    /// <summary>
+    /// Whether <c>PathExact</c> and <c>PathPrefix</c> ignore case. To make <c>PathRegex</c> ignore case, start it with
+    /// <c>(?i)</c>.
+    /// </summary>
+    public bool? CaseInsensitive { get; set; }
 
     /// <summary>Conditions on the request's HTTP headers.</summary>
     public IReadOnlyList<HeaderMatch>? Header { get; set; }
@@ -2781,6 +2806,23 @@ public sealed partial class HttpRouteService : ApiObject
 
     /// <summary>Changes to the responses from this service.</summary>
     public HttpResponseFilters? ResponseFilters { get; set; }
+}
+
+/// <summary>The type of the response of <c>GET /v1/imported-services</c>.</summary>
+public sealed partial class ImportedServiceList
+{
+    /// <summary>The imported services, sorted by name and then by peer.</summary>
+    public IReadOnlyList<ImportedServiceName> ImportedServices { get => field ?? []; init; }
+}
+
+/// <summary>The type of an item of <c>ImportedServiceList.ImportedServices</c>.</summary>
+public sealed partial class ImportedServiceName
+{
+    /// <summary>The name of the imported service.</summary>
+    public string Service { get => field ?? ""; init; }
+
+    /// <summary>The name of the cluster peer that exports the service.</summary>
+    public string SourcePeer { get => field ?? ""; init; }
 }
 
 /// <summary>A config entry of the kind <c>ingress-gateway</c>.</summary>
@@ -3499,6 +3541,12 @@ public sealed partial class LinkedService : ApiObject
     /// <summary>The TLS server name (SNI) that the gateway sends to the external service.</summary>
     [JsonPropertyName("SNI")]
     public string? Sni { get; set; }
+
+    /// <summary>
+    /// Whether the gateway keeps the client's <c>Host</c> header. Otherwise, the gateway replaces the header if the
+    /// address of the service instance is a DNS name.
+    /// </summary>
+    public bool? DisableAutoHostRewrite { get; set; }
 }
 
 /// <summary>The type of <c>ApiGatewayListener.Override</c>.</summary>
@@ -3632,6 +3680,12 @@ public sealed partial class MeshEntry() : ConfigEntry("mesh")
     /// <summary>Whether other config entries may set <c>MutualTLSMode</c> to <c>permissive</c>.</summary>
     [JsonPropertyName("AllowEnablingPermissiveMutualTLS")]
     public bool? AllowEnablingPermissiveMutualTls { get; set; }
+
+    /// <summary>
+    /// Whether Envoy rejects routes that lead to a cluster which it does not have. With <c>false</c>, Envoy accepts the
+    /// routes, and only the requests for the missing cluster fail. The default is <c>true</c>.
+    /// </summary>
+    public bool? ValidateClusters { get; set; }
 
     /// <summary>The TLS versions and cipher suites for connections between proxies.</summary>
     [JsonPropertyName("TLS")]
@@ -3799,6 +3853,22 @@ public sealed partial class MetricSummary
 
     /// <summary>The labels of the metric.</summary>
     public IReadOnlyDictionary<string, string> Labels { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+}
+
+/// <summary>The type of an item of <c>ServiceInstance.Ports</c>.</summary>
+public sealed partial class NamedPort : ApiObject
+{
+    /// <summary>The name of the port, for example <c>http</c>. The name must be unique within the instance.</summary>
+    public string Name { get => field ?? ""; set; }
+
+    /// <summary>The port number, from 1 to 65535.</summary>
+    public int? Port { get; set; }
+
+    /// <summary>
+    /// Whether this port is the instance's <c>Port</c>, which DNS and the service mesh use. Exactly one port must be
+    /// the default.
+    /// </summary>
+    public bool? Default { get; set; }
 }
 
 /// <summary>The type of an item of <c>HttpRouteMatch.Headers</c>.</summary>
@@ -4324,6 +4394,11 @@ public sealed partial class ProxyUpstream : ApiObject
     /// <summary>The name of the service or prepared query to reach.</summary>
     public string? DestinationName { get; set; }
 
+    /// <summary>
+    /// This field of newer Consul versions is unsupported. Leave it empty. An upstream always reaches the default port.
+    /// </summary>
+    public string? DestinationPort { get; set; }
+
     /// <summary>The datacenter of the upstream. The default is the local datacenter.</summary>
     public string? Datacenter { get; set; }
 
@@ -4537,6 +4612,13 @@ public sealed partial class RemoteKeySet : ApiObject
 
     /// <summary>Whether the proxy downloads the keys before the first request needs them.</summary>
     public bool? FetchAsynchronously { get; set; }
+
+    /// <summary>
+    /// Whether Envoy sends the host name of <c>URI</c> as the TLS server name (SNI). The built-in proxy always sends
+    /// that name.
+    /// </summary>
+    [JsonPropertyName("UseSNI")]
+    public bool? UseSni { get; set; }
 
     /// <summary>Defines how the proxy retries a failed download.</summary>
     public KeySetRetryPolicy? RetryPolicy { get; set; }
@@ -5007,6 +5089,12 @@ public sealed partial class ServiceInstance : ApiObject
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
 
+    /// <summary>
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
+    /// the default port.
+    /// </summary>
+    public IReadOnlyList<NamedPort>? Ports { get; init; }
+
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     public string? SocketPath { get; init; }
 
@@ -5110,6 +5198,12 @@ public sealed partial class ServiceRegistration : ApiObject
     /// <summary>Additional addresses of the instance, with keys such as <c>lan</c> and <c>wan</c>.</summary>
     public IReadOnlyDictionary<string, ServiceAddress>? TaggedAddresses { get; init; }
 
+    /// <summary>
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
+    /// the default port.
+    /// </summary>
+    public IReadOnlyList<NamedPort>? Ports { get; init; }
+
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     public string? SocketPath { get; init; }
 
@@ -5141,7 +5235,7 @@ public sealed partial class ServiceResolverEntry() : ConfigEntry("service-resolv
     public TimeSpan? ConnectTimeout { get; set; }
 
     /// <summary>
-    /// The timeout for a whole HTTP request, including its retries. The default is chosen by the proxy.
+    /// The timeout for a whole HTTP request. A negative value disables the timeout. The default is chosen by the proxy.
     /// </summary>
     public TimeSpan? RequestTimeout { get; set; }
 
@@ -5456,6 +5550,12 @@ public sealed partial class SidecarRegistration : ApiObject
 
     /// <summary>The port of the instance, or 0 if the instance has no port.</summary>
     public int? Port { get; set; }
+
+    /// <summary>
+    /// The named ports of an instance that has several. If you set this list, omit <c>Port</c>, which is then set to
+    /// the default port.
+    /// </summary>
+    public IReadOnlyList<NamedPort>? Ports { get; set; }
 
     /// <summary>The Unix socket on which the instance listens, instead of an address and port.</summary>
     public string? SocketPath { get; set; }
