@@ -69,7 +69,8 @@ step_chart() {
 }
 
 step_nuget() {
-  eng/pack.sh release
+  require_notices
+  ThirdPartyNotices=$out/THIRD-PARTY-NOTICES.txt eng/pack.sh release
   cp artifacts/nuget/*."$version".*nupkg "$out/"
 }
 

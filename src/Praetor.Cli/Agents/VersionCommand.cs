@@ -44,7 +44,7 @@ internal sealed class VersionCommand : Command
             // Scripts read Consul's version from the first line, whatever the file is called.
             case "pretty" when context is { Name: "praetor", Output.IsTerminal: true }:
                 context.Output.WriteLine(
-                    $"Praetor v{Release.Revision[Release.RevisionPrefix.Length..]}, compatible with Consul v{Release.ConsulVersion}"
+                    $"Praetor v{Release.Version}, compatible with Consul v{Release.ConsulVersion}"
                 );
                 return Task.FromResult(ExitCodes.Success);
             case "pretty":

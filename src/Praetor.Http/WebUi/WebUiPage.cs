@@ -60,7 +60,7 @@ internal static class WebUiPage
             ["LocalDatacenter"] = config.Node.Datacenter,
             ["PrimaryDatacenter"] = config.Node.PrimaryDatacenter,
             ["NodeName"] = config.Node.Name,
-            ["Version"] = Release.Revision[Release.RevisionPrefix.Length..],
+            ["Version"] = Release.Version,
             ["DnsDomain"] = config.Node.Domain.Trim('.'),
             ["DnsPort"] = config.Ports.Dns,
             ["AclsEnabled"] = config.Acl.Enabled,

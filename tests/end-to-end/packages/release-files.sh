@@ -63,6 +63,7 @@ for project in "$root"/packages/Praetor.*/; do
   package=$(basename "$project")
   check "the NuGet package $package" prints "<version>$version<" unzip -p "$package.$version.nupkg" "$package.nuspec"
 done
+check "the NuGet package with the server has the notices" unzip -l "Praetor.Runtime.$version.nupkg" THIRD-PARTY-NOTICES.txt
 
 for component in nuget/Google.Protobuf nuget/Microsoft.NETCore.App.Runtime.linux-x64 npm/react; do
   check "the SBOM lists $component" prints "pkg:$component@" jq -r '.components[].purl' "${name}_sbom.cdx.json"
