@@ -115,7 +115,7 @@ stage_dotnet() {
 stage_samples() {
   eng/setup.sh native
   use_own_network
-  eng/pack.sh
+  RepositoryUrl=https://github.com/example/praetor eng/pack.sh
   local quiet=(-clp:ErrorsOnly -v quiet) published=$PWD/artifacts/samples/published
   for sample in Orders Storefront Worker; do
     dotnet publish "samples/$sample" -p:SampleFramework=net8.0 --self-contained -o "$published/net8.0" "${quiet[@]}"

@@ -41,7 +41,7 @@ public static class PraetorBuilderExtensions
                 "-log-level=info",
                 "-hcl",
                 "ports { serf_wan = -1, dns = -1, grpc = -1, grpc_tls = -1 }",
-                // Against web pages that point their name at this machine. A container calls it by one of these.
+                // The list keeps out web pages whose name points at this host. Containers use these names for the host.
                 "-hcl",
                 """http_config { allowed_hosts = ["host.docker.internal", "host.containers.internal", "aspire.dev.internal"] }"""
             )

@@ -7,6 +7,7 @@ public sealed partial class PraetorClientOptions
 {
     private TimeSpan? _timeout;
     private int? _connectionLimit;
+    private TokenSource? _tokenSource;
 
     /// <summary>
     /// The agents. When one fails the next is asked, but a write is repeated only if it was never sent. If empty:
@@ -86,7 +87,7 @@ public sealed partial class PraetorClientOptions
         {
             AllowAutoRedirect = false,
             MaxConnectionsPerServer = connectionsMax,
-            // The proxy of HTTP_PROXY cannot reach an agent on this machine, and would see the token.
+            // The proxy of HTTP_PROXY cannot reach an agent on this host, and would see the token.
             UseProxy = !agents.Any(it => it.IsLoopback),
             ConnectCallback = SocketPath is { } path ? (_, token) => ConnectAsync(path, token) : null,
             UseCookies = false,
@@ -110,10 +111,15 @@ public sealed partial class PraetorClientOptions
             : addresses;
     }
 
-    internal TokenSource ResolveToken() =>
-        Token is null && TokenFile is null
-            ? new(Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
-            : new(Token, TokenFile);
+    internal TokenSource ResolveToken()
+    {
+        TokenSource current =
+            Token is null && TokenFile is null
+                ? new(Variable("CONSUL_HTTP_TOKEN"), Variable("CONSUL_HTTP_TOKEN_FILE"))
+                : new(Token, TokenFile);
+        // The same source is kept, because it remembers a read that hangs.
+        return _tokenSource = _tokenSource is { } kept && kept.Key == current.Key ? kept : current;
+    }
 
     private static async ValueTask<Stream> ConnectAsync(string path, CancellationToken cancellationToken)
     {

@@ -34,7 +34,7 @@ public static class PraetorClientServiceCollectionExtensions
     /// <summary>
     /// Adds <see cref="IPraetorClient"/> and <see cref="ILockProvider"/> as keyed singletons, for example for a second
     /// cluster. Inject them with <c>[FromKeyedServices(name)]</c>. Options that the code does not set come from the
-    /// configuration section <c>Praetor:Clients:NAME</c>.
+    /// configuration section <c>Praetor:Clients:NAME</c>. A named client has no default address.
     /// </summary>
     /// <returns>The builder of the client's <c>HttpClient</c>.</returns>
     public static IHttpClientBuilder AddPraetorClient(
@@ -87,6 +87,14 @@ public static class PraetorClientServiceCollectionExtensions
 
     private static PraetorClient Create(IServiceProvider provider, string name)
     {
+        // The default address would silently send the requests for a second cluster to the local one.
+        if (name is not "" && OptionsOf(provider, name).Addresses.Count == 0)
+        {
+            throw new InvalidOperationException(
+                $"The Praetor client '{name}' has no address. Set Praetor:Clients:{name}:Address."
+            );
+        }
+
         var factory = provider.GetRequiredService<IHttpClientFactory>();
         var logger = provider.GetRequiredService<ILogger<PraetorClient>>();
         return new(

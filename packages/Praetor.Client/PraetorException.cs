@@ -4,12 +4,12 @@ using System.Text.Json;
 namespace Praetor.Client;
 
 /// <summary>
-/// A call failed. If the agent answered, the message is its text. The derived types are the failures that a caller can
+/// A call failed. If the agent responded, the message is its text. The derived types are the failures that a caller can
 /// handle.
 /// </summary>
 public class PraetorException(string message, Exception? innerException = null) : Exception(message, innerException)
 {
-    /// <summary>The status of the agent's refusal; null if there was none.</summary>
+    /// <summary>The status of the agent's error response, or null if there was no response.</summary>
     public HttpStatusCode? StatusCode { get; init; }
 
     /// <summary>
@@ -40,7 +40,7 @@ public class PraetorException(string message, Exception? innerException = null) 
             409 => new PraetorConflictException(DescribeRollback(text)) { StatusCode = status },
             >= 500 when Says("No cluster leader") || Says("No known Consul servers") || Says("leadership lost") =>
                 new PraetorNoLeaderException(text) { StatusCode = status },
-            _ => new PraetorException(text.Length > 0 ? text : $"The agent answered with status {(int)status}.")
+            _ => new PraetorException(text.Length > 0 ? text : $"The agent responded with status {(int)status}.")
             {
                 StatusCode = status,
             },
@@ -80,7 +80,7 @@ public sealed class PraetorConnectionLimitException(string message, Exception? i
         + "limits.http_max_conns_per_client and the client's ConnectionLimit.";
 }
 
-/// <summary>The token is unknown, lacks a right, or cannot be read from its file.</summary>
+/// <summary>The token is unknown, lacks a permission, or cannot be read from its file.</summary>
 public sealed class PraetorDeniedException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);
 
@@ -92,6 +92,6 @@ public sealed class PraetorNoLeaderException(string message) : PraetorException(
 /// <summary>A transaction was rolled back, or the keys of a lock are in use for something else.</summary>
 public sealed class PraetorConflictException(string message) : PraetorException(message);
 
-/// <summary>No agent answered in time, or something else did, such as a proxy. A write may have been applied.</summary>
+/// <summary>No agent responded in time, or something else did, such as a proxy. A write may have been applied.</summary>
 public sealed class PraetorUnreachableException(string message, Exception? innerException = null)
     : PraetorException(message, innerException);

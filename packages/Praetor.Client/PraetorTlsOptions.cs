@@ -38,7 +38,7 @@ public sealed class PraetorTlsOptions
 
     internal void Apply(SslClientAuthenticationOptions tls)
     {
-        // Otherwise .NET fetches the addresses that a stranger's certificate names.
+        // Otherwise .NET fetches the addresses that an attacker's certificate names.
         tls.CertificateChainPolicy = new()
         {
             DisableCertificateDownloads = true,

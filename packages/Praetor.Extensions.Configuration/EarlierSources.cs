@@ -14,23 +14,43 @@ internal static class EarlierSources
             return;
         }
 
-        // A stream can be read only once, and the KV store cannot configure the client.
-        var providers = builder
+        // The KV store cannot configure the client.
+        var earlier = builder
             .Sources.TakeWhile(it => it != source)
-            .Where(it => it is not (StreamConfigurationSource or PraetorConfigurationSource))
-            .Select(it => it.Build(builder))
+            .Where(it => it is not PraetorConfigurationSource)
             .ToList();
+        // Loading consumes a stream, so each of the two loads gets a copy of it.
+        var streams = earlier.OfType<StreamConfigurationSource>().ToDictionary(it => it, ReadToEnd);
+        Refill(streams);
+        var providers = earlier.ConvertAll(it => it.Build(builder));
         try
         {
             read(new ConfigurationRoot(providers));
         }
         finally
         {
+            Refill(streams);
             // A chained provider would dispose of the host's configuration, which is still in use.
             foreach (var provider in providers.Where(it => it is not ChainedConfigurationProvider))
             {
                 (provider as IDisposable)?.Dispose();
             }
+        }
+    }
+
+    private static byte[] ReadToEnd(StreamConfigurationSource source)
+    {
+        using var stream = source.Stream ?? Stream.Null;
+        using var copy = new MemoryStream();
+        stream.CopyTo(copy);
+        return copy.ToArray();
+    }
+
+    private static void Refill(Dictionary<StreamConfigurationSource, byte[]> streams)
+    {
+        foreach (var (source, bytes) in streams)
+        {
+            source.Stream = new MemoryStream(bytes);
         }
     }
 }

@@ -82,7 +82,7 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
         }
     }
 
-    /// <summary>Apart from the watch, so that a slow or full disk delays neither the start nor a change.</summary>
+    /// <summary>Writes the cache file in its own task, so that a slow or full disk delays no change.</summary>
     private async Task CopyAsync(string path)
     {
         await foreach (var settings in _copies.Reader.ReadAllAsync().ConfigureAwait(false))
@@ -141,7 +141,8 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
 
     private void Apply(IReadOnlyList<KeyValueEntry> entries)
     {
-        if (entries.Count == 0 && !source.Optional)
+        // The web UI stores an empty directory as a key that ends with a slash.
+        if (entries.All(it => it.Key.EndsWith('/')) && !source.Optional)
         {
             throw new InvalidOperationException(layout.MissingMessage);
         }
@@ -154,8 +155,8 @@ internal sealed class KeyValueConfigurationProvider(SettingsLayout layout, Praet
 
         source.Validate?.Invoke(new ConfigurationBuilder().AddInMemoryCollection(settings).Build());
         Data = new Dictionary<string, string?>(settings, settings.Comparer);
-        // A listener throws if a value cannot be bound, and new servers are empty until a restore. Neither is a good
-        // copy.
+        // The cache file must not get settings that a listener cannot bind. Nor must it get empty settings, which new
+        // servers have until a snapshot is restored.
         if (Try(OnReload) && settings.Count > 0)
         {
             _copies.Writer.TryWrite(settings);

@@ -36,6 +36,11 @@ internal static partial class LastGoodCopy
 
             File.Move(temporary, path, overwrite: true);
         }
+        catch (IOException failure)
+        {
+            // With the random name in its text, each repetition of the failure would be reported as a new one.
+            throw new IOException(failure.Message.Replace(temporary, path, StringComparison.Ordinal), failure);
+        }
         finally
         {
             File.Delete(temporary);

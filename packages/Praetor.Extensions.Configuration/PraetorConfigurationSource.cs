@@ -24,7 +24,7 @@ public sealed class PraetorConfigurationSource(string path) : IConfigurationSour
     public PraetorClientOptions Client { get; } = new();
 
     /// <summary>
-    /// A file for the last good copy, which is used if the agent does not answer at the start; null means none. It is
+    /// A file for the last good copy, which is used if the agent does not respond at the start; null means none. It is
     /// not encrypted; on Unix only its owner can read it. It is written in the background, and never with an empty
     /// list.
     /// </summary>

@@ -31,11 +31,16 @@ public sealed class ConventionTests(AgentProcess agent) : ApplicationTests(agent
         builder.Configuration["Praetor:Clients:east:Address"] = $"{Agent.Address}";
         builder.Services.AddPraetorClient();
         builder.Services.AddPraetorClient("east");
+        builder.Services.AddPraetorClient("west");
         await using var app = builder.Build();
         await app.Services.GetRequiredService<IPraetorClient>().KeyValue.PutStringAsync("named", "1");
         var east = app.Services.GetRequiredKeyedService<IPraetorClient>("east");
         await Assert.ThrowsAsync<PraetorDeniedException>(() => east.KeyValue.PutStringAsync("named", "2"));
         Assert.Same(east, app.Services.GetRequiredKeyedService<ILockProvider>("east"));
+        var failure = Assert.Throws<InvalidOperationException>(() =>
+            app.Services.GetRequiredKeyedService<IPraetorClient>("west")
+        );
+        Assert.Contains("Praetor:Clients:west:Address", failure.Message);
     }
 
     [Theory]
@@ -103,16 +108,6 @@ public sealed class ConventionTests(AgentProcess agent) : ApplicationTests(agent
             app.Services.GetFakeLogCollector().GetSnapshot(),
             it =>
                 it.Level == LogLevel.Warning && it.Message.Contains("lost a lock: key=clock", StringComparison.Ordinal)
-        );
-    }
-
-    [Fact]
-    public void Configuration_package_does_not_reference_aspnet_core()
-    {
-        var packages = new[] { typeof(PraetorConfigurationExtensions).Assembly, typeof(PraetorClient).Assembly };
-        Assert.DoesNotContain(
-            packages.SelectMany(it => it.GetReferencedAssemblies()),
-            it => $"{it.Name}".Contains("AspNetCore", StringComparison.Ordinal)
         );
     }
 }

@@ -169,8 +169,9 @@ public sealed class HostingTests(AgentProcess agent) : ApplicationTests(agent)
         var builder = Applications.Builder(Agent);
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
-            kestrel.Listen(IPAddress.Loopback, 0);
+            // This is the order of the endpoints Grpc and Http in appsettings.json, whose keys are sorted.
             kestrel.Listen(IPAddress.Loopback, port, it => it.Protocols = HttpProtocols.Http2);
+            kestrel.Listen(IPAddress.Loopback, 0);
         });
         return builder;
     }

@@ -50,7 +50,7 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
     [InlineData(200, "<html>")]
     [InlineData(404, "no route")]
     [InlineData(403, "ACL not found")]
-    public async Task Holder_and_candidate_outlast_an_answer(int status, string text)
+    public async Task Holder_and_candidate_outlast_an_unexpected_response(int status, string text)
     {
         await using var gateway = await Gateway.StartAsync(agent);
         using var client = ClientOf(gateway);
@@ -127,6 +127,62 @@ public sealed class LockOutageTests(AgentProcess agent) : IClassFixture<AgentPro
         await own.Client.Snapshots.RestoreAsync(new MemoryStream(snapshot.ToArray()));
         await (await candidate.WaitAsync(Eventually.Limit)).DisposeAsync();
         Assert.InRange(time.Elapsed, options.LockDelay, TimeSpan.MaxValue);
+    }
+
+    [Fact]
+    public async Task Renewal_does_not_wait_behind_other_requests()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        using var stopping = new CancellationTokenSource();
+        var held = await client.AcquireLockAsync("busy", new() { SessionTtl = TimeSpan.FromSeconds(30) });
+        var renewals = 0;
+        gateway.Fault = it =>
+        {
+            Interlocked.Add(ref renewals, it.Path.StartsWithSegments("/v1/session/renew") ? 1 : 0);
+            return it.Path == "/v1/kv/slow" ? Gateway.HangAsync : null;
+        };
+        var saturated = gateway.FaultsAsync(20);
+        var slow = Task.WhenAll(
+            Enumerable.Range(0, 50).Select(_ => client.KeyValue.GetAsync("slow", null, stopping.Token))
+        );
+        await saturated;
+        var before = renewals;
+        await Eventually.TrueAsync(() => renewals > before);
+        Assert.False(slow.IsCompleted);
+        await stopping.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => slow);
+        await held.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Attempt_that_hangs_is_a_failure_and_not_a_held_lock()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        gateway.Fault = it =>
+            it.Path == "/v1/txn" || it.Path.StartsWithSegments("/v1/session/renew") ? Gateway.HangAsync : null;
+        await Assert.ThrowsAsync<PraetorUnreachableException>(() =>
+            client.TryAcquireLockAsync("tried", new() { SessionTtl = TimeSpan.FromSeconds(1) })
+        );
+    }
+
+    [Fact]
+    public async Task Waiting_candidate_outlasts_an_agent_at_its_connection_limit()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        using var client = ClientOf(gateway);
+        var held = await agent.Client.AcquireLockAsync("standby");
+        gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(502, "") : null;
+        var failed = gateway.FaultsAsync(1);
+        var candidate = client.RunAsLeaderAsync("standby", (_, _) => Task.CompletedTask);
+        await failed;
+        gateway.Fault = it =>
+            it.Method == "GET" ? Gateway.Answer(429, "Your IP is issuing too many concurrent connections") : null;
+        await gateway.FaultsAsync(2);
+        gateway.Fault = _ => null;
+        await held.DisposeAsync();
+        await candidate.WaitAsync(Eventually.Limit);
     }
 
     // No test may pass because a call has timed out.

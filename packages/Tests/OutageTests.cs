@@ -31,6 +31,23 @@ public sealed class OutageTests(AgentProcess agent) : IClassFixture<AgentProcess
     }
 
     [Fact]
+    public async Task Error_of_one_request_does_not_send_the_client_back_to_a_failed_agent()
+    {
+        await using var gateway = await Gateway.StartAsync(agent);
+        gateway.Fault = _ => Gateway.Answer(502, "");
+        using var client = ClientOf(gateway.Address, agent.Address);
+        await client.KeyValue.GetAsync("stays");
+        await Assert.ThrowsAsync<PraetorException>(() =>
+            client.KeyValue.PutStringAsync("stays", "1", new() { Datacenter = "mars" })
+        );
+        await client.KeyValue.PutStringAsync("stays", "1");
+        await Assert.ThrowsAsync<PraetorException>(() =>
+            client.Sessions.CreateAsync(new() { Ttl = TimeSpan.FromDays(2) })
+        );
+        await client.KeyValue.PutStringAsync("stays", "2");
+    }
+
+    [Fact]
     public async Task Timeout_differs_from_cancellation()
     {
         await using var hanging = await ServeAsync(it => Task.Delay(Timeout.Infinite, it.RequestAborted));

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
@@ -60,11 +61,14 @@ public sealed class PermissionTests(AgentProcess agent) : ApplicationTests(agent
         await Agent.Client.KeyValue.PutStringAsync("granted/key", "1");
         var permissions = await Permissions.CreateAsync(Agent, "");
         var query = new QueryOptions { Token = permissions.Token, WaitTime = TimeSpan.FromMilliseconds(200) };
-        await using var watch = Agent.Client.WatchPrefixAsync("granted/", new() { Query = query }).GetAsyncEnumerator();
+        using var limit = new CancellationTokenSource(Eventually.Limit);
+        await using var watch = Agent
+            .Client.WatchPrefixAsync("granted/", new() { Query = query }, limit.Token)
+            .GetAsyncEnumerator();
         Assert.True(await watch.MoveNextAsync());
         Assert.Empty(watch.Current.Value);
         await permissions.ChangeAsync("""key_prefix "granted/" { policy = "read" }""");
-        Assert.True(await watch.MoveNextAsync().AsTask().WaitAsync(Eventually.Limit));
+        Assert.True(await watch.MoveNextAsync());
         Assert.Single(watch.Current.Value);
     }
 
@@ -109,5 +113,41 @@ public sealed class PermissionTests(AgentProcess agent) : ApplicationTests(agent
         Assert.False(candidate.IsCompleted);
         await permissions.ChangeAsync(Rules);
         await candidate.WaitAsync(Eventually.Limit);
+    }
+
+    [Fact]
+    public async Task Watch_continues_with_the_new_token_when_its_query_is_denied()
+    {
+        var permissions = await Permissions.CreateAsync(Agent, """key "followed" { policy = "read" }""");
+        var (first, file) = (await permissions.CreateTokenAsync(), Path.GetTempFileName());
+        await File.WriteAllTextAsync(file, first.SecretId);
+        await using var gateway = await Gateway.StartAsync(Agent);
+        var isWaiting = false;
+        gateway.Fault = it =>
+        {
+            isWaiting |= it.Query.ContainsKey("index");
+            return null;
+        };
+        using var client = new PraetorClient(new() { Addresses = { gateway.Address }, TokenFile = file });
+        var changed = client.WatchKeyAsync("followed").FirstAsync(it => it.Value is not null).AsTask();
+        await Eventually.TrueAsync(() => isWaiting);
+        await File.WriteAllTextAsync(file, permissions.Token);
+        await Agent.Client.Acl.DeleteTokenAsync(first.AccessorId);
+        await Agent.Client.KeyValue.PutStringAsync("followed", "1");
+        await changed.WaitAsync(Eventually.Limit);
+        File.Delete(file);
+    }
+
+    [Fact]
+    public async Task Token_file_that_hangs_fails_the_request()
+    {
+        var file = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
+        using var create = Process.Start("mkfifo", [file]);
+        await create.WaitForExitAsync();
+        using var client = new PraetorClient(new() { Addresses = { Agent.Address }, TokenFile = file });
+        var failure = await Assert.ThrowsAsync<PraetorDeniedException>(() => client.KeyValue.GetAsync("any"));
+        Assert.Contains("Check its file system", failure.Message);
+        await File.WriteAllTextAsync(file, "");
+        File.Delete(file);
     }
 }

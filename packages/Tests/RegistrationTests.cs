@@ -1,3 +1,4 @@
+using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Microsoft.AspNetCore.Hosting;
@@ -178,5 +179,26 @@ public sealed class RegistrationTests(AgentProcess agent) : ApplicationTests(age
             it => (it.Configuration["urls"], it.Configuration["Praetor:Address"]) = ("http://*:0", $"{gateway.Address}")
         );
         Assert.Equal(expected, (await Agent.Client.Health.ListInstancesAsync(name)).Value.Single().Service.Address);
+    }
+
+    // The client reaches the agent although its name has no address, as it does over a connection that is still open.
+    [Fact]
+    public async Task Application_does_not_guess_its_address_when_the_name_of_the_agent_cannot_be_resolved()
+    {
+        await using var app = await StartCallerAsync(it =>
+        {
+            (it.Configuration["urls"], it.Configuration["Praetor:Address"]) = ("http://*:0", "http://agent.invalid");
+            it.AddPraetor("unresolved")
+                .Services.AddPraetorClient(options =>
+                    options.ConfigureHandler = handler => handler.Proxy = new WebProxy(Agent.Address)
+                );
+        });
+        await Eventually.TrueAsync(() =>
+            app
+                .Services.GetFakeLogCollector()
+                .GetSnapshot()
+                .Any(it => it.Message.Contains("set Praetor:Service:Address", StringComparison.Ordinal))
+        );
+        Assert.Equal(0, await CountAsync("unresolved"));
     }
 }

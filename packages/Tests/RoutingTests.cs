@@ -1,4 +1,5 @@
 using System.Net;
+using System.Net.Sockets;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text.RegularExpressions;
@@ -89,9 +90,87 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
     }
 
     [Theory]
+    [InlineData(303)]
+    [InlineData(307)]
+    public async Task Request_that_an_instance_has_redirected_is_not_sent_to_another_instance(int status)
+    {
+        var (received, nowhere) = (0, $"http://127.0.0.1:{Ports.Free()}");
+        await using WebApplication one = await RedirectAsync(),
+            two = await RedirectAsync();
+        await RegisterAllAsync($"moved{status}", one, two);
+        await Eventually.TrueAsync(async () => await CountAsync($"moved{status}") == 2);
+        await using var caller = await StartCallerAsync();
+        var http = caller.Services.GetRequiredService<HttpClient>();
+        await Assert.ThrowsAsync<HttpRequestException>(() =>
+            http.PostAsync($"http://moved{status}", new StringContent("order"))
+        );
+        Assert.Equal(1, received);
+
+        async Task<WebApplication> RedirectAsync()
+        {
+            var app = Applications.Builder(Agent).Build();
+            app.Run(it =>
+            {
+                Interlocked.Increment(ref received);
+                it.Response.Headers.Location = nowhere;
+                return Results.StatusCode(status).ExecuteAsync(it);
+            });
+            await app.StartAsync();
+            return app;
+        }
+    }
+
+    // The callback stands for a host that drops packets. The test's own connections must open within the timeout.
+    [Fact]
+    [Trait("Needs", "Time")]
+    public async Task Instance_is_passed_over_after_a_connect_timeout()
+    {
+        await using var working = await ServeAsync(HttpStatusCode.OK);
+        await RegisterAllAsync("silent", working);
+        await Agent.Client.Agent.RegisterServiceAsync(
+            new()
+            {
+                Name = "silent",
+                Id = "silent",
+                Port = 1,
+            }
+        );
+        await Eventually.TrueAsync(async () => await CountAsync("silent") == 2);
+        var timeouts = 0;
+        await using var caller = await StartCallerAsync(it =>
+            it.Services.ConfigureHttpClientDefaults(http =>
+                http.UseSocketsHttpHandler(
+                    (handler, _) =>
+                        (handler.ConnectTimeout, handler.ConnectCallback) = (TimeSpan.FromSeconds(2), ConnectAsync)
+                )
+            )
+        );
+        for (var call = 0; call < 10; call++)
+        {
+            await GetAsync(caller, "http://silent");
+        }
+
+        Assert.Equal(1, timeouts);
+
+        async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
+        {
+            if (context.DnsEndPoint.Port == 1)
+            {
+                timeouts++;
+                await Task.Delay(Timeout.Infinite, cancellationToken);
+            }
+
+            var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
+            return new NetworkStream(socket, ownsSocket: true);
+        }
+    }
+
+    [Theory]
     [InlineData("http://misspelled", "'misspelled'.*Check the name")]
     [InlineData("http://ill", "'ill'.*critical")]
     [InlineData("http://_v9.well", "'well'.*tag 'v9'")]
+    [InlineData("http://v9.well.service.consul", "'well'.*tag 'v9'")]
     [InlineData("https://well", "'well'.*port for https")]
     [InlineData("http://none.query.consul", "prepared query 'none'")]
     [InlineData("http://well.service.mars.consul", "'well' in mars.*cannot be read")]
@@ -161,7 +240,7 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
     {
         await using var heavy = await ServeAsync(HttpStatusCode.OK);
         await using var light = await ServeAsync(HttpStatusCode.Accepted);
-        foreach (var (app, weight) in new[] { (heavy, 99), (light, 1) })
+        foreach (var (app, weight) in new[] { (heavy, 9), (light, 1) })
         {
             await Agent.Client.Agent.RegisterServiceAsync(
                 new()
@@ -177,14 +256,14 @@ public sealed class RoutingTests(AgentProcess agent) : ApplicationTests(agent)
         await Eventually.TrueAsync(async () => await CountAsync("weighed") == 2);
         await using var caller = await StartCallerAsync();
         var (http, toLight) = (caller.Services.GetRequiredService<HttpClient>(), 0);
-        for (var call = 0; call < 100; call++)
+        for (var call = 0; call < 300; call++)
         {
             using var response = await http.GetAsync("http://weighed");
             toLight += response.StatusCode == HttpStatusCode.Accepted ? 1 : 0;
         }
 
-        // The chance of more than 20 is below 1e-20.
-        Assert.InRange(toLight, 0, 20);
+        // The chance of a count outside this range is below 1e-13.
+        Assert.InRange(toLight, 1, 90);
     }
 
     // The instance is registered as Steeltoe does it, and its certificate has only the service's name.

@@ -99,7 +99,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     [Theory]
     [InlineData("[null]")]
     [InlineData("""[{"Key":"a"}]""")]
-    public async Task Watch_outlasts_nonsense(string response)
+    public async Task Watch_continues_after_a_malformed_response(string response)
     {
         await using var gateway = await Gateway.StartAsync(agent);
         gateway.Fault = it => it.Query.ContainsKey("index") ? Gateway.Answer(200, response, "2") : null;
@@ -124,7 +124,7 @@ public sealed class SettingsTests(AgentProcess agent) : IClassFixture<AgentProce
     }
 
     [Fact]
-    public async Task Key_in_another_spelling_overrides_nothing_and_a_copy_that_anyone_may_write_is_none()
+    public async Task Key_in_another_spelling_overrides_nothing_and_a_world_writable_cache_file_is_ignored()
     {
         await _keys.PutStringAsync("spelled/Db/Host", "good");
         Load("spelled").Dispose();

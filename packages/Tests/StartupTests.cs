@@ -1,3 +1,4 @@
+using System.Text;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -15,6 +16,7 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
     public async Task Missing_settings_or_a_missing_agent_fail_the_start_unless_the_source_is_optional()
     {
         await using var away = new AgentProcess();
+        await _keys.PutStringAsync("absent/", "");
         Assert.Contains("no keys under absent/", Failure(agent, it => it.AddPraetor("absent", Patient)));
         Assert.Contains("absent.json does not exist", Failure(agent, it => it.AddPraetorJson("absent.json", Patient)));
         Assert.Contains("cannot be reached", Failure(away, it => it.AddPraetor("absent", Patient)));
@@ -60,6 +62,17 @@ public sealed class StartupTests(AgentProcess agent) : IClassFixture<AgentProces
             .ConfigureAppConfiguration(it => it.AddPraetor("older", Patient))
             .Build();
         Assert.Equal("5", host.Services.GetRequiredService<IConfiguration>()["Size"]);
+    }
+
+    [Fact]
+    public async Task Address_can_come_from_a_stream()
+    {
+        await _keys.PutStringAsync("streamed/Size", "5");
+        var json =
+            $$"""{ "Own": "1", "Praetor": { "Address": "{{agent.Address}}", "Token": "{{AgentProcess.RootToken}}" } }""";
+        var builder = new ConfigurationBuilder().AddJsonStream(new MemoryStream(Encoding.UTF8.GetBytes(json)));
+        using var settings = (ConfigurationRoot)builder.AddPraetor("streamed", Patient).Build();
+        Assert.Equal(("1", "5"), (settings["Own"], settings["Size"]));
     }
 
     [Fact]

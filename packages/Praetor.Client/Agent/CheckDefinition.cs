@@ -6,7 +6,7 @@ public sealed partial class CheckDefinition
     /// <summary>Unique on the agent; null lets the agent choose.</summary>
     public string? CheckId { get; init; }
 
-    /// <summary>Shown in the console.</summary>
+    /// <summary>Shown in the web UI.</summary>
     public string? Name { get; init; }
 
     /// <summary>The status until the first result; critical by default.</summary>

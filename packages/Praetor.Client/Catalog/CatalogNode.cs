@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 
 namespace Praetor.Client;
 
-/// <summary>A machine in the catalog.</summary>
+/// <summary>A node in the catalog.</summary>
 public sealed partial class CatalogNode
 {
     /// <summary>Unique in its datacenter.</summary>

@@ -25,14 +25,23 @@ internal sealed class ConnectionPools : HttpMessageHandler
 
     public ConnectionPools(PraetorClientOptions options)
     {
-        // Of 200 connections, these get 4 and 25, and blocking queries get 150. The rest is left for other clients.
-        _pools = [Create(int.MaxValue), Create(options.ConnectionLimit / 50), Create(options.ConnectionLimit / 8)];
+        // Of 200 connections, renewals and other requests get 20 each, and blocking queries get 150.
+        _pools = [Create(int.MaxValue), Create(options.ConnectionLimit / 10), Create(options.ConnectionLimit / 10)];
 
         HttpMessageInvoker Create(int size) => new(options.CreateHandler(Math.Max(size, 1)));
     }
 
     /// <summary>The number of different blocking queries that one process may keep open at one agent.</summary>
     public static int WaitingMax(int connectionLimit) => connectionLimit - (connectionLimit / 4);
+
+    /// <summary>The pool of a request, unless the request is a blocking query.</summary>
+    public static ConnectionPool Choose(ApiRequest request) =>
+        request switch
+        {
+            { Download: not null } or { Upload: not null } => ConnectionPool.Waiting,
+            { Options.IsRenewal: true } or { Route: "agent/check/update/" } => ConnectionPool.Renewals,
+            _ => ConnectionPool.Requests,
+        };
 
     protected override Task<HttpResponseMessage> SendAsync(
         HttpRequestMessage request,

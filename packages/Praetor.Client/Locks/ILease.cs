@@ -11,7 +11,7 @@ public interface ILease : IAsyncDisposable
 
     /// <summary>
     /// Higher for each later holder. A paused process sees <see cref="Lost"/> too late, so a resource that a lock
-    /// protects should refuse an index below the highest that it has seen. After a snapshot is restored into new
+    /// protects should reject an index below the highest that it has seen. After a snapshot is restored into new
     /// servers, the index continues from the snapshot's.
     /// </summary>
     ulong FencingIndex { get; }

@@ -35,8 +35,8 @@ internal sealed class Lease(IPraetorClient client, ApiTransport transport, IClai
         };
 
     /// <summary>
-    /// Returns this lease if it holds the claim. Returns null if the session has expired in the meantime, or if others
-    /// hold the claim and <paramref name="waits"/> is false.
+    /// Returns this lease if it holds the claim. If it waits, null means that the session has expired in the meantime.
+    /// Otherwise, null means that others hold the claim.
     /// </summary>
     public async Task<ILease?> TryAcquireAsync(bool waits, CancellationToken cancellationToken)
     {
@@ -49,7 +49,11 @@ internal sealed class Lease(IPraetorClient client, ApiTransport transport, IClai
         catch (OperationCanceledException)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return null;
+            return waits
+                ? null
+                : throw new PraetorUnreachableException(
+                    $"The session expired before the lock {claim.Key} was acquired. Check the agent, and try again."
+                );
         }
         finally
         {

@@ -57,7 +57,7 @@ public sealed partial class PraetorClient
         while (true)
         {
             var claim = new LockClaim(key, options, _transport.Time);
-            var lease = await AcquireAsync(claim, options, MayPass, cancellationToken).ConfigureAwait(false);
+            var lease = await AcquireAsync(claim, options, ShouldRetry, cancellationToken).ConfigureAwait(false);
             await using var release = lease.ConfigureAwait(false);
             using var term = CancellationTokenSource.CreateLinkedTokenSource(lease.Lost, cancellationToken);
             hasLed = true;
@@ -78,7 +78,7 @@ public sealed partial class PraetorClient
         }
 
         // An operator can repair a token or a policy while the process runs, and it must then lead again.
-        bool MayPass(PraetorException failure) =>
+        bool ShouldRetry(PraetorException failure) =>
             IsOutage(failure)
             || failure is PraetorDeniedException
             || (hasLed && failure is PraetorConnectionLimitException);
@@ -103,8 +103,10 @@ public sealed partial class PraetorClient
                     return lease;
                 }
             }
-            catch (PraetorException failure) when (shouldRetry(failure))
+            catch (PraetorException failure)
+                when (shouldRetry(failure) || (failures > 1 && failure is PraetorConnectionLimitException))
             {
+                // The connection limit rejects only new contenders, and not one that has already been waiting.
                 // The next attempt has a new session, so it does not matter what this one has written.
             }
 

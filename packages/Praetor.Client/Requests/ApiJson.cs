@@ -51,7 +51,7 @@ internal sealed partial class ApiJson : JsonSerializerContext
         }
         catch (JsonException failure)
         {
-            throw new PraetorUnreachableException($"The agent's answer cannot be read: {failure.Message}", failure);
+            throw new PraetorUnreachableException($"The agent's response cannot be read: {failure.Message}", failure);
         }
     }
 

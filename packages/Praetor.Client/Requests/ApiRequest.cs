@@ -40,7 +40,7 @@ internal sealed record ApiRequest(HttpMethod Method, string Route, RequestOption
         Route.StartsWith("agent/", StringComparison.Ordinal)
         || Route + Name is "praetor/gossip" or "praetor/load/agent" or "praetor/proxies";
 
-    /// <summary>Whether an agent answers an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
+    /// <summary>Whether an agent responds to an unknown name with a 404 that nothing tells apart from a proxy's.</summary>
     public bool HasPlainNotFound =>
         Route.Split('/')[0]
             is "acl"

@@ -7,7 +7,7 @@ namespace Praetor.Client;
 /// <summary>Reads a response within limits, and tells an agent's from that of a proxy or another program.</summary>
 internal static class ApiResponse
 {
-    // 500 values of the largest size. A longer answer fails the call.
+    // 500 values of the largest size. A longer response fails the call.
     private const int ResponseBytesMax = 384 * 1024 * 1024;
 
     // An agent's errors are a line; a proxy's page is cut.
@@ -24,7 +24,7 @@ internal static class ApiResponse
         var body = isDownload ? [] : await ReadBodyAsync(response, isResult, cancellationToken).ConfigureAwait(false);
         if (IsForeign(request, response, body))
         {
-            throw new HttpRequestException($"Something else answered, with status {(int)response.StatusCode}.");
+            throw new HttpRequestException($"Something else responded, with status {(int)response.StatusCode}.");
         }
 
         var isAbsent = (request.MayBeAbsent || request.MayBeNotFound) && response.StatusCode == HttpStatusCode.NotFound;
@@ -63,7 +63,7 @@ internal static class ApiResponse
         && response.Content.Headers.ContentType?.MediaType == "application/json";
 
     /// <summary>
-    /// Such an answer does not say that keys were deleted, that a session has ended or that a write was applied.
+    /// Such a response does not say that keys were deleted, that a session has ended or that a write was applied.
     /// </summary>
     private static bool IsForeign(ApiRequest request, HttpResponseMessage response, ReadOnlySpan<byte> body) =>
         (int)response.StatusCode switch

@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
 using System.Text.Json.Serialization.Metadata;
 using Microsoft.Extensions.Logging;
 
@@ -32,7 +34,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     public static void Configure(HttpClient client)
     {
         client.Timeout = Timeout.InfiniteTimeSpan;
-        // Those of ConfigureHttpClientDefaults are meant for others, and may have secrets.
+        // The headers from ConfigureHttpClientDefaults are meant for other servers, and may contain secrets.
         client.DefaultRequestHeaders.Clear();
     }
 
@@ -53,11 +55,11 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         var isEmpty = reply.Value is null || reply.Value.AsSpan().StartsWith("null"u8);
         var items = isEmpty ? [] : ApiJson.Decode(reply.Value, type);
         return Array.Exists(items, it => it is null)
-            ? throw new PraetorUnreachableException("The agent's answer cannot be read: an item is null.")
+            ? throw new PraetorUnreachableException("The agent's response cannot be read: an item is null.")
             : reply.With<IReadOnlyList<T>>(items);
     }
 
-    /// <summary>Returns the body of the answer; null for something that may be absent, and is.</summary>
+    /// <summary>Returns the response body. It is null if the request allows a missing object, and gets a 404.</summary>
     public async Task<QueryResult<byte[]?>> SendAsync(ApiRequest request, CancellationToken cancellationToken)
     {
         using var activity = Activities.StartActivity($"{request.Method} /v1/{request.Route}", ActivityKind.Client);
@@ -71,13 +73,18 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
             {
                 var response = await RequestAsync(_agents[agent], request, cancellationToken).ConfigureAwait(false);
                 Metrics.RecordRequest(request, Time.GetElapsedTime(started), null);
+                if (attempt > 0)
+                {
+                    Interlocked.CompareExchange(ref _current, agent, first);
+                }
+
                 return response;
             }
             catch (PraetorException failure)
             {
                 Metrics.RecordRequest(request, Time.GetElapsedTime(started), failure);
                 Log(request, _agents[agent], failure);
-                if (failure.IsOutage)
+                if (IsFaultOfAgent(request, failure))
                 {
                     Interlocked.CompareExchange(ref _current, (agent + 1) % _agents.Length, agent);
                 }
@@ -97,11 +104,14 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         }
     }
 
-    /// <summary>Warns once a minute of what a failover or a retry would hide.</summary>
+    /// <summary>Logs a warning at most once a minute, because a failover or a retry would hide the failure.</summary>
     private void Log(ApiRequest request, Uri agent, PraetorException failure)
     {
         var (level, now) = (LogLevel.Debug, Time.GetTimestamp());
-        if ((failure.IsOutage || failure is PraetorDeniedException) && now >= Volatile.Read(ref _quietUntil))
+        if (
+            (failure.IsOutage || failure is PraetorDeniedException or PraetorConnectionLimitException)
+            && now >= Volatile.Read(ref _quietUntil)
+        )
         {
             Volatile.Write(ref _quietUntil, now + (60 * Time.TimestampFrequency));
             level = LogLevel.Warning;
@@ -109,6 +119,15 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
 
         LogFailed(logger, level, request.Route, agent.Authority, failure.Message);
     }
+
+    /// <summary>
+    /// Whether later requests should go to the next agent. The servers also report many errors of a single request with
+    /// status 500, such as an unknown datacenter.
+    /// </summary>
+    private static bool IsFaultOfAgent(ApiRequest request, PraetorException failure) =>
+        failure.IsOutage
+        && request.Options?.Datacenter is null
+        && failure is PraetorNoLeaderException or { StatusCode: not HttpStatusCode.InternalServerError };
 
     private static bool MayRepeat(ApiRequest request, PraetorException failure)
     {
@@ -129,25 +148,42 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
     )
     {
         var token = request.Options?.Token ?? await _token.ReadAsync(cancellationToken).ConfigureAwait(false);
+        try
+        {
+            return await RequestAsync(agent, request, token, cancellationToken).ConfigureAwait(false);
+        }
+        catch (PraetorDeniedException) when (request is { Upload: null, Options: null or { Token: null } })
+        {
+            // A blocking query can outlive its token. A denied request has changed nothing, so it can be repeated.
+            var rotated = await _token.ReadAsync(cancellationToken).ConfigureAwait(false);
+            if (rotated == token)
+            {
+                throw;
+            }
+
+            return await RequestAsync(agent, request, rotated, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    private Task<QueryResult<byte[]?>> RequestAsync(
+        Uri agent,
+        ApiRequest request,
+        string? token,
+        CancellationToken cancellationToken
+    )
+    {
         if (token.AsSpan().ContainsAnyExceptInRange(' ', '~'))
         {
             throw new PraetorDeniedException("The token is not one line of ASCII.");
         }
 
-        if (request.Download is not null || request.Upload is not null)
-        {
-            return await ExchangeAsync(agent, request, token, ConnectionPool.Waiting, cancellationToken)
-                .ConfigureAwait(false);
-        }
-
-        if (request.Method == HttpMethod.Get && request.Options is QueryOptions { IsWaiting: true } query)
-        {
-            return await RequestBlockingAsync(agent, request, query, token, cancellationToken).ConfigureAwait(false);
-        }
-
-        var isRenewal = request.Options is { IsRenewal: true } || request.Route is "agent/check/update/";
-        var pool = isRenewal ? ConnectionPool.Renewals : ConnectionPool.Requests;
-        return await ExchangeAsync(agent, request, token, pool, cancellationToken).ConfigureAwait(false);
+        var pool = ConnectionPools.Choose(request);
+        return
+            pool == ConnectionPool.Requests
+            && request.Method == HttpMethod.Get
+            && request.Options is QueryOptions { IsWaiting: true } query
+            ? RequestBlockingAsync(agent, request, query, token, cancellationToken)
+            : ExchangeAsync(agent, request, token, pool, cancellationToken);
     }
 
     private async Task<QueryResult<byte[]?>> ExchangeAsync(
@@ -172,8 +208,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
                 .ConfigureAwait(false);
             return await ApiResponse.ReadAsync(request, response, deadline.Token).ConfigureAwait(false);
         }
-        catch (Exception failure)
-            when (failure is HttpRequestException or IOException or System.Net.Sockets.SocketException)
+        catch (Exception failure) when (failure is HttpRequestException or IOException or SocketException)
         {
             throw new PraetorUnreachableException(
                 $"The agent at {agent.Authority} cannot be reached: {failure.GetBaseException().Message}",
@@ -184,7 +219,7 @@ internal sealed partial class ApiTransport(Func<HttpClient> http, PraetorClientO
         {
             cancellationToken.ThrowIfCancellationRequested();
             throw new PraetorUnreachableException(
-                $"The agent at {agent.Authority} did not answer within {timeout}.",
+                $"The agent at {agent.Authority} did not respond within {timeout}. Check that it runs and has a leader.",
                 late
             );
         }

@@ -1,13 +1,13 @@
 namespace Praetor.Client;
 
-/// <summary>The answer to a read, with what its headers say about it.</summary>
+/// <summary>The response to a read, with what its headers say about it.</summary>
 /// <param name="Value">What was read.</param>
 /// <param name="Index">
 /// For <see cref="QueryOptions.WaitIndex"/> (<c>X-Consul-Index</c>); 0 if the endpoint has none.
 /// </param>
 public sealed record QueryResult<T>(T Value, ulong Index)
 {
-    /// <summary>Whether the answering server knew a leader (<c>X-Consul-KnownLeader</c>).</summary>
+    /// <summary>Whether the responding server knew a leader (<c>X-Consul-KnownLeader</c>).</summary>
     public bool KnownLeader { get; init; }
 
     /// <summary>How long ago that server heard from the leader (<c>X-Consul-LastContact</c>).</summary>

@@ -19,7 +19,7 @@ public class RequestOptions
 /// <summary>The options of a read.</summary>
 public sealed class QueryOptions : RequestOptions
 {
-    /// <summary>Which server may answer.</summary>
+    /// <summary>Which server may respond.</summary>
     public Consistency Consistency { get; init; }
 
     /// <summary>
@@ -29,7 +29,7 @@ public sealed class QueryOptions : RequestOptions
     public string? Filter { get; init; }
 
     /// <summary>
-    /// Unless 0, the agent answers when the result's index is above this one, or after <see cref="WaitTime"/>
+    /// Unless 0, the agent responds when the result's index is above this one, or after <see cref="WaitTime"/>
     /// (<c>?index</c>).
     /// </summary>
     public ulong WaitIndex { get; init; }
@@ -105,16 +105,16 @@ public sealed class QueryOptions : RequestOptions
         };
 }
 
-/// <summary>How current the answer to a read must be.</summary>
+/// <summary>How current the response to a read must be.</summary>
 public enum Consistency
 {
-    /// <summary>The leader answers; just after an election that may be the former one.</summary>
+    /// <summary>The leader responds. Just after an election, the former leader may respond.</summary>
     Default,
 
-    /// <summary>Any server answers, also without a leader (<c>?stale</c>).</summary>
+    /// <summary>Any server responds, even without a leader (<c>?stale</c>).</summary>
     Stale,
 
-    /// <summary>The answer has every write that was acknowledged before (<c>?consistent</c>).</summary>
+    /// <summary>The response has every write that was acknowledged before (<c>?consistent</c>).</summary>
     Consistent,
 
     /// <summary>

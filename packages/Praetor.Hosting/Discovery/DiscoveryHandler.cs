@@ -44,8 +44,14 @@ internal sealed partial class DiscoveryHandler(
         url is { IsAbsoluteUri: true, Host: var host, HostNameType: UriHostNameType.Dns or UriHostNameType.Basic }
         && (host.StartsWith('_') || !host.Contains('.') || host.EndsWith(".consul", StringComparison.Ordinal));
 
-    private static bool WasNotSent(HttpRequestException failure) =>
-        failure.HttpRequestError is HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError;
+    // SocketsHttpHandler reports its ConnectTimeout as a cancellation with a TimeoutException inside.
+    private static bool WasNotSent(Exception failure) =>
+        failure
+            is HttpRequestException
+                {
+                    HttpRequestError: HttpRequestError.ConnectionError or HttpRequestError.NameResolutionError
+                }
+                or OperationCanceledException { InnerException: TimeoutException };
 
     private async Task<HttpResponseMessage> RouteAsync(
         HttpRequestMessage request,
@@ -96,7 +102,7 @@ internal sealed partial class DiscoveryHandler(
             var tried = request.Options.TryGetValue(Tried, out var earlier) ? earlier : [];
             var address = destinations.Choose(tried);
             request.Options.Set(Tried, [.. tried.TakeLast(destinations.All.Length), address]);
-            request.RequestUri = new(address.GetLeftPart(UriPartial.Authority) + url.PathAndQuery);
+            var sent = request.RequestUri = new(address.GetLeftPart(UriPartial.Authority) + url.PathAndQuery);
             request.Headers.Host = host ?? (UsesServiceName(address) ? WithoutTag(url.IdnHost) : null);
             try
             {
@@ -106,7 +112,8 @@ internal sealed partial class DiscoveryHandler(
                     : await Direct.SendAsync(request, cancellationToken).ConfigureAwait(false);
 #pragma warning restore VSTHRD103
             }
-            catch (HttpRequestException failure)
+            // After a redirect, the instance has processed the request, and the failure belongs to another URL.
+            catch (Exception failure) when (IsSameRequest() && (failure is HttpRequestException || WasNotSent(failure)))
             {
                 destinations.Failures.Add(address);
                 if (!WasNotSent(failure) || attempt >= Math.Min(destinations.All.Length, ConnectionAttemptsMax))
@@ -116,9 +123,12 @@ internal sealed partial class DiscoveryHandler(
             }
             finally
             {
-                request.RequestUri = url;
+                // A redirect may also have changed the method, so its URL stays, as it does without discovery.
+                request.RequestUri = IsSameRequest() ? url : request.RequestUri;
                 request.Headers.Host = host;
             }
+
+            bool IsSameRequest() => ReferenceEquals(request.RequestUri, sent);
         }
     }
 

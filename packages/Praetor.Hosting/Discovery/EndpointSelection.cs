@@ -99,7 +99,7 @@ internal sealed class EndpointSelection(IReadOnlyList<string> schemes, string? t
         return isSecure ? "https" : _schemes[^1];
     }
 
-    // The loopback address of another machine would lead to whatever has that port on this one.
+    // The loopback address of another host would lead to whatever has that port on this host.
     private static bool IsReachable(ServiceEntry instance) =>
         Ascii.IsValid(instance.Host)
         && Uri.CheckHostName(instance.Host) != UriHostNameType.Unknown

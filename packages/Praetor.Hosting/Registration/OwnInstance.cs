@@ -15,14 +15,18 @@ internal sealed class OwnInstance
     private const string RunKey = "praetor-run";
 
     private readonly string _run = Guid.NewGuid().ToString("N")[..8];
-    private readonly string? _address;
     private readonly int _port;
     private readonly AddressFamily _family;
     private readonly Dictionary<string, string> _meta;
+    private string? _address;
 
-    public OwnInstance(PraetorServiceOptions options, List<BindingAddress> all)
+    /// <summary>Without a port in its options, a service avoids <paramref name="claimed"/>, the ports of others.</summary>
+    public OwnInstance(PraetorServiceOptions options, List<BindingAddress> all, IReadOnlyCollection<int?> claimed)
     {
-        var bound = all.Find(it => it.Port == options.Port) ?? all.FirstOrDefault();
+        var bound =
+            all.Find(it => it.Port == options.Port)
+            ?? all.Find(it => !claimed.Contains(it.Port))
+            ?? all.FirstOrDefault();
         Options = options;
         _family = bound?.Host is "0.0.0.0" ? AddressFamily.InterNetwork : AddressFamily.Unspecified;
         _port = options.Port ?? bound?.Port ?? 0;
@@ -64,9 +68,10 @@ internal sealed class OwnInstance
     public bool IsReplacedIn(IReadOnlyDictionary<string, ServiceInstance> registered) =>
         registered.TryGetValue(Id, out var current) && current.Meta.GetValueOrDefault(RunKey) != _run;
 
-    /// <summary>Returns the address to register. Null means the address of the agent's node.</summary>
-    public async Task<string?> FindAddressAsync(Uri agent) =>
-        _address ?? await RouteToAgent.FindLocalAddressAsync(agent, _family).ConfigureAwait(false);
+    /// <summary>Returns the address to register. An empty string means the address of the agent's node.</summary>
+    public async Task<string> FindAddressAsync(Uri agent) =>
+        // The result is kept, so that a later registration does not depend on DNS.
+        _address ??= await RouteToAgent.FindLocalAddressAsync(agent, _family).ConfigureAwait(false);
 
     public ServiceRegistration ToRegistration(string? address, CheckStatus status) =>
         new()

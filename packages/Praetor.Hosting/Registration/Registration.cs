@@ -102,7 +102,7 @@ internal sealed partial class Registration(
             .Agent.RegisterServiceAsync(instance.ToRegistration(address, status), options)
             .ConfigureAwait(false);
         _registeredToken = token;
-        LogRegistered(logger, instance.Id, address ?? "(the agent's node)");
+        LogRegistered(logger, instance.Id, address is "" ? "(the agent's node)" : address);
     }
 
     private async Task<string> TokenAsync() => await clientOptions.GetTokenAsync().ConfigureAwait(false) ?? "";

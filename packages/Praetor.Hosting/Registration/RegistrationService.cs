@@ -51,7 +51,9 @@ internal sealed partial class RegistrationService(
                 .Select(BindingAddress.Parse)
                 .Where(it => !it.IsUnixPipe && !it.IsNamedPipe)
                 .ToList();
-            var instances = _services.Select(it => new OwnInstance(it, bound)).ToList();
+            var instances = _services
+                .Select(it => new OwnInstance(it, bound, [.. _services.Select(other => other.Port)]))
+                .ToList();
             CheckPorts(bound, instances);
             _running = Task.WhenAll(instances.Select(RunAsync));
         }

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Client;
 
 namespace Praetor.Hosting;
 
@@ -7,14 +8,14 @@ namespace Praetor.Hosting;
 internal static class RouteToAgent
 {
     /// <summary>
-    /// Returns this host's address on the route to the agent. Returns null if the agent runs on this host, or if there
-    /// is no such route. The agent then uses its node's address.
+    /// Returns this host's address on the route to the agent. Returns an empty string if the agent runs on this host,
+    /// or if there is no such route. The agent then uses its node's address.
     /// </summary>
-    public static async Task<string?> FindLocalAddressAsync(Uri agent, AddressFamily family)
+    public static async Task<string> FindLocalAddressAsync(Uri agent, AddressFamily family)
     {
         if (agent.Scheme is "unix" || agent.IsLoopback)
         {
-            return null;
+            return "";
         }
 
         foreach (var remote in await ResolveAsync(agent, family).ConfigureAwait(false))
@@ -25,7 +26,7 @@ internal static class RouteToAgent
                 using var socket = new Socket(remote.AddressFamily, SocketType.Dgram, ProtocolType.Udp);
                 await socket.ConnectAsync(remote, agent.Port).ConfigureAwait(false);
                 var local = (socket.LocalEndPoint as IPEndPoint)?.Address;
-                return IPAddress.IsLoopback(remote) || remote.Equals(local) ? null : local?.ToString();
+                return IPAddress.IsLoopback(remote) || remote.Equals(local) ? "" : $"{local}";
             }
             catch (SocketException)
             {
@@ -33,19 +34,24 @@ internal static class RouteToAgent
             }
         }
 
-        return null;
+        return "";
     }
 
     private static async Task<IPAddress[]> ResolveAsync(Uri agent, AddressFamily family)
     {
         try
         {
-            return await Dns.GetHostAddressesAsync(agent.IdnHost, family).ConfigureAwait(false);
+            var all = await Dns.GetHostAddressesAsync(agent.IdnHost).ConfigureAwait(false);
+            return Array.FindAll(all, it => family == AddressFamily.Unspecified || it.AddressFamily == family);
         }
-        catch (SocketException)
+        catch (SocketException failure)
         {
-            // Either the registration fails too and is repeated, or only an HTTP proxy knows the name.
-            return [];
+            // Guessing could register a wrong address as passing. The next heartbeat tries again.
+            throw new PraetorUnreachableException(
+                $"The application's own address is unknown, because the agent's name {agent.Host} cannot be resolved: "
+                    + $"{failure.Message}. If this lasts, set Praetor:Service:Address.",
+                failure
+            );
         }
     }
 }
