@@ -31,7 +31,13 @@ if [ "${1:-}" = agent ]; then
 
   # A mounted folder may belong to root. CONSUL_DISABLE_PERM_MGMT leaves owners and user as they are.
   if [ "$(id -u)" = 0 ] && [ -z "${CONSUL_DISABLE_PERM_MGMT+set}" ]; then
-    chown consul:consul "$data" "$config"
+    for directory in "$data" "$config"; do
+      # The owner of a read-only mount cannot be changed.
+      [ ! -w "$directory" ] || chown consul:consul "$directory"
+    done
+    if [ -n "${CONSUL_ALLOW_PRIVILEGED_PORTS+set}" ]; then
+      set -- --inh-caps=+net_bind_service --ambient-caps=+net_bind_service "$@"
+    fi
     exec setpriv --reuid=consul --regid=consul --clear-groups "$@"
   fi
   exec "$@"

@@ -33,7 +33,13 @@ spec:
     - name: snapshots
       image: localhost/praetor:next
       securityContext: *locked
-      command: [/bin/consul, snapshot, agent, -interval=5s, -local-path=/snapshots]
+      command:
+        - /bin/sh
+        - -ec
+        - |
+          mkdir -p /snapshots/config
+          echo '{"snapshot_agent": {"snapshot": {"interval": "5s"}, "local_storage": {"path": "/snapshots"}}}' >/snapshots/config/agent.json
+          exec /bin/consul snapshot agent -config-dir=/snapshots/config
       volumeMounts:
         - {name: snapshots, mountPath: /snapshots}
   volumes:
@@ -52,4 +58,17 @@ spec:
     - name: server
       image: localhost/praetor:next
       args: [agent, -server, -bootstrap]
+      securityContext: {readOnlyRootFilesystem: true}
+---
+# The entry point starts as root, and switches to the user consul.
+apiVersion: v1
+kind: Pod
+metadata: {name: default-user}
+spec:
+  terminationGracePeriodSeconds: 1
+  containers:
+    - name: server
+      image: localhost/praetor:next
+      args: [agent, -dev, -dns-port=53]
+      env: [{name: CONSUL_ALLOW_PRIVILEGED_PORTS, value: ""}]
       securityContext: {readOnlyRootFilesystem: true}

@@ -29,11 +29,18 @@ done
 
 echo "= Create a cluster"
 write /etc/consul.d/scripts.hcl <<<'enable_local_script_checks = true'
+write /etc/consul.d/consul.env <<<'FROM_FILE=yes'
 host praetor init >"$work/init"
 host export "$(grep -o 'CONSUL_HTTP_TOKEN=.*' "$work/init")"
 check "init starts the service" has ActiveState active
+check "the agent has the variables of consul.env" host grep -qz FROM_FILE=yes "/proc/$(property MainPID)/environ"
 check "the server accepts a write" eventually write host praetor kv put key kept
-host praetor settings backups /var/backups/consul >/dev/null
+host install -d -o consul /srv/backups /tmp/backups
+for directory in /srv/backups /tmp/backups; do
+  host praetor settings backups -interval 10s $directory >/dev/null
+  check "backups reach $directory on the host" eventually backup output '\.snap$' host ls $directory
+done
+host praetor settings backups -interval 10s /var/backups/consul >/dev/null
 check "the sandbox permits backups" eventually backup output '\.snap$' host ls /var/backups/consul
 check "a sidecar is added" host praetor services add web -port 8080 -mesh
 check "the sidecar listens, although its user has no home directory" eventually sidecar output ':21000 ' host ss -ltn
@@ -43,8 +50,8 @@ host systemctl start consul-gateway@edge
 check "a gateway listens on a privileged port" eventually gateway output ':443 ' host ss -ltn
 
 echo "= Reload"
-host install -d -o consul /srv/checks
-write /etc/consul.d/check.hcl <<<'check { name = "script", args = ["sh", "-c", "touch /srv/checks/ran 2>/opt/consul/error"], interval = "1s" }'
+host install -d -o consul /etc/checks
+write /etc/consul.d/check.hcl <<<'check { name = "script", args = ["sh", "-c", "touch /etc/checks/ran 2>/opt/consul/error"], interval = "1s" }'
 check "a reload succeeds" host systemctl reload consul
 check "the new script check runs in the sandbox" eventually sandbox output 'Read-only' host cat /opt/consul/error
 agent=$(property MainPID)
@@ -56,7 +63,7 @@ host rm /etc/consul.d/broken.hcl
 guide deploy/README.md
 follow s1 ReadWritePaths
 follow s1 'sh systemctl daemon-reload'
-check "the guide's drop-in file lets the script check write" eventually write host test -e /srv/checks/ran
+check "the guide's drop-in file lets the script check write" eventually write host test -e /etc/checks/ran
 
 echo "= Kill and stop"
 host cp /usr/bin/sleep /usr/bin/left-behind

@@ -31,7 +31,10 @@ check "the archive for Windows" archive windows_amd64.zip praetor.exe 'PE32\+.*x
 check "the executable has the release's version" prints "Revision praetor-$version" "$work/linux_amd64/praetor" version
 
 # The packages and the guide promise that glibc 2.34 is enough. A newer build host could break that promise.
-newest_glibc() { { echo GLIBC_2.34 && readelf --version-info "$1" | grep -o 'GLIBC_[0-9.]*'; } | sort -V | tail -n 1; }
+needs_no_newer_glibc() {
+  local newest
+  newest=$(readelf --version-info "$1" | grep -oP 'GLIBC_\K[0-9.]+' | sort -V | tail -n 1) && dpkg --compare-versions "$newest" le 2.34
+}
 
 deb_has() { dpkg-deb --fsys-tarfile "${name}_$1.deb" | tar -xO "./$2" | cmp - "$3"; }
 rpm_has() { prints "/$2 $(sha256sum <"$3" | cut -d ' ' -f 1)" rpm -qp --qf '[%{FILENAMES} %{FILEDIGESTS}\n]' "$1"; }
@@ -41,7 +44,7 @@ for pair in amd64:x86_64 arm64:aarch64; do
   architecture=${pair%:*}
   rpm=praetor-$version-1.${pair#*:}.rpm
   executable=$work/linux_$architecture/praetor
-  check "$architecture: glibc 2.34 is enough" test "$(newest_glibc "$executable")" = GLIBC_2.34
+  check "$architecture: glibc 2.34 is enough" needs_no_newer_glibc "$executable"
   check "$architecture: the .deb has its architecture" prints "$architecture" dpkg-deb --field "${name}_$architecture.deb" Architecture
   check "$architecture: the .deb has the executable" deb_has "$architecture" usr/bin/praetor "$executable"
   check "$architecture: the .deb has the notices" deb_has "$architecture" usr/share/doc/praetor/THIRD-PARTY-NOTICES.txt THIRD-PARTY-NOTICES.txt

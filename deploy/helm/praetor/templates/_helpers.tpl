@@ -1,6 +1,6 @@
 {{- define "praetor.labels" -}}
 app.kubernetes.io/name: praetor
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/instance: {{ quote .Release.Name }}
 {{- end }}
 
 {{- define "praetor.serverLabels" -}}

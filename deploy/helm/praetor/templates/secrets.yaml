@@ -1,6 +1,6 @@
 {{- define "praetor.generate.tls" }}
 {{- $service := printf "%s.%s" .Release.Name .Release.Namespace }}
-{{- $server := printf "server.%s.%s" .Values.datacenter (.Values.extraConfig.domain | default "consul" | trimSuffix ".") }}
+{{- $server := printf "server.%s.%s" .Values.datacenter ((.Values.extraConfig).domain | default "consul" | trimSuffix ".") }}
 {{- $names := list $server "localhost" .Release.Name $service (print $service ".svc") (print $service ".svc.cluster.local") }}
 {{- /* The CA's private key is not kept, so no other certificate can ever be signed with it. */}}
 {{- $ca := genCAWithKey (print "Praetor CA of " .Release.Name | trunc 64) 3650 (genPrivateKey "ecdsa") }}

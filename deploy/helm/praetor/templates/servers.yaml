@@ -19,7 +19,7 @@ spec:
     spec:
       {{- include "praetor.pod" . | nindent 6 }}
       {{- with .Values.serviceAccountName }}
-      serviceAccountName: {{ . }}
+      serviceAccountName: {{ quote . }}
       {{- end }}
       {{- if .Values.oneServerPerNode }}
       affinity:
@@ -52,7 +52,7 @@ spec:
             {{- include "praetor.tokens" . | nindent 12 }}
             # The image's entry point writes this variable to /consul/config.
             - name: CONSUL_LOCAL_CONFIG
-              value: {{ mergeOverwrite (include "praetor.config" . | fromYaml) .Values.extraConfig | toJson | quote }}
+              value: {{ mergeOverwrite (include "praetor.config" . | fromYaml) (.Values.extraConfig | default dict) | toJson | quote }}
             # For commands that are run with `kubectl exec`.
             - {name: CONSUL_HTTP_ADDR, value: "https://localhost:8501"}
             - {name: CONSUL_CACERT, value: /consul/tls/ca.crt}
@@ -107,7 +107,7 @@ spec:
       spec:
         accessModes: [ReadWriteOnce]
         {{- with $.Values.storage.className }}
-        storageClassName: {{ . }}
+        storageClassName: {{ quote . }}
         {{- end }}
         resources:
           requests: {storage: {{ $size }}}
