@@ -1,3 +1,4 @@
+extern alias Orders;
 using System.IO.Compression;
 using System.Reflection.Metadata;
 using System.Reflection.PortableExecutable;
@@ -16,7 +17,7 @@ public sealed class PackageTests
     {
         await using var agent = await PraetorTestServer.StartAsync();
         await agent.Client.KeyValue.PutStringAsync("shop/Prices/Discount", "10");
-        await using var app = new WebApplicationFactory<Program>().WithWebHostBuilder(it =>
+        await using var app = new WebApplicationFactory<Orders::Program>().WithWebHostBuilder(it =>
             it.UseSetting("Praetor:Address", $"{agent.Address}").UseContentRoot(AppContext.BaseDirectory)
         );
         Assert.StartsWith("90 EUR", await app.CreateClient().GetStringAsync("/quote"));
