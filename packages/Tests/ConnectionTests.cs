@@ -88,7 +88,9 @@ public sealed class ConnectionTests
     }
 
     // The client expects 200 connections, so here it is the agent that rejects the new lock.
+    // Consul 1.7.3 closes the connection without status 429, which the client cannot tell from an outage.
     [Fact]
+    [Trait("Needs", "Consul1.9")]
     [Trait("Needs", "Time")]
     public async Task Locks_are_kept_when_the_agent_has_a_lower_limit()
     {
