@@ -48,10 +48,22 @@ internal static class OutgoingSocket
 
         if (OperatingSystem.IsLinux())
         {
-            // The port is then chosen when the socket connects, and connections to different servers can share one.
-            socket.SetRawSocketOption((int)SocketOptionLevel.IP, BindAddressNoPort, BitConverter.GetBytes(1));
+            DeferChoiceOfPort(socket);
         }
 
         socket.Bind(new IPEndPoint(source, 0));
+    }
+
+    /// <summary>Lets connect choose the port, so that connections to different servers can share it.</summary>
+    private static void DeferChoiceOfPort(Socket socket)
+    {
+        try
+        {
+            socket.SetRawSocketOption((int)SocketOptionLevel.IP, BindAddressNoPort, BitConverter.GetBytes(1));
+        }
+        catch (SocketException failure) when (failure.SocketErrorCode == SocketError.ProtocolOption)
+        {
+            // Emulators such as qemu-user lack the option. Each connection then uses a port of its own.
+        }
     }
 }
