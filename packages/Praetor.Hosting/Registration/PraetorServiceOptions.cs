@@ -5,7 +5,7 @@ public sealed class PraetorServiceOptions
 {
     /// <summary>
     /// Whether the service is registered. The default is the setting <c>Praetor:Enabled</c>, which is true by default.
-    /// An application under <c>WebApplicationFactory</c> is never registered.
+    /// An application under <c>WebApplicationFactory</c> is not registered, unless the factory uses Kestrel.
     /// </summary>
     public bool Enabled { get; set; } = true;
 
