@@ -62,8 +62,6 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         }
 
         using var held = token;
-        if (server.Tokens.IsEnabled) { }
-
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(aborted);
         var next = ReadAsync(requests, ended.Token);
         server.Add(this);
