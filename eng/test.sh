@@ -17,8 +17,9 @@ export DOTNET_CLI_TELEMETRY_OPTOUT=1 DOTNET_NOLOGO=1 CI="${CI:-true}"
 # Collecting the profile is about a third of the compiler's work.
 export DOTNET_TieredPGO=0
 
-# The longest stages come first, so that the short ones fill the time in which the long ones wait.
-ci=(end-to-end field console traffic templates xds go dotnet docs deploy format)
+# The stages that run alone come first. The longest of the others, `console`, follows, and the shorter ones run beside it.
+# The start of `console` keeps all cores busy, so its first neighbour is `docs`, which has no deadlines.
+ci=(end-to-end field traffic console docs templates xds go dotnet deploy format)
 only_full=(walkthroughs samples containers packages mutants hunts)
 
 usage() { sed -nE '2,/^set /s/^# ?//p' eng/test.sh; }
@@ -81,7 +82,8 @@ run_in_background() {
 
 for stage in "${stages[@]}"; do
   # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `field` have missed deadlines of 8 seconds.
-  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|overload|kubernetes)$ ]]; then
+  # Beside `console`, proxies of `traffic` have needed more than 30 seconds to start.
+  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|traffic|overload|kubernetes)$ ]]; then
     wait
     echo "== $stage"
     run "$stage"

@@ -413,11 +413,22 @@ def one(options, name):
         lines = out.read().splitlines() + ["WRONG the scenario did not end in time"] * (code == "no end")
     verdict = {0: "passed", 3: "known"}.get(code, "FAILED")
     lines = [l for l in lines if options.verbose or not l.startswith(("ok ", "note "))]
+    if verdict == "FAILED":
+        lines += last_log_lines(folder)
     if options.keep:
         lines.append(f"files in {folder}")
     else:
         shutil.rmtree(folder, ignore_errors=True)
     return verdict, "\n    ".join([f"{verdict} {name}{' (beyond)' * bool(function.beyond)} {time.monotonic() - start:.0f} s", *lines])
+
+
+def last_log_lines(directory):
+    """The end of each process's log. Its timestamps show whether a process was stuck or only slow."""
+    lines = [f"the scenario stopped at {time.strftime('%H:%M:%S', time.gmtime())} UTC"]
+    for path in sorted(glob.glob(f"{directory}/*.log")):
+        with open(path, errors="replace") as log:
+            lines += [f"{os.path.basename(path)}: {line[:300]}" for line in log.read().splitlines()[-8:]]
+    return lines
 
 
 RUNNING = set()
