@@ -23,6 +23,8 @@ add_common_files() {
   install -D -m 0644 -t "$files/usr/lib/systemd/system" deploy/systemd/*.service
   install -D -m 0644 -t "$share/praetor" deploy/package/{consul.hcl,after-install.sh,before-remove.sh}
   install -D -m 0644 LICENSE "$share/doc/praetor/copyright"
+  # Log lines and `praetor status` refer to pages by their paths, such as docs/howto/recover-a-cluster.md.
+  cp -r --no-preserve=mode docs "$share/doc/praetor/"
   eng/man.sh "$amd64" "$share/man/man1"
   ln -s praetor.1.gz "$share/man/man1/consul.1.gz"
   mkdir -p "$files/usr/bin" "$share/bash-completion/completions"
