@@ -23,6 +23,8 @@ followed
 
 guide docs/howto/recover-a-cluster.md
 follow s2 'kv get -stale'
+follow s2 'sh praetor operator raft list-peers -stale'
+follow s2 'snapshot save -stale'
 follow s2 'rm -rf /opt/consul/raft'
 eventually "the server without data votes again" output "$(at s2 cat /opt/consul/node-id) .* true " at s1 consul operator raft list-peers
 at s1 consul snapshot save backup.snap
