@@ -220,12 +220,19 @@ internal sealed partial class AntiEntropyLoop(
         };
         _isPartial = tokens().AreEnforced;
         var services = await ReadAsync(CatalogMethods.NodeServiceList, request, NoServices, cancellationToken);
-        if (!services.TryGet(out var remote, out var error))
+        if (!services.TryGet(out var reply, out var error))
         {
             return error;
         }
 
-        if (await ClaimNodeAsync(remote.NodeServices.Node, current, cancellationToken) is { } refusal)
+        // For a name that they do not know, servers return the node whose ID begins with that name.
+        var remote = reply.NodeServices;
+        if (remote.Node is { } found && !NameCase.Same(found.Name, current.Name))
+        {
+            remote = new NodeServiceList();
+        }
+
+        if (await ClaimNodeAsync(remote.Node, current, cancellationToken) is { } refusal)
         {
             return refusal;
         }
@@ -237,17 +244,12 @@ internal sealed partial class AntiEntropyLoop(
         }
 
         // New facts: the agent may have joined while the calls waited for a server.
-        if (
-            remote.NodeServices.Node is { } node
-            && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, localNode())
-        )
+        if (remote.Node is { } node && CatalogComparison.IsOfAnotherAgent(node, remoteChecks.HealthChecks, localNode()))
         {
             return RpcError.Invalid($"Node name {node.Name} is in use by a running agent at {node.Address}");
         }
 
-        local.Change(view =>
-            CatalogComparison.Compare(view, current, remote.NodeServices, remoteChecks.HealthChecks, _isPartial)
-        );
+        local.Change(view => CatalogComparison.Compare(view, current, remote, remoteChecks.HealthChecks, _isPartial));
         return null;
     }
 

@@ -46,7 +46,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
 
     /// <summary>Whether a registration creates its node or changes it.</summary>
     public bool ChangesNode(RegisterRequest request) =>
-        NodeNamed(request.Node) is not { } present
+        view.NodeNamed(request.Node) is not { } present
         || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
 
     /// <summary>
@@ -182,6 +182,4 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         var service = registered?.ID == check.ServiceID ? registered : view.FindService(check.Node, check.ServiceID);
         return permissions.RequireServiceWrite(service?.Service ?? check.ServiceName);
     }
-
-    private Node? NodeNamed(string name) => view.FindNode(new Node { Name = name });
 }

@@ -32,11 +32,7 @@ internal static class MemberRegistration
     public static Node? ExternalNode(StateView snapshot, string name, SerfMember? member)
     {
         var id = member?.Tags.GetValueOrDefault("id") ?? "";
-        Node?[] concerned =
-        [
-            snapshot.FindNode(new Node { Name = name }),
-            snapshot.FindNode(new Node { Name = name, ID = id }),
-        ];
+        Node?[] concerned = [snapshot.NodeNamed(name), snapshot.FindNode(new Node { Name = name, ID = id })];
         return concerned.FirstOrDefault(node =>
             node is not null
             && !(id.Length > 0 && NameCase.Same(node.ID, id) && NameCase.Same(node.Name, name))
@@ -48,7 +44,7 @@ internal static class MemberRegistration
     public static RegisterRequest? Alive(StateView snapshot, SerfMember member, string datacenter)
     {
         var wanted = Registration(member, datacenter, HealthStatus.Passing, "Agent alive and reachable");
-        var known = snapshot.NodeServices(null, member.Name).Value;
+        var known = snapshot.NodeNamed(member.Name) is null ? null : snapshot.NodeServices(null, member.Name).Value;
         var isNodeThere =
             known?.Node is { } node
             && (wanted.ID.Length == 0 || node.ID == wanted.ID)
@@ -70,7 +66,7 @@ internal static class MemberRegistration
     /// </summary>
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
-        && snapshot.Node(null, member.Name).Value is { ID.Length: > 0 } node
+        && snapshot.NodeNamed(member.Name) is { ID.Length: > 0 } node
         && !NameCase.Same(node.ID, id)
         && SerfHealthOf(snapshot, node.Name) is not (null or HealthStatus.Critical)
             ? Critical(member, datacenter) with
@@ -86,7 +82,7 @@ internal static class MemberRegistration
     {
         var id = member.Tags.GetValueOrDefault("id", "");
         if (
-            snapshot.Node(null, member.Name).Value is not { } node
+            snapshot.NodeNamed(member.Name) is not { } node
             || (id.Length > 0 && node.ID.Length > 0 && node.ID != id)
             || SerfHealthOf(snapshot, member.Name) == HealthStatus.Critical
         )
@@ -99,9 +95,7 @@ internal static class MemberRegistration
 
     /// <summary>Removes the node of a member that left or was reaped.</summary>
     public static DeregisterRequest? Gone(StateView snapshot, string member, string datacenter) =>
-        snapshot.Node(null, member).Value is null
-            ? null
-            : new DeregisterRequest { Datacenter = datacenter, Node = member };
+        snapshot.NodeNamed(member) is null ? null : new DeregisterRequest { Datacenter = datacenter, Node = member };
 
     private static RegisterRequest Critical(SerfMember member, string datacenter) =>
         Registration(member, datacenter, HealthStatus.Critical, "Agent not live or unreachable") with

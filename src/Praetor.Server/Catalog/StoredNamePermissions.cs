@@ -22,7 +22,7 @@ internal static class StoredNamePermissions
                 return denial;
             }
 
-            return view.Node(null, node).Value is { } stored
+            return view.NodeNamed(node) is { } stored
                 ? permissions.Require(resource, AclAccess.Write, stored.Name)
                 : null;
         }

@@ -69,7 +69,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot
         // become a voter.
         var view = store.View();
-        var id = view.Node(watch: null, report.Node).Value?.ID;
+        var id = view.NodeNamed(report.Node)?.ID;
         var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);
         var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
         var hasTrafficRoom = _traffic.TryReplace(

@@ -20,7 +20,13 @@ public sealed partial class StateView
         return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)), nodes);
     }
 
-    /// <summary>One node by its exact name or ID; null if it does not exist. The name is tried first.</summary>
+    /// <summary>The local node with this name, regardless of case; null if there is none.</summary>
+    public Node? NodeNamed(string name) => Schema.Nodes.Find(_view, Keys.Of("", name));
+
+    /// <summary>
+    /// The node that a client means: by its name, or else by its ID or a unique prefix of the ID. Null if there is none.
+    /// Use <see cref="NodeNamed"/> for a node name, because a name such as <c>c1</c> can be a prefix of an ID.
+    /// </summary>
     public Indexed<Node?> Node(WatchSet? watch, string nameOrId, string peer = "")
     {
         var node = FindNode(watch, nameOrId, peer);

@@ -40,6 +40,23 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
+    /// <summary>
+    /// Bug: for a name that they do not know, servers return the node whose ID begins with that name. The agent took
+    /// that node's equal service for its own, and did not register it.
+    /// </summary>
+    [Fact]
+    public void Services_of_a_node_that_was_found_by_its_ID_are_ignored()
+    {
+        var web = AntiEntropySimulation.Service("web");
+        _simulation.Catalog.Node = new Node { Name = "other", Address = "10.0.0.9" };
+        _simulation.Catalog.Services[web.ID] = web;
+        _simulation.Local.Change(view => view.With(new ServiceEntry { Service = web }));
+
+        _simulation.Run(() => _simulation.WaitAsync(TimeSpan.FromSeconds(1)), TimeSpan.FromMinutes(1));
+
+        Assert.Contains(_simulation.Catalog.Requests, static it => it is RegisterRequest { Service.ID: "web" });
+    }
+
     [Fact]
     public void A_rejected_service_is_a_problem_until_the_catalog_accepts_it()
     {

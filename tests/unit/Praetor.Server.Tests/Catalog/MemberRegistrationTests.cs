@@ -145,6 +145,20 @@ public sealed class MemberRegistrationTests
         Assert.Null(MemberRegistration.Failed(_store.View(), other, "dc1"));
     }
 
+    /// <summary>Bug: the leader took the member for the node whose ID began with the member's name.</summary>
+    [Fact]
+    public void Member_whose_name_is_a_prefix_of_another_nodes_ID_is_new()
+    {
+        Write(MemberRegistration.Alive(_store.View(), Member("node"), "dc1"));
+        var member = Member("node", static tags => tags["id"] = "99999999-0000-4000-8000-000000000009", name: Id[..2]);
+        var withoutId = Member("node", static tags => tags.Remove("id"), name: Id[..2]);
+
+        Assert.Null(MemberRegistration.Replaced(_store.View(), member, "dc1"));
+        Assert.Null(MemberRegistration.Failed(_store.View(), withoutId, "dc1"));
+        Assert.Null(MemberRegistration.Gone(_store.View(), member.Name, "dc1"));
+        Assert.True(MemberRegistration.Alive(_store.View(), member, "dc1")?.SkipNodeUpdate);
+    }
+
     [Fact]
     public void Only_a_registered_member_is_deregistered()
     {
@@ -169,7 +183,8 @@ public sealed class MemberRegistrationTests
     private static SerfMember Member(
         string role,
         Action<SortedList<string, string>>? change = null,
-        string address = "10.0.0.1"
+        string address = "10.0.0.1",
+        string name = "m"
     )
     {
         var tags = new SortedList<string, string>(StringComparer.Ordinal)
@@ -182,7 +197,7 @@ public sealed class MemberRegistrationTests
             ["raft_vsn"] = "3",
         };
         change?.Invoke(tags);
-        return new SerfMember("m", IPAddress.Parse(address), 8301, MemberStatus.Alive)
+        return new SerfMember(name, IPAddress.Parse(address), 8301, MemberStatus.Alive)
         {
             Tags = tags,
             Versions = ProtocolVersions.Serf,

@@ -82,6 +82,27 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the name c1 counted as in use, and its token as that of the node whose ID began with c1.</summary>
+    [Fact]
+    public async Task Name_that_is_a_prefix_of_another_nodes_ID_is_free()
+    {
+        await _server.CallAsync(
+            CatalogMethods.Register,
+            new()
+            {
+                Token = Management,
+                Node = "other",
+                ID = "c14f60e9-60d4-1dc2-64f7-a3e646e87f5f",
+                Address = "10.0.0.2",
+            }
+        );
+
+        var joined = await JoinAsync(ForClients, "c14f60e9");
+
+        Assert.Null(joined.Error);
+        Assert.Null(await RegisterAsync("c14f60e9", joined.Value.AgentToken));
+    }
+
     /// <summary>
     /// Bug: the bearer of a join token could make an agent leave by gossip, and then get its identity.
     /// </summary>
