@@ -82,7 +82,7 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.Contains("name", (await JoinAsync(ForClients, node)).Error?.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Bug: the name c1 counted as in use, and its token as that of the node whose ID began with c1.</summary>
+    /// <summary>Bug: a node could neither join nor register if another node's ID began with its name.</summary>
     [Fact]
     public async Task Name_that_is_a_prefix_of_another_nodes_ID_is_free()
     {
