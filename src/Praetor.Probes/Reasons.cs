@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Praetor.Certificates.Connections;
 using Praetor.RestClient.Connecting;
+using Praetor.Sockets;
 
 namespace Praetor.Probes;
 
@@ -22,7 +23,7 @@ internal static class Reasons
                 case HttpIOException { HttpRequestError: HttpRequestError.ResponseEnded } or EndOfStreamException:
                     return "EOF";
                 case SocketException refused:
-                    return Target.ReasonOf(refused);
+                    return SocketErrors.Describe(refused);
             }
         }
 

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Sockets;
 
 namespace Praetor.Probes;
 
@@ -47,20 +48,8 @@ internal readonly record struct Target(string Host, int Port)
 
     /// <summary>Connects to the first of the host's addresses that accepts.</summary>
     /// <exception cref="SocketException">None of them accepts.</exception>
-    public async ValueTask<Socket> ConnectAsync(CancellationToken cancellationToken)
-    {
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
-        try
-        {
-            await socket.ConnectAsync(HostToDial, Port, cancellationToken);
-            return socket;
-        }
-        catch
-        {
-            socket.Dispose();
-            throw;
-        }
-    }
+    public Task<Socket> ConnectAsync(CancellationToken cancellationToken) =>
+        Dialer.Streams.ConnectAsync(HostToDial, Port, cancellationToken);
 
     /// <summary>Go's error text for a connection that failed.</summary>
     /// <param name="network"><c>tcp</c> or <c>udp</c>.</param>
@@ -68,7 +57,7 @@ internal readonly record struct Target(string Host, int Port)
     public string Describe(string network, SocketException failure) =>
         failure.SocketErrorCode is SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain
             ? $"dial {network}: lookup {Host}: no such host"
-            : $"dial {network} {this}: connect: {ReasonOf(failure)}";
+            : $"dial {network} {this}: connect: {SocketErrors.Describe(failure)}";
 
     /// <summary>Go's error text for a timeout.</summary>
     public string DescribeTimeout(string network) => $"dial {network} {this}: i/o timeout";
@@ -78,18 +67,4 @@ internal readonly record struct Target(string Host, int Port)
         IPAddress.TryParse(Host, out var address) && address.AddressFamily == AddressFamily.InterNetworkV6
             ? string.Create(CultureInfo.InvariantCulture, $"[{Host}]:{Port}")
             : string.Create(CultureInfo.InvariantCulture, $"{Host}:{Port}");
-
-    /// <summary>The operating system's error text, in lower case as in Go.</summary>
-    public static string ReasonOf(SocketException failure) =>
-        failure.SocketErrorCode switch
-        {
-            SocketError.ConnectionRefused => "connection refused",
-            SocketError.NetworkUnreachable => "network is unreachable",
-            SocketError.HostUnreachable => "no route to host",
-            SocketError.TimedOut => "connection timed out",
-            SocketError.ConnectionReset => "connection reset by peer",
-            SocketError.AccessDenied => "permission denied",
-            SocketError.AddressNotAvailable => "cannot assign requested address",
-            _ => failure.Message.ToLowerInvariant(),
-        };
 }

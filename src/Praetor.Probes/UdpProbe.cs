@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using Praetor.Agent.Checks;
 using Praetor.Model.Catalog;
+using Praetor.Sockets;
 
 namespace Praetor.Probes;
 
@@ -27,12 +28,14 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
             time
         );
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellationToken);
+        var isConnected = false;
         try
         {
-            using var socket = new Socket(SocketType.Dgram, ProtocolType.Udp);
             // Not "localhost" for an empty host: only its first address would get the datagram, which may be that of
             // IPv6.
-            await socket.ConnectAsync(target.Host.Length > 0 ? target.Host : "127.0.0.1", target.Port, ended.Token);
+            var host = target.Host.Length > 0 ? target.Host : "127.0.0.1";
+            using var socket = await Dialer.Datagrams.ConnectAsync(host, target.Port, ended.Token);
+            isConnected = true;
             await socket.SendAsync(new byte[] { (byte)' ' }, ended.Token);
             await socket.ReceiveAsync(new byte[1], ended.Token);
         }
@@ -46,7 +49,11 @@ public sealed class UdpProbe(TimeProvider time) : ICheckProbe
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            // No answer: passing.
+            // A service may ignore the datagram. But if the name lookup has timed out, no datagram was sent.
+            if (!isConnected)
+            {
+                return new ProbeResult(HealthStatus.Critical, target.DescribeTimeout("udp"));
+            }
         }
 
         return new ProbeResult(HealthStatus.Passing, $"UDP connect {type.Udp}: Success");

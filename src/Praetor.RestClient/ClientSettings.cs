@@ -56,7 +56,9 @@ public sealed record ConnectionSettings
     /// <summary>For connecting and the handshake of TLS together. A request that exceeds it is cancelled.</summary>
     public TimeSpan OpenTimeout { get; init; } = Timeout.InfiniteTimeSpan;
 
-    /// <summary>The interval of TCP's probes on a silent connection; zero for none.</summary>
+    /// <summary>
+    /// The time between TCP keep-alive probes. As in Go, zero means 15 seconds, and a negative time disables the probes.
+    /// </summary>
     public TimeSpan KeepAlive { get; init; }
 
     /// <summary>How long an unused connection stays open; with zero each request has its own.</summary>

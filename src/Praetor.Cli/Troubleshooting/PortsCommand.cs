@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Net.Sockets;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Troubleshooting;
 
@@ -74,10 +75,9 @@ internal sealed class PortsCommand : Command
     {
         using var late = new CancellationTokenSource(ConnectTimeMax, context.Clock);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
-        using var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         try
         {
-            await socket.ConnectAsync(host, port, ended.Token);
+            using var socket = await Dialer.Streams.ConnectAsync(host, port, ended.Token);
             return true;
         }
         catch (Exception failure) when (failure is SocketException or ArgumentException || late.IsCancellationRequested)

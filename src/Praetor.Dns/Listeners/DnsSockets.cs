@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Sockets;
 
 namespace Praetor.Dns.Listeners;
 
@@ -69,6 +70,7 @@ internal sealed class DnsSockets : IDisposable
 
     private void Bind(IPEndPoint address, int threads)
     {
+        KeepAlive.Default.Enable(Tcp);
         Tcp.Bind(address);
         Tcp.Listen(BacklogMax);
 

@@ -4,6 +4,7 @@ using System.Net;
 using System.Net.Sockets;
 using Praetor.Dns.Messages;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Dns.Recursion;
 
@@ -14,10 +15,8 @@ internal static class RecursorExchange
     private const int LengthPrefix = 2;
 
     /// <summary>The answer, which was sent by the server and belongs to the question.</summary>
-    /// <exception cref="SocketException">The server cannot be reached.</exception>
-    /// <exception cref="IOException">
-    /// The server closed the connection, or there is no room for one more socket.
-    /// </exception>
+    /// <exception cref="SocketException">The server cannot be reached, or no file descriptor is left.</exception>
+    /// <exception cref="IOException">The server has closed the connection.</exception>
     public static async ValueTask<byte[]> AskAsync(
         EndPoint server,
         ReadOnlyMemory<byte> question,
@@ -26,18 +25,14 @@ internal static class RecursorExchange
         CancellationToken cancellationToken
     )
     {
-        var address = await ResolveAsync(server, cancellationToken);
-        using var socket =
-            transport == Transport.Udp
-                ? new Socket(address.AddressFamily, SocketType.Dgram, ProtocolType.Udp)
-                : new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        if (descriptors?.Allows(socket.Handle) == false)
+        var dialer = transport == Transport.Udp ? Dialer.Datagrams : Dialer.Streams;
+        if (descriptors is not null)
         {
-            throw new IOException("nearly all file descriptors are in use");
+            dialer = dialer with { AllowsDescriptor = descriptors.Allows };
         }
 
-        // Connected, a UDP socket receives only what this server sends.
-        await socket.ConnectAsync(address, cancellationToken);
+        // A connected UDP socket receives only what this server sends.
+        using var socket = await dialer.ConnectAsync(server, cancellationToken);
         var buffer = ArrayPool<byte>.Shared.Rent(LengthPrefix + MessageMax);
         try
         {
@@ -50,11 +45,6 @@ internal static class RecursorExchange
             ArrayPool<byte>.Shared.Return(buffer);
         }
     }
-
-    private static async ValueTask<EndPoint> ResolveAsync(EndPoint server, CancellationToken cancellationToken) =>
-        server is DnsEndPoint named
-            ? new IPEndPoint((await System.Net.Dns.GetHostAddressesAsync(named.Host, cancellationToken))[0], named.Port)
-            : server;
 
     private static async ValueTask<byte[]> AskOverUdpAsync(
         Socket socket,

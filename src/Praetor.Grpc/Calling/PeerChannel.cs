@@ -9,6 +9,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Links;
+using Praetor.Sockets;
 
 namespace Praetor.Grpc.Calling;
 
@@ -28,7 +29,7 @@ internal sealed class PeerChannel : IDisposable
     public PeerChannel(PeerTarget target, TimeProvider time)
     {
         (_target, _time) = (target, time);
-#pragma warning disable RS0030 // This handler does no handshake: its address is http, and ConnectAsync adds TLS.
+#pragma warning disable RS0030 // This handler does no handshake: its address is http, and SecureAsync adds TLS.
         var connections = new SocketsHttpHandler
         {
             UseProxy = false,
@@ -65,10 +66,16 @@ internal sealed class PeerChannel : IDisposable
     private async ValueTask<Stream> DialAsync(CancellationToken cancellationToken)
     {
         using var slow = new ResettableTimeout(ConnectTimeout, _time, cancellationToken);
-        var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        Socket? socket = null;
         try
         {
-            return await ConnectAsync(socket, slow.Token);
+            if (!HostPort.TrySplit(_target.Address, out var host, out var port))
+            {
+                throw new IOException("invalid address");
+            }
+
+            socket = await Dialer.Streams.ConnectAsync(host, port, slow.Token);
+            return await SecureAsync(socket, slow.Token);
         }
         catch (Exception failed)
             when (failed
@@ -79,7 +86,7 @@ internal sealed class PeerChannel : IDisposable
                         or OperationCanceledException
             )
         {
-            socket.Dispose();
+            socket?.Dispose();
             cancellationToken.ThrowIfCancellationRequested();
             var reason = failed switch
             {
@@ -91,14 +98,8 @@ internal sealed class PeerChannel : IDisposable
         }
     }
 
-    private async ValueTask<Stream> ConnectAsync(Socket socket, CancellationToken cancellationToken)
+    private async ValueTask<Stream> SecureAsync(Socket socket, CancellationToken cancellationToken)
     {
-        if (!HostPort.TrySplit(_target.Address, out var host, out var port))
-        {
-            throw new IOException("invalid address");
-        }
-
-        await socket.ConnectAsync(host, port, cancellationToken);
         var plain = new NetworkStream(socket, ownsSocket: true);
         if (_target.Roots.Count == 0)
         {

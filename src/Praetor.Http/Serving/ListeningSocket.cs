@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Microsoft.AspNetCore.Server.Kestrel.Transport.Sockets;
+using Praetor.Sockets;
 
 namespace Praetor.Http.Serving;
 
@@ -16,7 +17,13 @@ internal static class ListeningSocket
     public static Socket Bind(EndPoint address)
     {
         var socket = SocketTransportOptions.CreateDefaultBoundListenSocket(address);
-        if (OperatingSystem.IsLinux() && address is IPEndPoint)
+        if (address is not IPEndPoint)
+        {
+            return socket;
+        }
+
+        KeepAlive.Default.Enable(socket);
+        if (OperatingSystem.IsLinux())
         {
             // Otherwise the kernel takes megabytes of an answer, and no more until a third of them is sent. A client
             // that reads slowly but steadily would look as if it had stalled, and one that has stalled would hold that

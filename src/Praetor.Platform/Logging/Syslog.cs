@@ -81,7 +81,9 @@ public sealed class Syslog(int facility, TimeProvider time, string? socketPath =
         var socket = new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified) { Blocking = false };
         try
         {
+#pragma warning disable RS0030 // A Unix socket needs no lookup, and this call does not block.
             socket.Connect(new UnixDomainSocketEndPoint(socketPath ?? DefaultSocket));
+#pragma warning restore RS0030
             return socket;
         }
         catch

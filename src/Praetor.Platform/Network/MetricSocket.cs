@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
 
@@ -28,41 +29,17 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
             return;
         }
 
-        var isPath = address.StartsWith(UnixPrefix, StringComparison.Ordinal);
-        Socket? socket = null;
         try
         {
-            socket =
-                isPath ? new Socket(AddressFamily.Unix, SocketType.Dgram, ProtocolType.Unspecified)
-                : usesTcp ? new Socket(SocketType.Stream, ProtocolType.Tcp)
-                : new Socket(SocketType.Dgram, ProtocolType.Udp);
-            if (isPath)
-            {
-                var path = new UnixDomainSocketEndPoint(address[UnixPrefix.Length..]);
-                await socket.ConnectAsync(path, cancellationToken);
-            }
-            else
-            {
-                var (host, port) = Parse(address);
-                await socket.ConnectAsync(await ResolveAsync(host, cancellationToken), port, cancellationToken);
-            }
-
-            _socket = socket;
+            _socket = await DialAsync(cancellationToken);
         }
         catch (SocketException refused)
         {
-            throw new IOException($"dial {address}: {SocketErrors.Of(refused)}", refused);
+            throw new IOException($"dial {address}: {SocketErrors.Describe(refused)}", refused);
         }
         catch (ArgumentException invalid)
         {
             throw new IOException($"dial {address}: invalid address", invalid);
-        }
-        finally
-        {
-            if (_socket is null)
-            {
-                socket?.Dispose();
-            }
         }
     }
 
@@ -83,7 +60,7 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
         }
         catch (SocketException broken)
         {
-            throw new IOException($"write {address}: {SocketErrors.Of(broken)}", broken);
+            throw new IOException($"write {address}: {SocketErrors.Describe(broken)}", broken);
         }
         finally
         {
@@ -97,14 +74,19 @@ public sealed class MetricSocket(string address, bool usesTcp) : IDisposable
 
     public void Dispose() => _socket?.Dispose();
 
-    /// <summary>
-    /// IPv4 first: packets are sent to the first address, whether a server is there or not, and for <c>localhost</c>
-    /// most servers of metrics are at 127.0.0.1 alone.
-    /// </summary>
-    private static async ValueTask<IPAddress[]> ResolveAsync(string host, CancellationToken cancellationToken) =>
-        IPAddress.TryParse(host, out var literal)
-            ? [literal]
-            : [.. (await Dns.GetHostAddressesAsync(host, cancellationToken)).OrderBy(static it => it.AddressFamily)];
+    private Task<Socket> DialAsync(CancellationToken cancellationToken)
+    {
+        if (address.StartsWith(UnixPrefix, StringComparison.Ordinal))
+        {
+            var path = new UnixDomainSocketEndPoint(address[UnixPrefix.Length..]);
+            return Dialer.Datagrams.ConnectAsync(path, cancellationToken);
+        }
+
+        // Datagrams go to the first address even if no server is there, and most statsd servers listen only on IPv4.
+        var dialer = usesTcp ? Dialer.Streams : Dialer.Datagrams with { PreferredFamily = AddressFamily.InterNetwork };
+        var (host, port) = Parse(address);
+        return dialer.ConnectAsync(host, port, cancellationToken);
+    }
 
     private static (string Host, int Port) Parse(string text)
     {

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
 
@@ -40,7 +41,7 @@ internal sealed class SocketConnection : ITransportConnection
         }
         catch (SocketException failure)
         {
-            throw new TransportException($"read tcp {RemoteAddress}: read: {SocketErrors.Of(failure)}", failure);
+            throw new TransportException($"read tcp {RemoteAddress}: read: {SocketErrors.Describe(failure)}", failure);
         }
     }
 
@@ -55,7 +56,10 @@ internal sealed class SocketConnection : ITransportConnection
         }
         catch (SocketException failure)
         {
-            throw new TransportException($"write tcp {RemoteAddress}: write: {SocketErrors.Of(failure)}", failure);
+            throw new TransportException(
+                $"write tcp {RemoteAddress}: write: {SocketErrors.Describe(failure)}",
+                failure
+            );
         }
     }
 

@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
 
@@ -56,6 +57,7 @@ public sealed class SocketTransport : ITransport
             try
             {
                 streams = NewSocket(address, SocketType.Stream, ProtocolType.Tcp);
+                KeepAlive.Default.Enable(streams);
                 streams.Bind(address);
                 streams.Listen(Backlog);
                 doing = "start UDP listener";
@@ -78,7 +80,7 @@ public sealed class SocketTransport : ITransport
 
                 throw new TransportException(
                     $"Could not set up network transport: failed to {doing} on \"{address.Address}\" port {address.Port}: "
-                        + SocketErrors.Of(failure),
+                        + $"bind: {SocketErrors.Describe(failure)}",
                     failure
                 );
             }
@@ -162,35 +164,24 @@ public sealed class SocketTransport : ITransport
     /// <inheritdoc/>
     public async ValueTask<ITransportConnection> DialAsync(IPEndPoint destination, CancellationToken cancellationToken)
     {
-        Socket? socket = null;
+        // Streams come from the same address as packets, because other members may allow only that network.
+        var dialer = Dialer.Streams with
+        {
+            Source = LocalAddress.Address,
+        };
         try
         {
-            socket = new Socket(destination.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-            if (destination.AddressFamily == LocalAddress.AddressFamily && !LocalAddress.Address.Equals(_any.Address))
-            {
-                // Streams come from where packets come from: others may allow that network only.
-                socket.Bind(new IPEndPoint(LocalAddress.Address, 0));
-            }
-
-            await socket.ConnectAsync(destination, cancellationToken);
+            return SocketConnection.TryTake(await dialer.ConnectAsync(destination, cancellationToken))
+                ?? throw new TransportException($"dial tcp {destination}: connect: connection reset by peer");
         }
         catch (SocketException failure)
         {
-            socket?.Dispose();
-            throw new TransportException($"dial tcp {destination}: connect: {SocketErrors.Of(failure)}", failure)
+            throw new TransportException($"dial tcp {destination}: connect: {SocketErrors.Describe(failure)}", failure)
             {
                 IsAddressVacant =
                     failure.SocketErrorCode is SocketError.ConnectionRefused or SocketError.HostUnreachable,
             };
         }
-        catch
-        {
-            socket?.Dispose();
-            throw;
-        }
-
-        return SocketConnection.TryTake(socket)
-            ?? throw new TransportException($"dial tcp {destination}: connect: connection reset by peer");
     }
 
     /// <inheritdoc/>

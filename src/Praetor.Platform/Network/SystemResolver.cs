@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Praetor.Foundation.Network;
+using Praetor.Sockets;
 
 namespace Praetor.Platform.Network;
 
@@ -14,11 +15,10 @@ public sealed class SystemResolver : INameResolver
     {
         try
         {
-            return await Dns.GetHostAddressesAsync(host, cancellationToken);
+            return await NameLookups.Shared.ResolveAsync(host, cancellationToken);
         }
-        catch (Exception unknown) when (unknown is SocketException or ArgumentException)
+        catch (SocketException unknown)
         {
-            // An argument exception: no name is that long.
             throw new TransportException($"lookup {host}: no such host", unknown);
         }
     }

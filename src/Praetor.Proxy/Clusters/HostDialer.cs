@@ -2,10 +2,12 @@ using System.Net;
 using System.Net.Sockets;
 using System.Security.Authentication;
 using Envoy.Config.Cluster.V3;
+using Envoy.Config.Core.V3;
 using Praetor.Certificates.Connections;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Streams;
 using Praetor.Proxy.Tls;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Clusters;
 
@@ -20,6 +22,10 @@ internal sealed class DialException(string message, bool hasTimedOut) : IOExcept
 internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvider time)
 {
     private readonly TimeSpan _timeout = settings.ConnectTimeout.TimeoutOr(TimeSpan.FromSeconds(5));
+    private readonly Dialer _dialer = Dialer.Streams with
+    {
+        KeepAlive = ToKeepAlive(settings.UpstreamConnectionOptions?.TcpKeepalive),
+    };
 
     public UpstreamTls? Tls => tls;
 
@@ -33,18 +39,8 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
         IDisposable? owned = null;
         try
         {
-            var socket =
-                address is DnsEndPoint
-                    ? new Socket(SocketType.Stream, ProtocolType.Tcp)
-                    : new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+            var socket = await _dialer.ConnectAsync(address, timeout.Token);
             owned = socket;
-            if (address is not UnixDomainSocketEndPoint)
-            {
-                socket.NoDelay = true;
-                KeepAlive.Enable(socket, settings.UpstreamConnectionOptions?.TcpKeepalive);
-            }
-
-            await socket.ConnectAsync(address, timeout.Token);
             var connection = new Connection(socket);
             owned = connection;
             if (tls is not null)
@@ -72,5 +68,17 @@ internal sealed class HostDialer(Cluster settings, UpstreamTls? tls, TimeProvide
         {
             owned?.Dispose();
         }
+    }
+
+    private static KeepAlive ToKeepAlive(TcpKeepalive? configured)
+    {
+        return new()
+        {
+            Idle = ToTime(configured?.KeepaliveTime) ?? KeepAlive.Default.Idle,
+            Interval = ToTime(configured?.KeepaliveInterval) ?? KeepAlive.Default.Interval,
+            Probes = configured?.KeepaliveProbes is > 0 and var probes ? probes : KeepAlive.Default.Probes,
+        };
+
+        static TimeSpan? ToTime(uint? seconds) => seconds > 0 ? TimeSpan.FromSeconds(seconds.Value) : null;
     }
 }

@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using Praetor.Foundation.Network;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Streams;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Listeners;
 
@@ -28,7 +29,7 @@ internal sealed class AcceptedConnections(DescriptorLimit descriptors, ProxyLog 
                 if (listener is IPEndPoint)
                 {
                     socket.NoDelay = true;
-                    KeepAlive.Enable(socket, settings: null);
+                    KeepAlive.Default.Enable(socket);
                 }
 
                 var downstream = new Downstream(new Connection(socket), listener);

@@ -222,7 +222,9 @@ internal sealed class ListeningPort(
         probe.Blocking = false;
         try
         {
+#pragma warning disable RS0030 // A Unix socket needs no lookup, and this call does not block.
             probe.Connect(address);
+#pragma warning restore RS0030
             return true;
         }
         catch (SocketException failure)

@@ -56,7 +56,9 @@ internal static class PortClaim
         probe.Blocking = false;
         try
         {
+#pragma warning disable RS0030 // A Unix socket needs no lookup, and this call does not block.
             probe.Connect(name);
+#pragma warning restore RS0030
             return PeerUserOf(probe) == OwnUser();
         }
         catch (SocketException)

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Security;
-using System.Net.Sockets;
 using Envoy.Config.Core.V3;
 using Envoy.Service.Discovery.V3;
 using Google.Protobuf.WellKnownTypes;
@@ -11,6 +10,7 @@ using Praetor.Model.Proxies;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
 using Praetor.Proxy.Streams;
+using Praetor.Sockets;
 
 namespace Praetor.Proxy.Sources;
 
@@ -44,6 +44,8 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
     /// <summary>The node of the catalog that has the proxy; empty for a proxy of the agent.</summary>
     public string Node { get; init; } = "";
 
+    private string AgentName => Agent is DnsEndPoint named ? $"{named.Host}:{named.Port}" : $"{Agent}";
+
     internal override CallCounts Calls { get; } = new();
 
     internal override async Task RunAsync(
@@ -67,7 +69,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
                 consequence = "has closed its listeners";
             }
 
-            log.Failed("source", $"cannot get configuration from {Agent}, so the proxy {consequence}: {reason}");
+            log.Failed("source", $"cannot get configuration from {AgentName}, so the proxy {consequence}: {reason}");
             failures = time.GetElapsedTime(began) > ResponseTimeMax ? 1 : failures;
             await Task.Delay(Retries.After(failures), time, stopping);
         }
@@ -118,7 +120,7 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
                 var response = call.ResponseStream.Current;
                 if (reporting is null)
                 {
-                    log.Configured($"{Agent}");
+                    log.Configured(AgentName);
                     reporting =
                         response.ControlPlane?.Identifier == ProxyTraffic.ControlPlane
                             ? Calls.ReportAsync(
@@ -216,15 +218,9 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
 
     private async ValueTask<Stream> ConnectAsync(CancellationToken cancellationToken)
     {
-        var socket = new Socket(Agent.AddressFamily, SocketType.Stream, ProtocolType.Unspecified);
+        var socket = await Dialer.Streams.ConnectAsync(Agent, cancellationToken);
         try
         {
-            await socket.ConnectAsync(Agent, cancellationToken);
-            if (Agent is IPEndPoint)
-            {
-                socket.NoDelay = true;
-            }
-
             var connection = new Connection(socket);
             var host = ServerName.Length > 0 ? ServerName : (Agent as IPEndPoint)?.Address.ToString();
             if (Tls?.Options(host ?? "") is { } options)

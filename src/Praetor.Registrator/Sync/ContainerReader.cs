@@ -4,6 +4,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Registrator.Containers;
 using Praetor.Registrator.Services;
+using Praetor.Sockets;
 using Praetor.Templates;
 
 namespace Praetor.Registrator.Sync;
@@ -137,8 +138,9 @@ internal sealed class ContainerReader(
         try
         {
             // Only the first counts: for the own host name .NET appends the addresses of all interfaces.
-            var addresses = await Dns.GetHostAddressesAsync(hostName, AddressFamily.InterNetwork, stopping);
-            return addresses.FirstOrDefault() is { } first && !IPAddress.IsLoopback(first) ? first.ToString() : "";
+            var addresses = await NameLookups.Shared.ResolveAsync(hostName, stopping);
+            var first = addresses.FirstOrDefault(static it => it.AddressFamily == AddressFamily.InterNetwork);
+            return first is not null && IPAddress.IsLoopback(first) ? "" : first?.ToString();
         }
         catch (SocketException)
         {

@@ -45,7 +45,7 @@ public sealed record DockerHost(string? SocketPath, Uri Url)
         handler.UseProxy = false;
         if (SocketPath is { } path)
         {
-            handler.ConnectCallback = (_, cancellationToken) => Dialer.UnixAsync(path, cancellationToken);
+            handler.ConnectCallback = (_, cancellationToken) => ApiConnections.UnixAsync(path, cancellationToken);
         }
 
         return handler;

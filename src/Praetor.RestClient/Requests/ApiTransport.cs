@@ -5,6 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using Praetor.Certificates.Connections;
 using Praetor.RestClient.Connecting;
+using Praetor.Sockets;
 
 namespace Praetor.RestClient.Requests;
 
@@ -182,8 +183,8 @@ public sealed class ApiTransport : IDisposable
         handler.UseProxy = _address.SocketPath is null && !IsLocal(_address.Authority);
         handler.ConnectCallback = (connection, cancellationToken) =>
             _address.SocketPath is { } path
-                ? Dialer.UnixAsync(path, cancellationToken)
-                : Dialer.TcpAsync(connection.DnsEndPoint, _settings.Connections.KeepAlive, cancellationToken);
+                ? ApiConnections.UnixAsync(path, cancellationToken)
+                : ApiConnections.TcpAsync(connection.DnsEndPoint, _settings.Connections.KeepAlive, cancellationToken);
         handler.ConnectTimeout = _settings.Connections.OpenTimeout;
         handler.PooledConnectionIdleTimeout = _settings.Connections.IdleTimeout;
         handler.MaxConnectionsPerServer = _settings.Connections.CountMax;
@@ -221,7 +222,7 @@ public sealed class ApiTransport : IDisposable
         failure switch
         {
             { InnerException: DialException dial } => dial.Message,
-            { InnerException: SocketException socket } => Dialer.Words(socket),
+            { InnerException: SocketException socket } => SocketErrors.Describe(socket),
             _ when TlsFailure.ReasonOf(failure) is { } tls => tls == TlsFailure.NotTls
                 ? "http: server gave HTTP response to HTTPS client"
                 : tls,

@@ -4,6 +4,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Rpc.Port;
+using Praetor.Sockets;
 
 namespace Praetor.Rpc.Pool;
 
@@ -34,6 +35,8 @@ public sealed class GatewayDialer(
 
     // The timeout applies to each gateway. Two connections and a handshake between continents take about a second.
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
+    private readonly Dialer _dialer = Dialer.Streams with { Source = source, PreferredFamily = source?.AddressFamily };
 
     /// <summary>
     /// Whether the servers of a datacenter are reached through gateways. An empty name means this server's datacenter.
@@ -66,7 +69,7 @@ public sealed class GatewayDialer(
             NetworkStream? connection = null;
             try
             {
-                connection = await ConnectAsync(gateway, deadline.Token);
+                connection = new NetworkStream(await _dialer.ConnectAsync(gateway, deadline.Token), ownsSocket: true);
                 LimitLoss(connection.Socket, kind);
                 return await secure(connection, server, ApplicationProtocols.NameOf(kind), deadline.Token);
             }
@@ -88,18 +91,6 @@ public sealed class GatewayDialer(
                 ? string.Join("; ", faults)
                 : $"{WellKnownErrors.DatacenterUnreachable}: no healthy mesh gateway with -expose-servers is known"
         );
-    }
-
-    /// <summary>The addresses of a load balancer change, so the name is resolved for each connection.</summary>
-    private async ValueTask<NetworkStream> ConnectAsync(DnsEndPoint gateway, CancellationToken cancellationToken)
-    {
-        var found = IPAddress.TryParse(gateway.Host, out var literal)
-            ? [literal]
-            : await Dns.GetHostAddressesAsync(gateway.Host, cancellationToken);
-        var address =
-            found.OrderByDescending(it => it.AddressFamily == source?.AddressFamily).FirstOrDefault()
-            ?? throw new IOException("no such host");
-        return await OutgoingSocket.ConnectAsync(new IPEndPoint(address, gateway.Port), source, cancellationToken);
     }
 
     private static void LimitLoss(Socket socket, ConnectionKind kind)

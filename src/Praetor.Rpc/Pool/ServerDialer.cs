@@ -4,6 +4,7 @@ using System.Net.Sockets;
 using Praetor.Foundation.Network;
 using Praetor.Model.Membership;
 using Praetor.Rpc.Port;
+using Praetor.Sockets;
 
 namespace Praetor.Rpc.Pool;
 
@@ -16,6 +17,8 @@ namespace Praetor.Rpc.Pool;
 public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress? source = null)
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(10);
+
+    private readonly Dialer _dialer = Dialer.Streams with { Source = source };
 
     /// <summary>
     /// Takes the connections to other datacenters; null if their servers are reached at their addresses. Set before the
@@ -80,7 +83,7 @@ public sealed class ServerDialer(Func<PortTls> tls, TimeProvider time, IPAddress
             throw new IOException($"dial tcp {server.Address}: invalid address");
         }
 
-        var connection = await OutgoingSocket.ConnectAsync(endPoint, source, cancellationToken);
+        var connection = new NetworkStream(await _dialer.ConnectAsync(endPoint, cancellationToken), ownsSocket: true);
         Stream stream = connection;
         try
         {

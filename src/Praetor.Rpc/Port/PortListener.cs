@@ -6,6 +6,7 @@ using Praetor.Foundation.Logging;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
+using Praetor.Sockets;
 
 namespace Praetor.Rpc.Port;
 
@@ -143,7 +144,7 @@ public sealed partial class PortListener(
             if (!isLocal)
             {
                 socket.NoDelay = true;
-                KeepAlive.Enable(socket);
+                KeepAlive.Default.Enable(socket);
             }
 
             await serve(stream, client, stopping);

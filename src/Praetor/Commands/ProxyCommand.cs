@@ -319,12 +319,19 @@ internal sealed class ProxyCommand : ApiCommand
 
     private static XdsSource XdsSourceOf(XdsAddress agent, ApiClient client, ProxyChoice choice, string service)
     {
-        // Without authorities, a port of this machine is trusted as its HTTP port is, and any other by the authorities
-        // of the machine.
-        EndPoint address = agent.Port is { } port
-            ? IPEndPoint.Parse($"{port}")
-            : new UnixDomainSocketEndPoint(agent.SocketPath);
-        var isRemote = agent.CACertificates is "" && address is IPEndPoint ip && !IPAddress.IsLoopback(ip.Address);
+        // Without CA certificates, a loopback port is trusted as the HTTP port is. The host's CAs verify other ports.
+        var isOffHost = agent.Port is { } resolved && !IPAddress.IsLoopback(IPAddress.Parse(resolved.Host));
+        var isRemote = isOffHost && agent.CACertificates is "";
+        EndPoint address = agent.Port switch
+        {
+            null => new UnixDomainSocketEndPoint(agent.SocketPath),
+            // A name for loopback is not resolved again, because it might later lead to a host that must be verified.
+            { } port when isOffHost && !IPAddress.TryParse(agent.HostName, out _) => new DnsEndPoint(
+                agent.HostName,
+                port.Port
+            ),
+            { } port => IPEndPoint.Parse($"{port}"),
+        };
         var serverName = client.Tls.ServerName.Length > 0 ? client.Tls.ServerName : agent.HostName;
         return new XdsSource(choice.Id, service)
         {

@@ -3,6 +3,7 @@ using System.Net.Sockets;
 using Praetor.Foundation.Loops;
 using Praetor.RestClient;
 using Praetor.RestClient.Agents;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Connect.Proxies;
 
@@ -43,8 +44,7 @@ public sealed record GrpcPortSearch(string Host)
             using var timeout = new ResettableTimeout(ProbeTimeMax, time, cancellationToken);
             try
             {
-                using var probe = new TcpClient();
-                await probe.ConnectAsync(Host, port, timeout.Token);
+                using var probe = await Dialer.Streams.ConnectAsync(Host, port, timeout.Token);
                 return true;
             }
             catch (Exception failure) when (failure is SocketException or ArgumentException || timeout.IsOver)

@@ -1,8 +1,8 @@
 using System.Globalization;
-using System.Net;
 using System.Net.Sockets;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Text;
+using Praetor.Sockets;
 
 namespace Praetor.Cli.Connect.Proxies;
 
@@ -50,20 +50,13 @@ public sealed record HostAndPort(string Host, int Port)
     /// <exception cref="CommandException">The name has no address.</exception>
     public async Task<HostAndPort> ResolveAsync(string source, CancellationToken cancellationToken)
     {
-        if (IPAddress.TryParse(Or(Loopback).Host, out var literal))
-        {
-            return this with { Host = literal.ToString() };
-        }
-
         try
         {
-            var all = await Dns.GetHostAddressesAsync(Host, cancellationToken);
-            var best =
-                all.MinBy(static it => it.AddressFamily != AddressFamily.InterNetwork)
-                ?? throw new SocketException((int)SocketError.NoData);
+            var all = await NameLookups.Shared.ResolveAsync(Or(Loopback).Host, cancellationToken);
+            var best = all.FirstOrDefault(static it => it.AddressFamily == AddressFamily.InterNetwork, all[0]);
             return this with { Host = best.ToString() };
         }
-        catch (Exception failure) when (failure is SocketException or ArgumentException)
+        catch (SocketException failure)
         {
             throw new CommandException($"Failed to resolve {source} {GoQuote.Quote(Host)}: {failure.Message}");
         }

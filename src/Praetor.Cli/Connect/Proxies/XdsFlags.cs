@@ -112,7 +112,7 @@ public sealed class XdsFlags(GoFlagSet flags)
         var port = await named.ResolveAsync("gRPC address", cancellationToken);
         return scheme switch
         {
-            "http" => new XdsAddress(port, "", null),
+            "http" => new XdsAddress(port, "", null) { HostName = named.Host },
             "https" => new XdsAddress(port, "", CACertificatesOf(file, folder)) { HostName = named.Host },
             _ => throw new CommandException($"Unknown protocol scheme: {scheme}"),
         };
@@ -184,6 +184,6 @@ public sealed class XdsFlags(GoFlagSet flags)
 /// </param>
 public sealed record XdsAddress(HostAndPort? Port, string SocketPath, string? CACertificates)
 {
-    /// <summary>The host of a TLS port as the user has written it, before it was resolved; otherwise empty.</summary>
+    /// <summary>The host as the user has written it, before it was resolved. It is empty for a Unix socket.</summary>
     public string HostName { get; init; } = "";
 }

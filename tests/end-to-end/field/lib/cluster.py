@@ -75,12 +75,18 @@ def background(work):
 
 
 def own_network():
-    """Runs the case again in a network namespace, where cut() works."""
+    """Runs the case again in its own network and mount namespaces, where cut() and own_file() work."""
     if not os.environ.get("FIELD_NETWORK"):
-        os.execvpe("unshare", ["unshare", "-rn", sys.executable, *sys.argv], {**os.environ, "FIELD_NETWORK": "1"})
+        os.execvpe("unshare", ["unshare", "-rnm", sys.executable, *sys.argv], {**os.environ, "FIELD_NETWORK": "1"})
     # The table of the local addresses must come after the rules of cut().
     for command in ("link set lo up", "rule add pref 100 lookup local", "rule del pref 0"):
         ip(command)
+
+
+def own_file(path, text):
+    """Replaces a file of the host, such as /etc/hosts, for this case only."""
+    assert os.environ.get("FIELD_NETWORK"), "call own_network() first"
+    subprocess.run(["mount", "--bind", write(temp() + "/file", text), path], check=True)
 
 
 def cut(selector):
