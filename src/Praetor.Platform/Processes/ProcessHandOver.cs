@@ -28,7 +28,7 @@ public static partial class ProcessHandOver
         using var file = CreateInheritedFile();
         RandomAccess.Write(file, content, 0);
         var command = commandOf($"/dev/fd/{file.DangerousGetHandle()}");
-        SignalDispositions.RestoreDefaults();
+        SignalDispositions.RestoreInterrupt();
         _ = Execute(command[0], [.. command, null]);
         throw new Win32Exception(Marshal.GetLastPInvokeError());
     }

@@ -27,7 +27,8 @@ internal sealed class SignalInbox : IDisposable
 
     public SignalInbox()
     {
-        SignalDispositions.RestoreDefaults();
+        SignalDispositions.RestoreInterrupt();
+        SignalDispositions.RestoreHangup();
         Array.ForEach(Forwarded, name => Catch(SignalNames.NumberOf(name)));
     }
 

@@ -11,7 +11,7 @@ internal sealed class EndSignals : IDisposable
 
     public EndSignals(Action ended)
     {
-        SignalDispositions.RestoreDefaults();
+        SignalDispositions.RestoreInterrupt();
         _interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, End);
         _terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, End);
 

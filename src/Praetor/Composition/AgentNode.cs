@@ -315,6 +315,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
         if (_signals.OwnsProcess)
         {
             _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
+            var dump = new MetricDump(_telemetry.Metrics, _signals.MetricDumps, _loggers.CreateLogger<MetricDump>());
+            _background.Run("metric-dump", dump.RunAsync, _stopping.Token);
             _background.Run("systemd-watchdog", _systemd.RunWatchdogAsync, _stopping.Token);
         }
 

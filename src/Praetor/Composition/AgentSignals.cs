@@ -12,16 +12,19 @@ namespace Praetor.Composition;
 /// <remarks>
 /// SIGHUP reloads the configuration. SIGINT and SIGTERM end the agent; whether it leaves its gossip pools first is
 /// configured (<c>skip_leave_on_interrupt</c>, <c>leave_on_terminate</c>). A second one ends a departure that is under
-/// way.
+/// way. On Linux, SIGUSR1 prints the metrics.
 /// </remarks>
 internal sealed class AgentSignals : IDisposable
 {
+    private const PosixSignal User1OnLinux = (PosixSignal)10;
+
     private readonly CancellationTokenSource _leave = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly Channel<bool> _reloads = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropWrite }
     );
-    private readonly PosixSignalRegistration[] _registrations = [];
+    private readonly Channel<bool> _metricDumps = Channel.CreateBounded<bool>(1);
+    private readonly List<PosixSignalRegistration> _registrations = [];
 
     // Before the configuration is read there is no pool to leave.
     private volatile bool _leavesOnInterrupt;
@@ -35,7 +38,8 @@ internal sealed class AgentSignals : IDisposable
             return;
         }
 
-        SignalDispositions.RestoreDefaults();
+        SignalDispositions.RestoreInterrupt();
+        SignalDispositions.RestoreHangup();
         _registrations =
         [
             // On Windows this signal means that the console was closed.
@@ -43,6 +47,10 @@ internal sealed class AgentSignals : IDisposable
             On(PosixSignal.SIGINT, Interrupt),
             On(PosixSignal.SIGTERM, Terminate),
         ];
+        if (OperatingSystem.IsLinux())
+        {
+            _registrations.Add(On(User1OnLinux, () => _metricDumps.Writer.TryWrite(true)));
+        }
     }
 
     /// <summary>False for an <see cref="EmbeddedAgent"/>: the signals and the heap belong to another program.</summary>
@@ -56,6 +64,9 @@ internal sealed class AgentSignals : IDisposable
 
     /// <summary>Has an item when the configuration must be loaded again. One reader.</summary>
     public ChannelReader<bool> Reloads => _reloads.Reader;
+
+    /// <summary>Has an item when the agent must print its metrics. It has one reader.</summary>
+    public ChannelReader<bool> MetricDumps => _metricDumps.Reader;
 
     /// <summary>Sets which signals make the agent leave its pools.</summary>
     public void Configure(NodeConfig config)
