@@ -11,9 +11,13 @@ public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
     /// <summary>Whether the agent gets its DNS token from the servers.</summary>
     public bool UsesClusterDnsToken { get; init; }
 
+    /// <summary>Whether a client on another host needs <c>node:write</c> to choose what the agent probes.</summary>
+    public bool RestrictsRemoteChecks { get; init; }
+
     internal static MachinesConfig Read(ConfigReader read) =>
         new(read.Get(MachineKeys.CAKeyFile), read.Get(MachineKeys.RememberServers))
         {
             UsesClusterDnsToken = read.Get(MachineKeys.UseClusterDnsToken),
+            RestrictsRemoteChecks = read.Get(MachineKeys.RestrictRemoteChecks),
         };
 }

@@ -1,6 +1,8 @@
 using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
+using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
+using Praetor.Agent.Proxies;
 using Praetor.Foundation.Text;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
@@ -15,7 +17,16 @@ namespace Praetor.Agent.Registration;
 /// </summary>
 public readonly struct RegistrationPermissions(Authorizer permissions, LocalView view, string node)
 {
-    /// <summary>For a service and its checks, without its sidecar.</summary>
+    /// <summary>
+    /// Whether the client needs <c>node:write</c> to make the agent open a connection or run a program. A probe reaches
+    /// whatever trusts the agent's host, such as loopback ports and a cloud's metadata service.
+    /// </summary>
+    public bool ProbesNeedNodeWrite { get; init; }
+
+    /// <summary>
+    /// Checks a service, its checks, and the probes of its sidecar. The sidecar can have its own token, so
+    /// <see cref="RegisterSidecar"/> checks the rest of the sidecar.
+    /// </summary>
     public RegistrationFault? Register(ServiceDefinition definition)
     {
         if (ServiceRules.FaultOf(definition) is { } invalid)
@@ -23,14 +34,14 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             return invalid;
         }
 
-        return Denied(DenialOf(definition));
+        var directsProbes =
+            DirectsProbes(definition)
+            || (definition.Connect?.SidecarService is { } sidecar && DirectsProbes(Completed(definition, sidecar)));
+        return Denied(DenialOf(definition) ?? (directsProbes ? DenialOfProbes() : null));
     }
 
     public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
-        // Any port gives the default checks the IDs that they will have.
-        permissions.AllowsEverything
-            ? null
-            : DenialOf(Sidecars.DefinitionOf(owner, sidecar, port: 1));
+        permissions.AllowsEverything ? null : DenialOf(Completed(owner, sidecar));
 
     public RegistrationFault? Register(CheckDefinition definition)
     {
@@ -44,7 +55,10 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             return fault;
         }
 
-        return Denied(DenialOfReplacingCheck(CheckDefinitions.IdOf(definition)));
+        return Denied(
+            DenialOfReplacingCheck(CheckDefinitions.IdOf(definition))
+                ?? (IsProbe(definition.Type) ? DenialOfProbes() : null)
+        );
     }
 
     public RegistrationFault? ChangeService(string id) =>
@@ -56,6 +70,43 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
         view.Check(id) is { } entry
             ? Denied(permissions.RequireWrite(entry.Check))
             : RegistrationFault.UnknownCheck(id);
+
+    /// <summary>Any port gives the sidecar's default checks the IDs and types that they will have.</summary>
+    private static ServiceDefinition Completed(ServiceDefinition owner, ServiceDefinition sidecar) =>
+        Sidecars.DefinitionOf(owner, sidecar, port: 1);
+
+    private bool DirectsProbes(ServiceDefinition definition) =>
+        ServiceDefinitions.ChecksOf(definition).Any(IsProbe) || RedirectsChecks(definition);
+
+    private static bool IsProbe(CheckType type) => CheckKinds.Of(type) is not (CheckKind.Ttl or CheckKind.Alias);
+
+    /// <summary>
+    /// With <c>Expose.Checks</c>, the agent sends the checks of a proxy's destination to the proxy's address. The
+    /// service's token can also set that field later in a config entry, so an existing check counts without the field.
+    /// </summary>
+    private bool RedirectsChecks(ServiceDefinition definition) =>
+        definition is { Address: not "", Proxy: { DestinationServiceID: not "" } proxy }
+        && (
+            proxy.Expose.Checks
+            || view.ChecksOf(proxy.DestinationServiceID)
+                .Any(static it => it.Type is { } type && ExposedChecks.TargetOf(type) is not null)
+        );
+
+    private RpcError? DenialOfProbes()
+    {
+        if (!ProbesNeedNodeWrite || permissions.RequireNodeWrite(node) is not { } denial)
+        {
+            return null;
+        }
+
+        return denial with
+        {
+            Text =
+                $"{denial.Text.TrimEnd('.')}. The request comes from another host, and would make the agent open "
+                + "connections or run a program for a health check (see machines.restrict_remote_checks). Register "
+                + "through the agent's loopback address or Unix socket, or use only TTL checks.",
+        };
+    }
 
     /// <summary>A check needs write permission on its service, or on the node if it has no service.</summary>
     private RegistrationFault? FaultOfOwner(CheckDefinition definition)

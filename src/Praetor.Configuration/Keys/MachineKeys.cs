@@ -23,6 +23,15 @@ internal static class MachineKeys
         )
         .HasEffect();
 
+    public static readonly ConfigKey<bool> RestrictRemoteChecks = Keys.Bool(
+            "machines.restrict_remote_checks",
+            false,
+            "Requires node:write on this node for a request from another host that registers a health check, other "
+                + "than a TTL check or an alias check. The default TCP check of a sidecar counts too. The setting "
+                + "has no effect without ACLs."
+        )
+        .HasEffect();
+
     public static readonly ConfigKey<bool> UseClusterDnsToken = Keys.Bool(
             "machines.use_cluster_dns_token",
             false,

@@ -46,7 +46,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
             return false;
         }
 
-        if (authorizer.AllowsEverything || faultOf(RegistrationsOf(authorizer)) is not { } fault)
+        if (authorizer.AllowsEverything || faultOf(RegistrationsOf(exchange, authorizer)) is not { } fault)
         {
             return true;
         }
@@ -68,7 +68,7 @@ internal sealed class AgentPermissions(ApiAgent agent)
             exchange.Aborted
         );
         var refusal = resolved.TryGet(out var authorizer, out var unknown)
-            ? RegistrationsOf(authorizer).RegisterSidecar(owner, sidecar)
+            ? RegistrationsOf(exchange, authorizer).RegisterSidecar(owner, sidecar)
             : unknown;
         if (refusal is not null)
         {
@@ -137,6 +137,9 @@ internal sealed class AgentPermissions(ApiAgent agent)
     public bool Reads(Authorizer authorizer, string service) =>
         service.Length > 0 ? authorizer.CanReadService(service) : authorizer.CanReadNode(agent.NodeName);
 
-    private RegistrationPermissions RegistrationsOf(Authorizer authorizer) =>
-        new(authorizer, agent.Agent.Local.View, agent.NodeName);
+    private RegistrationPermissions RegistrationsOf(ApiExchange exchange, Authorizer authorizer) =>
+        new(authorizer, agent.Agent.Local.View, agent.NodeName)
+        {
+            ProbesNeedNodeWrite = agent.Agent.Config.Machines.RestrictsRemoteChecks && !exchange.IsFromLocalHost,
+        };
 }

@@ -120,6 +120,15 @@ internal sealed partial class ApiExchange : IDisposable
     /// </summary>
     public IPAddress? ClientAddress { get; private set; }
 
+    /// <summary>
+    /// Whether the connection comes from a Unix socket, from a loopback address, or from the address that it has
+    /// connected to. HTTP headers never count, because the client chooses them.
+    /// </summary>
+    public bool IsFromLocalHost =>
+        ClientAddress is not { } client
+        || IPAddress.IsLoopback(client)
+        || client.Equals(Unmapped(_features.Get<IHttpConnectionFeature>()?.LocalIpAddress));
+
     /// <summary>Begins the next request of the connection.</summary>
     public void Begin(IFeatureCollection features)
     {
@@ -132,8 +141,7 @@ internal sealed partial class ApiExchange : IDisposable
             _body = features.GetRequiredFeature<IHttpResponseBodyFeature>();
             _lifetime = features.GetRequiredFeature<IHttpRequestLifetimeFeature>();
             _requestBody = features.Get<IRequestBodyPipeFeature>();
-            var address = features.Get<IHttpConnectionFeature>()?.RemoteIpAddress;
-            ClientAddress = address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
+            ClientAddress = Unmapped(features.Get<IHttpConnectionFeature>()?.RemoteIpAddress);
         }
 
         _aborted = null;
@@ -143,6 +151,9 @@ internal sealed partial class ApiExchange : IDisposable
         Denial = null;
         Audited = null;
     }
+
+    private static IPAddress? Unmapped(IPAddress? address) =>
+        address is { IsIPv4MappedToIPv6: true } ? address.MapToIPv4() : address;
 
     /// <summary>Ends the request, whether it was answered or not, and frees what the answer took.</summary>
     public void End()

@@ -248,8 +248,9 @@ internal sealed record MachineFiles
             domain     = {{QuoteWhole(admission.Domain)}}
             retry_join = [{{string.Join(", ", (admission.Servers ?? []).Select(static it => QuoteWhole(it)))}}]
             machines {
-              remember_servers      = true
-              use_cluster_dns_token = true
+              remember_servers       = true
+              restrict_remote_checks = true
+              use_cluster_dns_token  = true
             }
             ui_config { enabled = true }
             ports { grpc = 8502 }

@@ -21,7 +21,7 @@ acl:
   tokens:
     initial_management: $(MANAGEMENT_TOKEN)
     agent: $(AGENT_TOKEN)
-machines: {use_cluster_dns_token: true}
+machines: {restrict_remote_checks: true, use_cluster_dns_token: true}
 {{- if .Values.backups.enabled }}
 backups:
   interval: {{ quote .Values.backups.interval }}

@@ -8,7 +8,10 @@ operations:
     description: >-
       Adds a health check to the agent. The field that you set determines the type of the check, for example `HTTP`,
       `TCP` or `TTL`. Set `ServiceID` to attach the check to a service instance.
-    permission: "`service:write` on the check's service, or `node:write` for a node check."
+    permission: >-
+      `service:write` on the check's service, or `node:write` for a node check.
+      With `machines.restrict_remote_checks`, a request from another host also needs `node:write` for any check other
+      than a TTL check or an alias check.
     body: CheckDefinition
     exampleBody: '{"ID": "heartbeat", "Name": "Worker heartbeat", "TTL": "30s"}'
     responses:

@@ -13,6 +13,8 @@ operations:
     permission: >-
       `service:write` on the service, on its sidecar, on a proxy's destination, and on any service whose instance or
       check is replaced. Proxy settings that run code or replace Envoy resources also need `mesh:write`.
+      With `machines.restrict_remote_checks`, a request from another host also needs `node:write` for any check other
+      than a TTL check or an alias check.
     parameters:
       replace-existing-checks: boolean; Removes the instance's existing checks that are not in this request.
     body: ServiceDefinition
