@@ -31,6 +31,9 @@ internal sealed class ProxyRegistration(NodeService service)
     /// <summary>The paths that must not be exposed; see <see cref="NeighbourPorts"/>.</summary>
     public IReadOnlyList<ExposePath> WithheldPaths { get; init; } = [];
 
+    /// <summary>The ports that the proxy's extensions must not call.</summary>
+    public NeighbourPorts BlockedPorts { get; init; } = NeighbourPorts.None;
+
     public Place Place { get; } = Place.Of(service.Locality);
 
     public static string IdentityOf(NodeService service) =>
@@ -43,6 +46,7 @@ internal sealed class ProxyRegistration(NodeService service)
     public bool IsSameAs(ProxyRegistration other) =>
         Token == other.Token
         && WithheldPaths.SequenceEqual(other.WithheldPaths)
+        && BlockedPorts.IsSameAs(other.BlockedPorts)
         && CheckPaths.SequenceEqual(other.CheckPaths)
         && Service.SameContent(other.Service);
 }
@@ -86,6 +90,7 @@ internal sealed record RegisteredProxy(string Id, string Node) : Derived<ProxyRe
             Token = local.TokenOf(entry),
             CheckPaths = [.. local.View.Exposed.Values.Where(it => it.ProxyId == Id).Select(static it => it.Path)],
             WithheldPaths = NeighbourPorts.WithheldPaths(entry, local.View, local.Ports),
+            BlockedPorts = NeighbourPorts.ForExtensions(entry, local.View, local.Ports),
         };
     }
 

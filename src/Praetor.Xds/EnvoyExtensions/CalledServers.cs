@@ -86,6 +86,15 @@ internal static class CalledServers
             name = string.Create(CultureInfo.InvariantCulture, $"{localName}_{number}");
         }
 
+        if (draft.Proxy.BlockedPorts.BlocksLoopbackPort(port, draft.Proxy.Service.Proxy))
+        {
+            // Each call to a cluster without endpoints fails. An exception would drop an optional authorizer, and for a
+            // required one Envoy would keep its last configuration, which can still call the port.
+            draft.BlockedPort = port;
+            draft.Add(Clusters.Empty(name).Speaking(protocol));
+            return name;
+        }
+
         var cluster = Clusters.Static(name, Basics.AddressOf(host, port)).Speaking(protocol);
         cluster.Type = Basics.IPOf(host) is null ? Cluster.Types.DiscoveryType.StrictDns : cluster.Type;
         draft.Add(cluster);

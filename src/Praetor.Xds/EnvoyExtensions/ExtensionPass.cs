@@ -47,9 +47,16 @@ internal static class ExtensionPass
                 if (Concerns(decoded, proxy.Service.Kind, envoy))
                 {
                     budget.Charge(resources.IndexBytes);
-                    var draft = new ResourceDraft(resources, budget, decoded.Extension.Required);
+                    var draft = new ResourceDraft(proxy, resources, budget, decoded.Extension.Required);
                     Change(context, draft, decoded);
                     resources = draft.Finish();
+                    if (draft.BlockedPort is { } port)
+                    {
+                        context.Note(
+                            $"the extension {name} may not call port {port}, which could belong to the agent or to "
+                                + "another service's proxy. Name an upstream in Target.Service instead"
+                        );
+                    }
                 }
             }
             catch (RenderException fault) when (decoded.Extension.Required)

@@ -6,19 +6,28 @@ using Praetor.Xds.Resources;
 namespace Praetor.Xds.EnvoyExtensions;
 
 /// <summary>What one extension changes in the resources of a proxy. It is dropped if the extension fails.</summary>
+/// <param name="proxy">The proxy that has the extension.</param>
 /// <param name="before">The resources after the earlier extensions.</param>
 /// <param name="budget">Charged with all that is copied, also if the draft is dropped.</param>
 /// <param name="isRequired">Whether the extension is required.</param>
-internal sealed class ResourceDraft(ResourceSet before, RenderBudget budget, bool isRequired)
+internal sealed class ResourceDraft(ProxyRegistration proxy, ResourceSet before, RenderBudget budget, bool isRequired)
 {
     private readonly List<XdsResource> _changed = [];
+
+    public ProxyRegistration Proxy => proxy;
 
     public ResourceSet Before => before;
 
     public RenderBudget Budget => budget;
 
-    /// <summary>Whether traffic passes when the extension's plugin or service fails.</summary>
-    public bool FailsOpen => !isRequired;
+    /// <summary>The port that the extension names but must not call. <see cref="CalledServers"/> sets it.</summary>
+    public int? BlockedPort { get; set; }
+
+    /// <summary>
+    /// Whether traffic passes when the extension's plugin or service fails. Traffic never passes a blocked service,
+    /// because a neighbour could then switch an authorizer off by claiming the authorizer's port.
+    /// </summary>
+    public bool FailsOpen => !isRequired && BlockedPort is null;
 
     public IEnumerable<Assignment> Assignments { get; set; } = before.Assignments;
 

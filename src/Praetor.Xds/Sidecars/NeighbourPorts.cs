@@ -7,19 +7,24 @@ using Praetor.Model.Proxies;
 namespace Praetor.Xds.Sidecars;
 
 /// <summary>
-/// Keeps a config entry from exposing the ports of the agent and of other services' proxies. An exposed path needs
-/// neither mTLS nor an intention, and a service's own token can write <c>Expose.Paths</c> into its
+/// The ports of the agent and of other services' proxies, which a config entry may not use for one proxy. These ports
+/// need neither mTLS nor an intention, and a service's own token can write exposed paths and extensions into its
 /// <c>service-defaults</c> from any host.
 /// </summary>
-internal static class NeighbourPorts
+/// <remarks>
+/// The settings of a registration are never restricted: only its author can know that the proxy has a network namespace
+/// of its own.
+/// </remarks>
+internal sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
 {
+    private readonly HashSet<int> _taken = taken;
+    private readonly bool _hasGateway = hasGateway;
+
+    public static NeighbourPorts None { get; } = new([], hasGateway: false);
+
     /// <summary>
     /// The paths that a proxy has from a config entry, and that lead to a neighbour's port or listen on one.
     /// </summary>
-    /// <remarks>
-    /// Paths of the registration are never withheld: only its author can know that the proxy has a network namespace of
-    /// its own.
-    /// </remarks>
     public static IReadOnlyList<ExposePath> WithheldPaths(ServiceEntry entry, LocalView view, PortsConfig agent)
     {
         var proxy = entry.Service.Proxy;
@@ -31,6 +36,42 @@ internal static class NeighbourPorts
             return [];
         }
 
+        var ports = Of(entry, view, agent);
+        return
+        [
+            .. paths.Where(it =>
+                ports._taken.Contains(it.ListenerPort)
+                || (it.LocalPathPort != proxy.LocalServicePort && ports.MayInclude(it.LocalPathPort))
+            ),
+        ];
+    }
+
+    /// <summary>
+    /// The ports that a proxy's extensions must not call. If the agent merges config entries into the registration, all
+    /// extensions come from those entries.
+    /// </summary>
+    public static NeighbourPorts ForExtensions(ServiceEntry entry, LocalView view, PortsConfig agent) =>
+        entry is { RegisteredProxy: not null, Service.Proxy.EnvoyExtensions.Count: > 0 }
+            ? Of(entry, view, agent)
+            : None;
+
+    /// <summary>
+    /// Whether the proxy must not call a loopback port. The port number of its own application is exempt only if that
+    /// application is on the loopback address too.
+    /// </summary>
+    public bool BlocksLoopbackPort(int port, ConnectProxyConfig proxy) =>
+        MayInclude(port)
+        && !(
+            port == proxy.LocalServicePort
+            && proxy is { LocalServiceAddress: "" or "127.0.0.1", LocalServiceSocketPath: "" }
+        );
+
+    public bool IsSameAs(NeighbourPorts other) => _hasGateway == other._hasGateway && _taken.SetEquals(other._taken);
+
+    private bool MayInclude(int port) => _hasGateway || _taken.Contains(port);
+
+    private static NeighbourPorts Of(ServiceEntry entry, LocalView view, PortsConfig agent)
+    {
         var identity = ProxyRegistration.IdentityOf(entry.Service);
         var neighbours = view
             .LiveServices.Select(static it => it.Service)
@@ -49,13 +90,7 @@ internal static class NeighbourPorts
             .Concat([agent.SerfLan, agent.SerfWan, agent.Server])
             .Where(static it => it > 0)
             .ToHashSet();
-        return
-        [
-            .. paths.Where(it =>
-                taken.Contains(it.ListenerPort)
-                || (it.LocalPathPort != proxy.LocalServicePort && (hasGateway || taken.Contains(it.LocalPathPort)))
-            ),
-        ];
+        return new NeighbourPorts(taken, hasGateway);
     }
 
     private static IEnumerable<int> PortsOf(NodeService proxy) =>

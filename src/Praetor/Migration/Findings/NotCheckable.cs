@@ -56,7 +56,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Generated proxy configuration",
-            "Praetor omits exposed paths that use a neighbour's port, and some header changes of exported services. After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
+            "Praetor blocks exposed paths and extensions that use a neighbour's port, and omits some header changes of exported services. After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
             "xds.md"
         ),
         new(
