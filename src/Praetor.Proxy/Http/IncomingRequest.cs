@@ -243,6 +243,16 @@ internal static class IncomingRequest
     private static LocalReply? TakePath(HttpCall call)
     {
         var (settings, request) = (call.Table.Settings, call.Request);
+
+        // The mesh config entry has no field for these segments. They bypass a path rule as an escaped slash does.
+        if (
+            settings.PathWithEscapedSlashesAction == SlashAction.RejectRequest
+            && RequestPath.HasDotSegmentWithParameter(request.Path)
+        )
+        {
+            return LocalReply.Malformed.Because("a request's path has a dot segment with a parameter, such as /..;/");
+        }
+
         var slashes = RequestPath.HasEscapedSlash(request.Path)
             ? settings.PathWithEscapedSlashesAction
             : SlashAction.KeepUnchanged;

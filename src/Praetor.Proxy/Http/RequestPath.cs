@@ -13,6 +13,16 @@ internal static class RequestPath
         path.Contains("%2f", StringComparison.OrdinalIgnoreCase)
         || path.Contains("%5c", StringComparison.OrdinalIgnoreCase);
 
+    /// <summary>
+    /// Whether a path has a segment such as <c>..;x</c>, in any spelling. RFC 3986 treats it as an ordinary segment,
+    /// but servlet containers such as Tomcat drop the parameter and then resolve the dots.
+    /// </summary>
+    public static bool HasDotSegmentWithParameter(string path)
+    {
+        var decoded = Uri.UnescapeDataString(path).Replace('\\', '/');
+        return decoded.Contains("/.;", StringComparison.Ordinal) || decoded.Contains("/..;", StringComparison.Ordinal);
+    }
+
     public static string WithSlashesUnescaped(string path) =>
         path.Replace("%2f", "/", StringComparison.OrdinalIgnoreCase)
             .Replace("%5c", "\\", StringComparison.OrdinalIgnoreCase);

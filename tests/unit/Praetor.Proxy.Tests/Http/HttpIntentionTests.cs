@@ -91,6 +91,12 @@ public sealed class HttpIntentionTests
     [InlineData(RedirectSlashes, "/v1%2Fusers", 307)]
     [InlineData(RejectSlashes, "/v2/users", 200)]
     [InlineData(RejectSlashes, "/v1%2Fusers", 400)]
+    [InlineData(RejectSlashes, "/v2/..;/v1/users", 400)]
+    [InlineData(RejectSlashes, "/v2/%2e%2E;x/v1/users", 400)]
+    [InlineData(RejectSlashes, "/v2/..%3B/v1/users", 400)]
+    [InlineData(RejectSlashes, "/v2\\..;/v1/users", 400)]
+    [InlineData(RejectSlashes, "/.;/v1/users", 400)]
+    [InlineData(RejectSlashes, "/v2/cart..;jsessionid=1?next=/..;/", 200)]
     public async Task Another_spelling_of_a_denied_path_does_not_bypass_the_intention(
         string normalization,
         string target,
