@@ -19,8 +19,8 @@ using Praetor.Probes;
 namespace Praetor.Composition;
 
 /// <summary>
-/// A running agent: its parts, created by hand, started in the numbered order of <see cref="StartAsync"/> and stopped
-/// in reverse. What differs between a server and a client is in its <see cref="IAgentRole"/>.
+/// A running agent. <see cref="StartAsync"/> creates its parts and adds them to <see cref="StartedParts"/>, which stops
+/// them in reverse order. The <see cref="IAgentRole"/> has what differs between a server and a client agent.
 /// </summary>
 internal sealed partial class AgentNode : IAsyncDisposable
 {
@@ -37,24 +37,20 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly ILogger _logger;
     private readonly LoggerFactory _loggers;
     private readonly Background _background;
-    private readonly CancellationTokenSource _stopping = new();
+    private readonly StartedParts _parts;
     private readonly CancellationTokenSource _failed = new();
     private readonly CancellationTokenSource _left = new();
     private readonly RandomIdSource _ids = new();
-    private readonly AgentWatches _watches;
     private readonly NodeTelemetry _telemetry;
     private readonly SystemdService _systemd;
     private AgentConfig _config;
-    private DataDirectory? _data;
-    private Enrollment? _enrollment;
-    private ProcessIdFile? _processId;
-    private AccessLogs? _access;
+
+    // A departure needs these two parts, and is possible only after they have started.
     private AgentPools? _pools;
     private IAgentRole? _role;
-    private ServerLinkChain? _links;
+
+    // The role sends a report that reads these two parts, but starts before them.
     private LocalAgent? _agent;
-    private ConfigReload? _reload;
-    private NodeInterfaces? _interfaces;
     private OverloadMonitor? _overload;
 
     public AgentNode(AgentConfig config, ConfigSource source, AgentSignals signals, AgentLog log)
@@ -68,10 +64,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
         filter.Rules.Add(new LoggerFilterRule(null, "Microsoft", LogLevel.Warning, null));
         _loggers = new LoggerFactory([log], filter);
         _logger = _loggers.CreateLogger<AgentNode>();
-        _telemetry = new NodeTelemetry(config);
-        _watches = new AgentWatches(_loggers.CreateLogger<AgentWatches>());
         _systemd = new SystemdService(_loggers.CreateLogger<SystemdService>());
         _background = new Background(_loggers.CreateLogger<Background>(), (_, _) => _failed.Cancel());
+        _parts = new StartedParts(_background);
+        _parts.Add(log.Subscribers, static it => it.Close());
+        _telemetry = _parts.Add(new NodeTelemetry(config), static it => it.Metrics.EndWaits());
     }
 
     /// <summary>The configuration with which the agent has started, including what the servers have given it.</summary>
@@ -91,58 +88,60 @@ internal sealed partial class AgentNode : IAsyncDisposable
         LogWarnings();
 
         // 1. The data directory, and the node's ID in it.
-        _data = new DataDirectory(_config);
-        // Only with the lock of the directory: a second agent must not replace the file of the one that runs.
-        _processId = _config.Node.PidFile.Length > 0 ? new ProcessIdFile(_config.Node.PidFile) : null;
-        NodeId = await NodeIdentity.ResolveAsync(_config.Node, _data.Disk, _ids);
+        var data = OpenDataDirectory();
+        NodeId = await NodeIdentity.ResolveAsync(_config.Node, data.Disk, _ids);
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
-        var machine = new NodeMachine(_config, _data.Disk, _loggers);
+        var machine = new NodeMachine(_config, data.Disk, _loggers);
         await machine.StartAsync();
         var certificates = LoadCertificates();
-        await EnrollAsync(certificates, _data, machine.Servers);
-        _access = new AccessLogs(_config.Audit, _ids, _loggers);
-        _access.Run(_background, _stopping.Token);
+        var enrollment = await EnrollAsync(certificates, data, machine.Servers);
+        var access = _parts.Add(new AccessLogs(_config.Audit, _ids, _loggers));
+        access.Run(_background, _parts.Stopping);
         _telemetry.Observe(certificates);
-        await _telemetry.StartAsync(_loggers, _background, _stopping.Token);
+        await _telemetry.StartAsync(_loggers, _background, _parts.Stopping);
 
         // 2. The sockets of the gossip pools, so that a port in use is reported before anything else happens.
         var pools = new NodePools(machine.Servers.AddTo(_config), _loggers, _telemetry.Metrics);
-        _pools = await pools.OpenAsync(NodeId, _data.Disk);
+        _pools = _parts.Add(await pools.OpenAsync(NodeId, data.Disk));
 
         // 3. The role: a server reads its log and state, then its loops start.
         var report = ReportOf(_pools, certificates);
-        var role = await StartRoleAsync(_data.Disk, _pools, certificates, _access, report);
-        _links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
-        _links.Run(_background, _stopping.Token);
+        var role = await StartRoleAsync(data.Disk, _pools, certificates, access, report);
+        var links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
+        _parts.Add(links, static it => it.EndWaits());
+        links.Run(_background, _parts.Stopping);
 
         // 4. The loops of the pools: from now on other members see this agent.
-        _pools.Run(_background, _stopping.Token);
-        machine.Run(_pools, _background, _stopping.Token);
+        _pools.Run(_background, _parts.Stopping);
+        machine.Run(_pools, _background, _parts.Stopping);
 
         // 5. The local agent. It loads its services before it receives events, which may be addressed to one of them.
-        var agent = await StartAgentAsync(AgentSeams(_data, role, _links, _pools, certificates));
-        pools.RunEvents(_pools, role, agent, _background, _stopping.Token);
-        agent.Run(_background, _stopping.Token);
-        RunRenewal(role, agent);
-        await machine.FollowDnsTokenAsync(agent, _background, _stopping.Token);
-        _interfaces = new NodeInterfaces(agent, role, _links.DnsLinkOf(agent), certificates, _access, _loggers);
-        _reload = StartReloads(agent, certificates);
-        RunProcessLoops(role, agent, _interfaces);
+        var agent = await StartAgentAsync(AgentSeams(data, role, links, _pools, certificates));
+        pools.RunEvents(_pools, role, agent, _background, _parts.Stopping);
+        agent.Run(_background, _parts.Stopping);
+        RunRenewal(enrollment, role, agent);
+        await machine.FollowDnsTokenAsync(agent, _background, _parts.Stopping);
+        var interfaces = new NodeInterfaces(agent, role, links.DnsLinkOf(agent), certificates, access, _loggers);
+        var watches = _parts.Add(new AgentWatches(_loggers.CreateLogger<AgentWatches>()));
+        _overload = StartOverloadMonitor(role, interfaces);
+        Action<AgentConfig>[] reloaded = [role.Apply, it => _overload.Apply(it.Limits), interfaces.Apply, watches.Use];
+        var reload = StartReloads(enrollment, agent, certificates, reloaded);
+        RunProcessLoops(agent);
 
         // 6. The interfaces.
-        var control = new ProcessControl(_reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
-        await _interfaces.StartAsync(control, View(agent, role, report), _background, _stopping.Token);
-        agent.RunChecks(_background, _stopping.Token);
+        var control = new ProcessControl(reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
+        _parts.Add(interfaces, drain: static it => it.StopAsync());
+        await interfaces.StartAsync(control, View(agent, role, report), _background, _parts.Stopping);
+        agent.RunChecks(_background, _parts.Stopping);
 
-        // They read from the HTTP API.
-        _watches.Use(_config);
-        _background.Run("watches", _watches.RunAsync, _stopping.Token);
-
+        // The watches read from the HTTP API.
+        watches.Use(_config);
+        _background.Run("watches", watches.RunAsync, _parts.Stopping);
         _telemetry.Metrics.DeclareUnmeasured();
 
         // 7. Other members, now that this agent can answer them.
-        pools.RunJoins(_pools, _systemd.ReportReady, OnJoinFailed, _background, _stopping.Token);
+        pools.RunJoins(_pools, _systemd.ReportReady, OnJoinFailed, _background, _parts.Stopping);
         LogRunning(_logger);
     }
 
@@ -166,7 +165,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     /// <returns>The exit code, as Consul's: outside systemd, 0 only after the agent has left its pools.</returns>
     public async ValueTask<int> StopAsync()
     {
-        // 7. Other members, while this agent still answers them.
+        // The agent leaves while it still responds to the other members.
         await HandOverLeadershipAsync();
         var hasLeft = _left.IsCancellationRequested || (_signals.Leave.IsCancellationRequested && await LeaveAsync());
         if (!hasLeft && _signals.Stop.IsCancellationRequested)
@@ -174,18 +173,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
             LogNotLeaving(_logger);
         }
 
-        // 6. The interfaces take no new requests; blocking queries are answered, and requests in progress finish.
         LogStopping(_logger);
-        _links?.EndWaits();
-        _role?.EndWaits();
-        _agent?.EndWaits();
-        _telemetry.Metrics.EndWaits();
-        _log.Subscribers.Close();
-        await (_interfaces?.StopAsync() ?? ValueTask.CompletedTask);
-
-        // 5. to 2. The loops.
-        _stopping.Cancel();
-        await _background.StoppedAsync();
+        await _parts.StopAsync();
         if (_failed.IsCancellationRequested)
         {
             return 1;
@@ -196,34 +185,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        await (_interfaces?.CloseDnsAsync() ?? ValueTask.CompletedTask);
-
-        // After a start that failed half way some loops still run; nothing that they use may be closed before they end.
-        _stopping.Cancel();
-        await _background.StoppedAsync();
-        if (_interfaces is not null)
-        {
-            await _interfaces.DisposeAsync();
-        }
-
-        _watches.Dispose();
-        _reload?.Dispose();
-        if (_role is not null)
-        {
-            await _role.DisposeAsync();
-        }
-
-        _links?.Dispose();
-        if (_pools is not null)
-        {
-            await _pools.DisposeAsync();
-        }
-
-        _access?.Dispose();
-        _processId?.Dispose();
-        _data?.Dispose();
-        _telemetry.Dispose();
-        _stopping.Dispose();
+        await _parts.DisposeAsync();
         _failed.Dispose();
         _left.Dispose();
         _loggers.Dispose();
@@ -237,6 +199,18 @@ internal sealed partial class AgentNode : IAsyncDisposable
         }
     }
 
+    private DataDirectory OpenDataDirectory()
+    {
+        var data = _parts.Add(new DataDirectory(_config));
+        // The directory is locked first, so that a second agent cannot replace the file of the running agent.
+        if (_config.Node.PidFile.Length > 0)
+        {
+            _parts.Add(new ProcessIdFile(_config.Node.PidFile));
+        }
+
+        return data;
+    }
+
     private AgentCertificates LoadCertificates() =>
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
 
@@ -244,19 +218,25 @@ internal sealed partial class AgentNode : IAsyncDisposable
     /// With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its
     /// configuration.
     /// </summary>
-    private async Task EnrollAsync(AgentCertificates certificates, DataDirectory data, KnownServers servers)
+    private async Task<Enrollment?> EnrollAsync(
+        AgentCertificates certificates,
+        DataDirectory data,
+        KnownServers servers
+    )
     {
-        _enrollment = new NodeEnrollment(servers.AddTo(_config), certificates).Create(data.Disk, _loggers);
+        var enrollment = new NodeEnrollment(servers.AddTo(_config), certificates).Create(data.Disk, _loggers);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
         // The log is held back for the banner, but an operator must see why the agent does not start.
-        await (_enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);
-        if (_enrollment?.Values is { } values)
+        await (enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);
+        if (enrollment?.Values is { } values)
         {
             var outcome = _source.Load(values);
             _config =
                 outcome.Config ?? throw new StartException($"with the values of auto_config: {outcome.ErrorText}");
             certificates.Use(certificates.Load(_config.Tls));
         }
+
+        return enrollment;
     }
 
     private async ValueTask<IAgentRole> StartRoleAsync(
@@ -271,88 +251,91 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _role = _config.Node.Server
             ? new ServerRole(_config, NodeId, disk, pools, tls, _ids, access, report, _loggers, _telemetry.Metrics)
             : new ClientRole(_config, pools, tls, _loggers, _telemetry.Metrics);
+        _parts.Add(_role, static it => it.EndWaits());
         await _role.StartAsync(_signals.Stop);
         await NodeIdentity.KeepAsync(NodeId, disk);
-        _role.Run(_background, _stopping.Token);
+        _role.Run(_background, _parts.Stopping);
         return _role;
     }
 
     private async ValueTask<LocalAgent> StartAgentAsync(AgentSeams seams)
     {
-        _agent = new LocalAgent(_config, NodeId, seams);
+        _agent = _parts.Add(new LocalAgent(_config, NodeId, seams), static it => it.EndWaits());
         return await _agent.StartAsync() is { } fault ? throw new StartException(fault.Text) : _agent;
     }
 
-    private void RunRenewal(IAgentRole role, LocalAgent agent)
+    private void RunRenewal(Enrollment? enrollment, IAgentRole role, LocalAgent agent)
     {
-        if (_enrollment is { } enrollment)
+        if (enrollment is not null)
         {
             _background.Run(
                 "own-certificate",
                 stopping => enrollment.RunAsync(role.Link, agent.TokenStore, stopping),
-                _stopping.Token
+                _parts.Stopping
             );
         }
     }
 
-    private void RunProcessLoops(IAgentRole role, LocalAgent agent, NodeInterfaces interfaces)
+    private OverloadMonitor StartOverloadMonitor(IAgentRole role, NodeInterfaces interfaces)
     {
-        var problems = new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>());
-        _background.Run("problem-reports", problems.RunAsync, _stopping.Token);
-        _overload = new OverloadMonitor(
+        var overload = new OverloadMonitor(
             role.Queue,
             interfaces.DropCaches,
             new OverloadMetrics(role.Queue, _telemetry.Metrics),
             PreciseClock.Instance,
             _loggers.CreateLogger<OverloadMonitor>()
         );
-        _overload.Apply(_config.Limits);
+        overload.Apply(_config.Limits);
         _background.Run(
             "overload",
-            stopping => new DedicatedThreads().RunAsync("overload", _overload.RunAsync, stopping),
-            _stopping.Token
+            stopping => new DedicatedThreads().RunAsync("overload", overload.RunAsync, stopping),
+            _parts.Stopping
         );
+        return overload;
+    }
+
+    private void RunProcessLoops(LocalAgent agent)
+    {
+        var problems = new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>());
+        _background.Run("problem-reports", problems.RunAsync, _parts.Stopping);
         if (_signals.OwnsProcess)
         {
-            _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _stopping.Token);
+            _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _parts.Stopping);
             var dump = new MetricDump(_telemetry.Metrics, _signals.MetricDumps, _loggers.CreateLogger<MetricDump>());
-            _background.Run("metric-dump", dump.RunAsync, _stopping.Token);
-            _background.Run("systemd-watchdog", _systemd.RunWatchdogAsync, _stopping.Token);
+            _background.Run("metric-dump", dump.RunAsync, _parts.Stopping);
+            _background.Run("systemd-watchdog", _systemd.RunWatchdogAsync, _parts.Stopping);
         }
 
         if (_signals.OwnsProcess && _config.Node.Server)
         {
-            _background.Run("pool-watchdog", PoolWatchdog.RunAsync, _stopping.Token);
+            _background.Run("pool-watchdog", PoolWatchdog.RunAsync, _parts.Stopping);
         }
     }
 
-    private ConfigReload StartReloads(LocalAgent agent, AgentCertificates certificates)
+    private ConfigReload StartReloads(
+        Enrollment? enrollment,
+        LocalAgent agent,
+        AgentCertificates certificates,
+        Action<AgentConfig>[] reloaded
+    )
     {
         var reload = new ConfigReload(
             _source,
-            _enrollment,
+            enrollment,
             agent,
             certificates,
-            Apply,
+            config => Array.ForEach(reloaded, apply => apply(config)),
             _loggers.CreateLogger<ConfigReload>()
         );
-        _background.Run("tls-files", certificates.RunAsync, _stopping.Token);
-        _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _stopping.Token);
+        _parts.Add(reload);
+        _background.Run("tls-files", certificates.RunAsync, _parts.Stopping);
+        _background.Run("reload", stopping => reload.RunAsync(_signals.Reloads, stopping), _parts.Stopping);
         if (_config.Node.AutoReload)
         {
-            _background.Run("config-files", reload.RunOnChangesAsync, _stopping.Token);
+            _background.Run("config-files", reload.RunOnChangesAsync, _parts.Stopping);
         }
 
         return reload;
-    }
-
-    /// <summary>Gives a reloaded configuration to the parts that take it beside the local agent.</summary>
-    private void Apply(AgentConfig config)
-    {
-        _role?.Apply(config);
-        _overload?.Apply(config.Limits);
-        _interfaces?.Apply(config);
-        _watches.Use(config);
     }
 
     private OwnReport ReportOf(AgentPools pools, AgentCertificates certificates) =>

@@ -80,11 +80,6 @@ internal sealed partial class NodeInterfaces(
         }
     }
 
-    /// <summary>
-    /// Ends the loops of DNS, which have a token of their own. Call it before waiting for the agent's loops.
-    /// </summary>
-    public ValueTask CloseDnsAsync() => _dns?.DisposeAsync() ?? ValueTask.CompletedTask;
-
     /// <summary>Call it after the agent's loops have ended.</summary>
     public async ValueTask DisposeAsync()
     {
@@ -94,6 +89,7 @@ internal sealed partial class NodeInterfaces(
         }
 
         _grpc?.Dispose();
+        await (_dns?.DisposeAsync() ?? ValueTask.CompletedTask);
     }
 
     private DnsServer StartDns(Background background)
