@@ -1,7 +1,6 @@
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Praetor.Agent.Caching;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Http.Exchanges;
 using Praetor.Model.Rpc;
@@ -97,16 +96,6 @@ internal static class Reads
         }
 
         var result = await agent.Server.CallAsync(method, request, exchange.Aborted);
-        var isTooOld =
-            request.MaxStaleDuration > GoDuration.Zero
-            && result.TryGet(out var reply, out _)
-            && reply.LastContact > request.MaxStaleDuration;
-        if (isTooOld)
-        {
-            request = (TRequest)(request with { AllowStale = false });
-            result = await agent.Server.CallAsync(method, request, exchange.Aborted);
-        }
-
         exchange.Keep(method, result);
 
         // Consul's servers leave the level to the agent.

@@ -5,6 +5,7 @@ using Praetor.Agent.Events;
 using Praetor.Agent.Local;
 using Praetor.Agent.Membership;
 using Praetor.Agent.RemoteExecution;
+using Praetor.Agent.Servers;
 using Praetor.Agent.Telemetry;
 using Praetor.Configuration;
 using Praetor.Configuration.Sources;
@@ -57,7 +58,7 @@ internal sealed class ScriptedAgent : IServerLink, ISnapshotLink, IAsyncDisposab
             NodeId,
             new AgentSeams
             {
-                Server = this,
+                Server = new StalenessLimit(this),
                 Tokens = OpenTokens.Resolver(this, TimeProvider.System),
                 Disk = null,
                 Probes = [],
