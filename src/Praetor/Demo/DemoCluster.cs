@@ -44,6 +44,9 @@ internal sealed class DemoCluster : IDisposable
     /// <summary>Whether the start is complete. Before that, port 8500 may belong to another agent.</summary>
     public bool IsStarted => IsRunning("sidecars");
 
+    /// <summary>What <see cref="StartAsync"/> is waiting for, as words that follow "Waiting for".</summary>
+    public string AwaitedStep { get; private set; } = "the servers to elect a leader";
+
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         StartServers();
@@ -52,8 +55,10 @@ internal sealed class DemoCluster : IDisposable
 
         // Only now, so that there is a leader as soon as port 8500 is open.
         var services = string.Concat(ShopInstance.All.Select(static it => it.Definition));
+        AwaitedStep = "the client agent to join";
         StartAgent("shop", "ui_config { enabled = true }\nports { grpc = 8502 }\n" + services);
         await AwaitEntriesAsync(Client, cancellationToken);
+        AwaitedStep = "the sidecars to pass their health checks";
         Start("sidecars", ["connect", "proxy", .. ShopInstance.All.Select(static it => $"-sidecar-for={it.Id}")]);
         await ChildProgram.RetryAsync(Processes(), () => RequirePassingAsync(cancellationToken), cancellationToken);
     }

@@ -64,7 +64,7 @@ internal sealed class DemoCommand : Command
             http => http.Connection.LocalPort == DemoPanel.Port ? panel.ServeAsync(http) : shop.ServeAsync(http)
         );
         await web.StartAsync(stopping);
-        await cluster.StartAsync(stopping);
+        await PrintProgressAsync(context, cluster, cluster.StartAsync(stopping));
         context.Output.WriteLine(
             $"""
 
@@ -80,5 +80,18 @@ internal sealed class DemoCommand : Command
         {
             await (cluster.Fault() is { } fault ? throw new CommandException(fault) : shop.VisitAsync(stopping));
         }
+    }
+
+    private static async Task PrintProgressAsync(CommandContext context, DemoCluster cluster, Task start)
+    {
+        var began = context.Clock.GetTimestamp();
+        while (await Task.WhenAny(start, Task.Delay(TimeSpan.FromSeconds(3), context.Clock)) != start)
+        {
+            var seconds = (int)context.Clock.GetElapsedTime(began).TotalSeconds;
+            context.Output.WriteLine($"  Waiting for {cluster.AwaitedStep} ({seconds} s)");
+            context.Output.Flush();
+        }
+
+        await start;
     }
 }
