@@ -11,7 +11,7 @@ internal sealed class RaftStreamReader(Stream stream)
 
     // 64 entries of 512 KiB, as Consul's leaders chunk them, or one of the largest that a log takes, with room for the
     // heads.
-    private const long FrameBytesMax = 80 << 20;
+    private const int FrameBytesMax = 80 << 20;
 
     private byte[] _buffer = new byte[BufferBytesMin];
     private int _start;
@@ -32,28 +32,33 @@ internal sealed class RaftStreamReader(Stream stream)
     }
 
     /// <summary>The next msgpack values, whole. The memory is valid until the next call.</summary>
-    /// <exception cref="WireFormatException">They are too large.</exception>
+    /// <exception cref="WireFormatException">The values are too large, or are not msgpack.</exception>
     /// <exception cref="EndOfStreamException">The connection was closed before their end.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadFrameAsync(int values, CancellationToken cancellationToken)
     {
-        long length;
-        while (!MsgPackFrame.TryMeasure(_buffer.AsSpan(_start, _end - _start), values, out length))
+        var extent = new MsgPackExtent();
+        var length = 0;
+        while (values > 0)
         {
-            if (length > FrameBytesMax)
+            var needed = length + extent.Measure(_buffer.AsSpan((_start + length).._end), FrameBytesMax);
+            if (needed > FrameBytesMax)
             {
-                throw new WireFormatException(0, $"a message of {length} bytes or more");
+                throw new WireFormatException(0, $"a message of {needed} bytes or more");
             }
 
-            while (_end - _start < length)
+            if (needed <= _end - _start)
             {
-                if (!await FillAsync(cancellationToken))
-                {
-                    throw new EndOfStreamException("The connection was closed in the middle of a message");
-                }
+                length = (int)needed;
+                extent = new MsgPackExtent();
+                values--;
+            }
+            else if (!await FillAsync(cancellationToken))
+            {
+                throw new EndOfStreamException("The connection was closed in the middle of a message");
             }
         }
 
-        var frame = _buffer.AsMemory(_start, (int)length);
+        var frame = _buffer.AsMemory(_start, length);
         _start += frame.Length;
         return frame;
     }

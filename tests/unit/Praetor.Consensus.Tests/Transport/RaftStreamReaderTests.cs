@@ -1,4 +1,5 @@
 using Praetor.Consensus.Transport;
+using Praetor.Foundation.Wire;
 using Xunit;
 
 namespace Praetor.Consensus.Tests.Transport;
@@ -37,6 +38,25 @@ public sealed class RaftStreamReaderTests
             var frame = await reader.ReadFrameAsync(1, CancellationToken.None);
             Assert.True(frame.Span.SequenceEqual(expected));
         }
+    }
+
+    [Fact]
+    public async Task Frames_of_two_values_are_read_across_the_end_of_the_buffer()
+    {
+        byte[] reply = [0xa1, 0x65, 0x81, 0xa1, 0x6b, 0xcc, 0xff];
+        var replies = Enumerable.Repeat(reply, 30_000).ToList();
+        var reader = new RaftStreamReader(new RecordingStream([.. replies.SelectMany(static it => it)]));
+        foreach (var expected in replies)
+        {
+            Assert.Equal(expected, (await reader.ReadFrameAsync(2, CancellationToken.None)).ToArray());
+        }
+    }
+
+    [Fact]
+    public async Task Oversized_frame_is_rejected_before_its_content_arrives()
+    {
+        var reader = new RaftStreamReader(new RecordingStream([0xa0, 0xc6, 0xff, 0xff, 0xff, 0xff]));
+        await Assert.ThrowsAsync<WireFormatException>(() => reader.ReadFrameAsync(2, CancellationToken.None).AsTask());
     }
 
     /// <summary>Remembers the largest buffer that it was given to fill.</summary>

@@ -22,8 +22,7 @@ public sealed class WireMessageTests
             if (capture.Request is { } request)
             {
                 Assert.Equal(Convert.ToHexString(request), Convert.ToHexString(Again(capture.Rpc, request)));
-                Assert.True(MsgPackFrame.TryMeasure(request, 1, out var length), capture.Id);
-                Assert.Equal(request.Length, length);
+                Assert.Equal(request.Length, new MsgPackExtent().Measure(request, int.MaxValue));
             }
 
             if (capture.Response is { } response)
@@ -42,7 +41,7 @@ public sealed class WireMessageTests
         {
             for (var length = 0; length < capture.Request!.Length; length++)
             {
-                Assert.False(MsgPackFrame.TryMeasure(capture.Request.AsSpan(0, length), 1, out var needed));
+                var needed = new MsgPackExtent().Measure(capture.Request.AsSpan(0, length), int.MaxValue);
                 Assert.InRange(needed, length + 1, capture.Request.Length);
             }
         }
@@ -51,7 +50,6 @@ public sealed class WireMessageTests
     /// <summary>The first byte says which message is read, so that the bytes of a failure say all.</summary>
     [Fact]
     [FuzzTarget(typeof(MessageCodec))]
-    [FuzzTarget(typeof(MsgPackFrame))]
     public void Broken_messages_are_read_or_refused() =>
         DecoderFuzz.Run<WireFormatException>(
             [
@@ -64,7 +62,6 @@ public sealed class WireMessageTests
             {
                 var rpc = (RaftRpc)(bytes.FirstOrDefault() % Enum.GetValues<RaftRpc>().Length);
                 var message = bytes.AsSpan(Math.Min(1, bytes.Length)).ToArray();
-                MsgPackFrame.TryMeasure(message, 1, out _);
                 if (rpc == RaftRpc.InstallSnapshot)
                 {
                     MessageCodec.ReadSnapshotHead(message, ServerConfiguration.Empty);
