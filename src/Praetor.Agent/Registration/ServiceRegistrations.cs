@@ -76,7 +76,7 @@ internal sealed class ServiceRegistrations(
     /// <returns>Why it was refused; null if the weights are set.</returns>
     public async ValueTask<RegistrationFault?> SetWeightsAsync(string id, Weights? weights)
     {
-        if (ServiceRules.FaultOfWeights(weights) is { } fault)
+        if (weights?.FaultOfRange() is { } fault)
         {
             return RegistrationFault.Invalid($"Invalid Weights: {fault}");
         }

@@ -9,8 +9,6 @@ namespace Praetor.Agent.Registration;
 /// <summary>Validates services and checks that clients register, with Consul's error texts and in its order.</summary>
 internal static class ServiceRules
 {
-    private const int WeightMax = 65535;
-
     /// <summary>Why a service is not valid; null if it is.</summary>
     public static RegistrationFault? FaultOf(ServiceDefinition definition)
     {
@@ -24,7 +22,7 @@ internal static class ServiceRules
             return RegistrationFault.Invalid("Invalid service address");
         }
 
-        if (FaultOfWeights(definition.Weights) is { } weights)
+        if (definition.Weights?.FaultOfRange() is { } weights)
         {
             return RegistrationFault.Invalid($"Invalid Weights: {weights}");
         }
@@ -85,31 +83,6 @@ internal static class ServiceRules
         if (CheckRules.FaultOf(CheckDefinitions.TypeOf(definition)) is { } fault)
         {
             return RegistrationFault.Invalid($"Invalid check: {fault}");
-        }
-
-        return null;
-    }
-
-    public static string? FaultOfWeights(Weights? weights)
-    {
-        if (weights is null)
-        {
-            return null;
-        }
-
-        if (weights.Passing < 1)
-        {
-            return "Passing must be greater than 0";
-        }
-
-        if (weights.Warning < 0)
-        {
-            return "Warning must be greater or equal than 0";
-        }
-
-        if (weights.Passing > WeightMax || weights.Warning > WeightMax)
-        {
-            return "DNS Weight must be between 0 and 65535";
         }
 
         return null;

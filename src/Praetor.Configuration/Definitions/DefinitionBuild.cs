@@ -10,8 +10,6 @@ namespace Praetor.Configuration.Definitions;
 /// <summary>Services and checks of files, and what is wrong with them.</summary>
 internal static class DefinitionBuild
 {
-    private const int WeightMax = 65535;
-
     /// <summary>What cannot be built, such as durations, in the words that Consul collects into one text.</summary>
     public static IEnumerable<string> Unbuildable(RawConfig raw)
     {
@@ -42,7 +40,7 @@ internal static class DefinitionBuild
                 yield return $"invalid meta for service {name}: {wrongMeta}";
             }
 
-            if (FaultOfWeights(ServiceConversion.ToDefinition(service).Weights) is { } wrongWeights)
+            if (ServiceConversion.ToDefinition(service).Weights?.FaultOfRange() is { } wrongWeights)
             {
                 yield return $"Invalid weight definition for service {name}: {wrongWeights}";
             }
@@ -140,30 +138,5 @@ internal static class DefinitionBuild
                 yield return string.Create(CultureInfo.InvariantCulture, $"check[{id}].{key.Path}: {error}");
             }
         }
-    }
-
-    private static string? FaultOfWeights(Weights? weights)
-    {
-        if (weights is null)
-        {
-            return null;
-        }
-
-        if (weights.Passing < 1)
-        {
-            return "Passing must be greater than 0";
-        }
-
-        if (weights.Warning < 0)
-        {
-            return "Warning must be greater or equal than 0";
-        }
-
-        if (weights.Passing > WeightMax || weights.Warning > WeightMax)
-        {
-            return "DNS Weight must be between 0 and 65535";
-        }
-
-        return null;
     }
 }

@@ -14,4 +14,14 @@ public sealed partial record Weights
 
     /// <summary>The weight while a check is in the <c>warning</c> state, from 0 to 65535.</summary>
     public int Warning { get; init; }
+
+    /// <summary>Returns Consul's error text if a weight is out of range, and otherwise null.</summary>
+    public string? FaultOfRange() =>
+        this switch
+        {
+            { Passing: < 1 } => "Passing must be greater than 0",
+            { Warning: < 0 } => "Warning must be greater or equal than 0",
+            { Passing: > 65535 } or { Warning: > 65535 } => "DNS Weight must be between 0 and 65535",
+            _ => null,
+        };
 }

@@ -17,7 +17,6 @@ namespace Praetor.Server.PeerStreams;
 internal static class ImportRules
 {
     private const int HostLengthMax = 253;
-    private const int WeightMax = 65_535;
 
     // An exporter appends to the ID of the service, which may have the greatest length of a name already.
     private const int CheckIdLengthMax = 2048;
@@ -192,9 +191,10 @@ internal static class ImportRules
             PeerName = peer,
             Ports =
                 hasConsulServer || NamedPorts.FaultOf(service.Port, service.Ports) is not null ? null : service.Ports,
-            Weights = service.Weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax }
-                ? service.Weights
-                : new() { Passing = 1, Warning = 1 },
+            Weights =
+                service.Weights is { } weights && weights.FaultOfRange() is null
+                    ? weights
+                    : new() { Passing = 1, Warning = 1 },
             Proxy =
                 service.Kind == ServiceKinds.Typical
                     ? ConnectProxyConfig.Empty

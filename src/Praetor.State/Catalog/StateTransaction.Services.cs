@@ -6,8 +6,6 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    private const int WeightMax = 65_535;
-
     private static readonly Weights WeightsDefault = new() { Passing = 1, Warning = 1 };
 
     /// <summary>
@@ -31,9 +29,7 @@ public sealed partial class StateTransaction
         var present = Schema.Services.Find(_store, key);
         var written = WithVirtualAddresses(node, service) with
         {
-            Weights = service.Weights is { Passing: >= 1 and <= WeightMax, Warning: >= 0 and <= WeightMax }
-                ? service.Weights
-                : WeightsDefault,
+            Weights = service.Weights is { } weights && weights.FaultOfRange() is null ? weights : WeightsDefault,
             // Concerns the agent that registers it; Consul's catalog does not keep it.
             LocallyRegisteredAsSidecar = false,
             CreateIndex = present?.Service.CreateIndex ?? Index,
