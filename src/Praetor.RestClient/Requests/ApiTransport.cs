@@ -14,7 +14,7 @@ public sealed class ApiTransport : IDisposable
 {
     private readonly ClientSettings _settings;
     private readonly AgentAddress _address;
-    private readonly string _token;
+    private readonly TokenSource _token;
     private readonly HttpClient _http;
 
     /// <param name="handler">Stands in for the network in tests; null for the network.</param>
@@ -24,7 +24,7 @@ public sealed class ApiTransport : IDisposable
         _settings = settings;
         // In this order, which decides what is complained about first.
         _address = AgentAddress.Parse(settings.Address, settings.UseTls);
-        _token = Token(settings);
+        _token = new TokenSource(settings.Token, () => ReadTokenFile(settings), TimeProvider.System);
         var mayUseTls = _address.Scheme == "https" || settings.FollowsStandby;
         var tls = handler is null && mayUseTls ? TlsOptions.Of(settings.Tls) : TlsClient.Default;
         // Requests end when they are answered: blocking queries take minutes.
@@ -32,7 +32,7 @@ public sealed class ApiTransport : IDisposable
     }
 
     /// <summary>The token of the requests, from the settings or their file; empty for none.</summary>
-    public string Secret => _token;
+    public string Secret => _token.Current;
 
     /// <summary>The agent's host, with its port if the address has one; <c>localhost</c> for a Unix socket.</summary>
     public string Authority => _address.Authority;
@@ -66,6 +66,30 @@ public sealed class ApiTransport : IDisposable
             .WithAny("dc", _settings.Datacenter)
             .WithAny("ns", _settings.Namespace)
             .WithAny("partition", _settings.Partition);
+        var token = request.Token ?? _token.Current;
+        var response = await ExchangeAsync(request, token, destination, cancellationToken);
+        // A command such as `lock` can outlive its token. A denied request has changed nothing, so it can be repeated.
+        if (
+            response.Status == HttpStatusCode.Forbidden
+            && _settings.TokenFile.Length > 0
+            && request is { Token: null, BodyStream: null }
+            && await _token.TryReplaceAsync(token, cancellationToken)
+        )
+        {
+            response = await ExchangeAsync(request, _token.Current, destination, cancellationToken);
+        }
+
+        Observer?.Invoke(response);
+        return response;
+    }
+
+    private async Task<ApiResponse> ExchangeAsync(
+        ApiRequest request,
+        string token,
+        Stream? destination,
+        CancellationToken cancellationToken
+    )
+    {
         var url = $"{_address.Scheme}://{_address.Authority}{_address.PathPrefix}{request.Target()}";
         var completion = destination is null
             ? HttpCompletionOption.ResponseContentRead
@@ -74,13 +98,11 @@ public sealed class ApiTransport : IDisposable
         {
             for (var (uri, followed) = (UriOf(url), 0); ; followed++)
             {
-                using var message = Message(request, uri);
+                using var message = Message(request, uri, token);
                 using var response = await _http.SendAsync(message, completion, cancellationToken);
                 if (Redirects.Next(request.Method, uri, response, followed, _settings.FollowsStandby) is not { } next)
                 {
-                    var reply = await ResponseOfAsync(response, destination, cancellationToken);
-                    Observer?.Invoke(reply);
-                    return reply;
+                    return await ResponseOfAsync(response, destination, cancellationToken);
                 }
 
                 uri = next;
@@ -136,7 +158,7 @@ public sealed class ApiTransport : IDisposable
     private string? HeaderOf(HttpResponseMessage response, string name) =>
         response.Headers.TryGetValues(_settings.HeaderPrefix + name, out var values) ? values.First() : null;
 
-    private HttpRequestMessage Message(ApiRequest request, Uri uri)
+    private HttpRequestMessage Message(ApiRequest request, Uri uri, string token)
     {
         var message = new HttpRequestMessage(request.Method, uri);
         if (request.Body is { } body)
@@ -154,7 +176,7 @@ public sealed class ApiTransport : IDisposable
             message.Headers.Host = _settings.Tls.ServerName;
         }
 
-        if ((request.Token ?? _token) is { Length: > 0 } token)
+        if (token.Length > 0)
         {
             message.Headers.TryAddWithoutValidation(_settings.HeaderPrefix + "Token", token);
         }
@@ -196,16 +218,16 @@ public sealed class ApiTransport : IDisposable
         || authority.StartsWith("localhost", StringComparison.Ordinal)
         || authority.StartsWith("[::1]", StringComparison.Ordinal);
 
-    private static string Token(ClientSettings settings)
+    private static string ReadTokenFile(ClientSettings settings)
     {
         if (settings.TokenFile.Length == 0)
         {
-            return settings.Token;
+            return "";
         }
 
         try
         {
-            return File.ReadAllText(settings.TokenFile).Trim() is { Length: > 0 } token ? token : settings.Token;
+            return File.ReadAllText(settings.TokenFile).Trim();
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
