@@ -82,12 +82,13 @@ internal sealed class LockCommand : ApiCommand
             return Fail(context, "Timeout must be positive");
         }
 
-        using var ended = new EndSignal(context, cancellationToken);
         return await RequestAsync(
             context,
             "Lock acquisition failed",
             async client =>
             {
+                // Until the client has read its token file, which may hang, a signal must terminate the process.
+                using var ended = new EndSignal(context, cancellationToken);
                 var prefix = arguments[0].Trim('/');
                 await using var taken = LockAt(client, prefix, string.Join(' ', arguments.Skip(1)), context);
                 return await AcquireAsync(context, taken, ended.Token)

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Praetor.RestClient.Locks;
 
 /// <summary>
@@ -43,28 +45,66 @@ public abstract class DistributedLock : IAsyncDisposable
     /// Ends the wait for other holders. The first attempt is made regardless, so a free lock is taken.
     /// </param>
     /// <param name="cancellationToken">Ends the first attempt too.</param>
-    /// <exception cref="ApiException">The agent cannot be asked, or the entries belong to something else.</exception>
+    /// <exception cref="ApiException">
+    /// A request has failed, the session could not be renewed, or the KV entries belong to something else.
+    /// </exception>
     /// <exception cref="OperationCanceledException">
     /// It was not taken in time. Dispose the lock all the same.
     /// </exception>
     public async Task AcquireAsync(CancellationToken timeout, CancellationToken cancellationToken)
     {
-        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, cancellationToken);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        using var waiting = CancellationTokenSource.CreateLinkedTokenSource(timeout, over.Token);
         using var hanging = new CancellationTokenSource(Timeout.InfiniteTimeSpan, _time);
         await using var armed = waiting.Token.Register(() => hanging.CancelAfter(AttemptMax));
-        await CompeteAsync(waiting.Token, cancellationToken).WaitAsync(hanging.Token);
+        try
+        {
+            _session = await LockSession
+                .CreateAsync(Client, _settings, SessionBehavior, _time, over.Token)
+                .WaitAsync(hanging.Token);
+            var competing = CompeteAsync(waiting.Token, over.Token).WaitAsync(hanging.Token);
+            var overdue = WaitUntilOverdueAsync(over.Token);
+            await Task.WhenAny(competing, overdue);
+            if (overdue.IsCompletedSuccessfully)
+            {
+                throw new ApiException(
+                    "The session could not be renewed before the lock was acquired. Check the agent, and try again."
+                );
+            }
+
+            await competing;
+        }
+        finally
+        {
+            over.Cancel();
+        }
     }
+
+    // A blocking query to a hanging agent looks like a query for a lock that does not change. Only the renewals show
+    // the difference.
+    private Task WaitUntilOverdueAsync(CancellationToken cancellationToken) =>
+        Session.WaitUntilOverdueAsync(MonitorPause * _settings.MonitorRetries, cancellationToken);
 
     private async Task CompeteAsync(CancellationToken waiting, CancellationToken cancellationToken)
     {
-        _session = await LockSession.CreateAsync(Client, _settings, SessionBehavior, _time, cancellationToken);
         await EnterAsync(Holder);
         var (index, refusals) = (0UL, 0);
-        for (var limit = cancellationToken; ; limit = waiting)
+        for (var isFirst = true; ; isFirst = false)
         {
+            var limit = isFirst ? cancellationToken : waiting;
             limit.ThrowIfCancellationRequested();
             var options = new ReadOptions { WaitIndex = index, WaitTime = WaitMax };
-            var attempt = await TakeAsync(Holder, options, limit);
+            TakeAttempt attempt;
+            try
+            {
+                attempt = await TakeAsync(Holder, options, limit);
+            }
+            catch (ApiException busy) when (busy.Status == HttpStatusCode.TooManyRequests && !isFirst)
+            {
+                // An agent at its connection limit rejects new contenders. A contender that already waits tries again.
+                attempt = TakeAttempt.Refused;
+            }
+
             if (attempt.IsTaken)
             {
                 return;
@@ -86,13 +126,7 @@ public abstract class DistributedLock : IAsyncDisposable
     public async Task WaitUntilLostAsync(CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        // A blocking query to an agent that hangs looks like one for a lock that does not change. Only the renewals
-        // show the difference.
-        Task[] waits =
-        [
-            MonitorAsync(over.Token),
-            Session.WaitUntilOverdueAsync(MonitorPause * _settings.MonitorRetries, over.Token),
-        ];
+        Task[] waits = [MonitorAsync(over.Token), WaitUntilOverdueAsync(over.Token)];
         await Task.WhenAny(waits);
         over.Cancel();
         try

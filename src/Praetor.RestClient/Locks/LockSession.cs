@@ -116,9 +116,10 @@ internal sealed class LockSession : IAsyncDisposable
 
             return exists;
         }
-        catch (ApiException)
+        catch (Exception failure) when (failure is ApiException or OperationCanceledException)
         {
-            // Tried again: a new leader gives all sessions their whole TTL.
+            // The loop tries again unless the session is disposed, because a new leader gives all sessions their whole
+            // TTL. .NET reports a connect timeout as a cancellation.
             return true;
         }
     }

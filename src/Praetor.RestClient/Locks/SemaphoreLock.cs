@@ -84,6 +84,14 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
             return TakeAttempt.Taken;
         }
 
+        // The servers do not check the session when the list of holders is written.
+        if (!view.Living.Contains(session))
+        {
+            throw new ApiException(
+                $"The session expired before the semaphore {prefix} was acquired. Check the agent, and try again."
+            );
+        }
+
         var holders = await WithoutExpiredAsync(view);
         if (holders.Count >= limit)
         {
@@ -134,9 +142,13 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
     private async Task<ReadResult<View>> ReadAsync(ReadOptions options, CancellationToken cancellationToken)
     {
         var (entries, index) = await Client.Kv.ListAsync($"{prefix}/", options, cancellationToken);
+        var living = entries
+            .Where(it => it.Session.Length > 0 && it.Key == ContenderKey(it.Session))
+            .Select(static it => it.Session)
+            .ToHashSet(StringComparer.Ordinal);
         if (entries.FirstOrDefault(entry => entry.Key == LockKey) is not { } entry)
         {
-            return new ReadResult<View>(new View([], [], 0), index);
+            return new ReadResult<View>(new View([], living, 0), index);
         }
 
         var state = StateOf(entry);
@@ -145,14 +157,7 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
             throw new ApiException($"semaphore limit conflict (lock: {state.Limit}, local: {limit})");
         }
 
-        var living = entries
-            .Where(it => it.Session.Length > 0 && it.Key == ContenderKey(it.Session))
-            .Select(static it => it.Session)
-            .ToHashSet(StringComparer.Ordinal);
-        return new ReadResult<View>(
-            new View(state.Holders, [.. state.Holders.Where(it => !living.Contains(it))], entry.ModifyIndex),
-            index
-        );
+        return new ReadResult<View>(new View(state.Holders, living, entry.ModifyIndex), index);
     }
 
     private static SemaphoreState StateOf(DirEntry entry)
@@ -188,10 +193,13 @@ public sealed class SemaphoreLock(ApiClient client, string prefix, int limit, Lo
     private ByteString ContenderKey(string session) => $"{prefix}/{session}";
 
     /// <param name="Holders">The sessions that have a place.</param>
-    /// <param name="Lost">Those of them that have ended: their entries are gone or unlocked.</param>
+    /// <param name="Living">The sessions that still lock their contender entries.</param>
     /// <param name="ModifyIndex">Of the entry that says so; 0 if there is none.</param>
-    private sealed record View(IReadOnlyList<string> Holders, IReadOnlyList<string> Lost, ulong ModifyIndex)
+    private sealed record View(IReadOnlyList<string> Holders, HashSet<string> Living, ulong ModifyIndex)
     {
-        public bool IsHeldBy(string session) => Holders.Contains(session) && !Lost.Contains(session);
+        /// <summary>The holders whose sessions have expired.</summary>
+        public IEnumerable<string> Lost => Holders.Where(it => !Living.Contains(it));
+
+        public bool IsHeldBy(string session) => Holders.Contains(session) && Living.Contains(session);
     }
 }

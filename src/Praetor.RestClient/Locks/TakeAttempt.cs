@@ -4,7 +4,7 @@ namespace Praetor.RestClient.Locks;
 /// <param name="IsTaken">Whether this process now holds the lock.</param>
 /// <param name="WaitIndex">
 /// If other processes hold the lock, the index after which that can change. 0 means to retry at once. Null means that
-/// the servers rejected the attempt although the lock is free, which they do during the lock delay.
+/// the attempt was rejected for a reason that no index shows, such as the lock delay or a connection limit.
 /// </param>
 internal readonly record struct TakeAttempt(bool IsTaken, ulong? WaitIndex)
 {

@@ -30,11 +30,32 @@ public sealed class HangingAgentTests
     {
         var clock = new TimerClock();
         using var agent = new HangingAgent { GivesLock = false };
-        var running = CliRun.OfAsync(["lock", "-timeout=200ms", "job", "true"], network: agent, clock: clock);
+        var running = CliRun.OfAsync(
+            ["lock", "-timeout=200ms", "-monitor-retry=3600", "job", "true"],
+            network: agent,
+            clock: clock
+        );
         await AdvanceUntilAsync(running, clock);
 
         var run = await running;
         Assert.Equal((1, "Shutdown triggered or timeout during lock acquisition\n"), (run.Exit, run.Error));
+    }
+
+    [Fact]
+    public async Task An_attempt_that_hangs_for_longer_than_the_session_lives_is_a_failure()
+    {
+        var clock = new TimerClock();
+        using var agent = new HangingAgent { GivesLock = false };
+        var running = CliRun.OfAsync(["lock", "job", "true"], network: agent, clock: clock);
+        await AdvanceUntilAsync(running, clock);
+
+        var run = await running;
+        Assert.StartsWith(
+            "Lock acquisition failed: The session could not be renewed",
+            run.Error,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(1, run.Exit);
     }
 
     /// <summary>
@@ -59,7 +80,7 @@ public sealed class HangingAgentTests
         await AdvanceUntilAsync(held.DisposeAsync().AsTask(), clock);
     }
 
-    private static async Task AdvanceUntilAsync(Task running, TimerClock clock)
+    internal static async Task AdvanceUntilAsync(Task running, TimerClock clock)
     {
         while (!running.IsCompleted)
         {

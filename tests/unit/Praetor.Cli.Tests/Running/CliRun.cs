@@ -20,7 +20,8 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
         HttpMessageHandler? network = null,
         TimeProvider? clock = null,
         bool isErrorTerminal = false,
-        bool syncFails = false
+        bool syncFails = false,
+        Action? onSignalsCaught = null
     )
     {
         using var output = new MemoryStream();
@@ -35,7 +36,11 @@ internal sealed partial record CliRun(int Exit, string Output, string Error, Fak
             Environment = name => environment?.GetValueOrDefault(name),
             Program = "/usr/bin/praetor",
             Clock = clock ?? TimeProvider.System,
-            OnEndSignal = static _ => Stream.Null,
+            OnEndSignal = _ =>
+            {
+                onSignalsCaught?.Invoke();
+                return Stream.Null;
+            },
             SyncFile = _ =>
             {
                 if (syncFails)
