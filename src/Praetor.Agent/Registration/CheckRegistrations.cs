@@ -1,6 +1,7 @@
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
+using Praetor.Foundation.Text;
 using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
@@ -137,11 +138,30 @@ internal sealed class CheckRegistrations(
     public async ValueTask AddAsync(CheckEntry entry)
     {
         await (files?.SaveAsync([], [entry]) ?? ValueTask.CompletedTask);
-        AddPersisted(entry);
+        Start(entry);
     }
 
-    /// <summary>Adds a check without writing its file, so that an agent also starts on a full disk.</summary>
-    public void AddPersisted(CheckEntry entry)
+    /// <summary>
+    /// Adds a persisted check under the agent's current node name, which may have changed since the registration. This
+    /// method does not rewrite the check's file, so that an agent also starts on a full disk.
+    /// </summary>
+    public void Restore(HealthCheck persisted, CheckType? type, string token)
+    {
+        if (type is { AliasNode.Length: > 0 } && NameCase.Same(type.AliasNode, persisted.Node))
+        {
+            type = type with { AliasNode = settings.NodeName };
+        }
+
+        // The status is unknown until the check has run or the service has reported.
+        var check = persisted with
+        {
+            Node = settings.NodeName,
+            Status = HealthStatus.Critical,
+        };
+        Start(EntryOf(WithPersistedState(check, type), type, token, EntrySource.Api, previous: null));
+    }
+
+    private void Start(CheckEntry entry)
     {
         local.Change(view => view.With(entry));
         runner.Start(entry);
@@ -166,9 +186,7 @@ internal sealed class CheckRegistrations(
 
         if (!runner.TryReport(id, status, output))
         {
-            return RegistrationFault.Refused(
-                $"CheckID {Foundation.Text.GoQuote.Quote(id)} does not have associated TTL"
-            );
+            return RegistrationFault.Refused($"CheckID {GoQuote.Quote(id)} does not have associated TTL");
         }
 
         if (files is not null && entry.Type is { } type)

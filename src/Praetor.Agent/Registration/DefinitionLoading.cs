@@ -1,6 +1,5 @@
 using Praetor.Agent.Local;
 using Praetor.Agent.Persistence;
-using Praetor.Model.Catalog;
 using Praetor.Model.Services;
 
 namespace Praetor.Agent.Registration;
@@ -191,19 +190,7 @@ internal sealed class DefinitionLoading(
                 continue;
             }
 
-            // The status is unknown until the check has run or the service has reported.
-            var unknown = check with
-            {
-                Status = HealthStatus.Critical,
-            };
-            var entry = checks.EntryOf(
-                checks.WithPersistedState(unknown, file.ChkType),
-                file.ChkType,
-                file.Token,
-                EntrySource.Api,
-                previous: null
-            );
-            checks.AddPersisted(entry);
+            checks.Restore(check, file.ChkType, file.Token);
         }
     }
 }

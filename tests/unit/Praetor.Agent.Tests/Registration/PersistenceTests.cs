@@ -39,6 +39,51 @@ public sealed class PersistenceTests
         Assert.Equal(Text, Read(disk, Name));
     }
 
+    /// <summary>Bug: the checks kept the old node name, so the catalog rejected them and their services.</summary>
+    [Fact]
+    public void Persisted_checks_take_the_current_node_name()
+    {
+        var disk = new MemoryDisk();
+        var none = CancellationToken.None;
+        new RegistrarWorld(disk, nodeName: "before").Live(async registrar =>
+        {
+            await registrar.RegisterServiceAsync(
+                Web with
+                {
+                    Connect = new() { SidecarService = new() },
+                },
+                "",
+                false,
+                none
+            );
+            await registrar.RegisterCheckAsync(
+                new()
+                {
+                    Type = new() { Name = "own", AliasNode = "Before" },
+                },
+                "",
+                none
+            );
+            await registrar.RegisterCheckAsync(
+                new()
+                {
+                    Type = new() { Name = "remote", AliasNode = "db" },
+                },
+                "",
+                none
+            );
+            await registrar.SetServiceMaintenanceAsync("api1", true, "", "", none);
+            await registrar.SetNodeMaintenanceAsync(true, "", "", none);
+        });
+
+        var renamed = new RegistrarWorld(disk, nodeName: "after");
+        renamed.Live(static _ => Task.CompletedTask);
+
+        var view = renamed.Local.View;
+        Assert.Equal(Enumerable.Repeat("after", 7), view.LiveChecks.Select(static it => it.Check.Node));
+        Assert.Equal(["after", "db", ""], view.AliasChecks.Select(static it => it.Type?.AliasNode));
+    }
+
     [Fact]
     public void A_sidecar_of_a_file_does_not_take_the_port_of_a_persisted_one()
     {

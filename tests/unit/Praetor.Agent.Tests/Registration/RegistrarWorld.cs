@@ -26,7 +26,7 @@ internal sealed class RegistrarWorld
 
     private readonly SimWorld _world = new(seed: 5);
 
-    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false)
+    public RegistrarWorld(IDisk? disk = null, bool allowScripts = false, string nodeName = "n")
     {
         Runner = new CheckRunner(
             Local,
@@ -42,7 +42,7 @@ internal sealed class RegistrarWorld
             disk is null ? null : new DefinitionFiles(disk, NullLogger<DefinitionFiles>.Instance),
             new RegistrationSettings
             {
-                NodeName = "n",
+                NodeName = nodeName,
                 AllowRemoteScripts = allowScripts,
                 AllowLocalScripts = allowScripts,
                 SidecarPortMin = 21000,
