@@ -33,11 +33,7 @@ internal sealed partial class Rejoin(
     private readonly GossipAddress? _ownBefore =
         remembered is not null && remembered.Members.TryGetValue(options.Member.Name, out var own) ? own.Plain() : null;
 
-    private readonly (string Name, string Address)[] _addresses = AddressesOf(
-        remembered,
-        options.Member.Name,
-        seams.Random
-    );
+    private readonly (string Name, string Address)[] _addresses = AddressesOf(remembered, options.Member, seams.Random);
 
     private int _tried;
     private volatile bool _hasJoined;
@@ -122,17 +118,23 @@ internal sealed partial class Rejoin(
     /// <summary>
     /// Read at the start: later the snapshot changes, and only the core's loop may use the random number generator.
     /// </summary>
-    private static (string Name, string Address)[] AddressesOf(SnapshotState? remembered, string self, Random random)
+    private static (string Name, string Address)[] AddressesOf(
+        SnapshotState? remembered,
+        SerfOptions self,
+        Random random
+    )
     {
         if (remembered is null)
         {
             return [];
         }
 
+        // After a rename, the snapshot has this member's address under the old name. A join of that address would
+        // succeed without reaching any other member.
         (string, string)[] addresses =
         [
             .. remembered
-                .Members.Where(member => member.Key != self)
+                .Members.Where(member => member.Key != self.Name && member.Value.Plain() != self.Address.Plain())
                 .Select(static member => (member.Key, member.Value.ToString())),
         ];
 

@@ -227,6 +227,31 @@ public sealed class GossipPoolTests
             Assert.InRange(members[0].Pool.View.Place!.SecondsTo(places["node-2"]), 0.035, 0.065);
         });
 
+    /// <summary>Bug: a renamed member could join its own address, and then tried no other member.</summary>
+    [Fact]
+    public void Renamed_member_does_not_rejoin_through_its_own_address() =>
+        _world.Run(async world =>
+        {
+            var disk = new MemoryDisk();
+            var other = world.Start(2);
+            var first = world.Start(1, Remembering, disk);
+            await first.JoinAsync(other);
+            await world.PassAsync(TimeSpan.FromSeconds(5));
+            await first.StopAsync();
+            await other.StopAsync();
+
+            var renamed = world.Start(
+                1,
+                static it => Remembering(it) with { Member = it.Member with { Name = "renamed" } },
+                disk
+            );
+            await world.UntilAsync(
+                "the member reports that it has reached no other member",
+                () =>
+                    renamed.Logs.Lines.Any(static it => it.Text.Contains("Failed to re-join", StringComparison.Ordinal))
+            );
+        });
+
     [Fact]
     public void Restarted_member_rejoins_from_its_snapshot_and_gets_no_old_events() =>
         _world.Run(async world =>
