@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Text;
 using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
 
 namespace Praetor.Agent.Membership;
 
@@ -25,6 +26,9 @@ public sealed partial class JoinLoop(
     ILogger<JoinLoop> logger
 )
 {
+    // Without a minimum, a retry_interval of zero would keep a healthy agent busy.
+    private static readonly GoDuration RejoinPauseMin = GoDuration.FromSeconds(1);
+
     /// <summary>Retries until an address answers, the attempts are used up, or the agent stops.</summary>
     /// <returns>
     /// False if the attempts are used up; true if the pool is joined, or there is no address to join.
@@ -33,12 +37,9 @@ public sealed partial class JoinLoop(
     {
         for (var attempt = 1; settings.Addresses.Count > 0; attempt++)
         {
-            var addresses = await JoinEntries.ResolveAsync(settings.Addresses, label, discover, logger, stopping);
-            LogJoining(logger, label, string.Join(", ", addresses));
-            var result = await pool.JoinAsync(addresses, ignoresOldEvents: true, stopping);
+            var result = await JoinAsync(stopping);
             if (result.Joined > 0)
             {
-                LogJoined(logger, label, result.Joined);
                 return true;
             }
 
@@ -54,6 +55,52 @@ public sealed partial class JoinLoop(
 
         return true;
     }
+
+    /// <summary>
+    /// Joins the addresses again whenever the agent has lost all servers, unless the agent is leaving. Gossip itself
+    /// retries only the old addresses of failed members, and so never finds the servers that have replaced them.
+    /// </summary>
+    /// <remarks>
+    /// The limit of attempts does not apply, because an outage of the servers must not terminate all client agents.
+    /// </remarks>
+    public async Task RejoinAsync(Func<bool> hasLostServers, CancellationToken stopping)
+    {
+        var pause = settings.Pause > RejoinPauseMin ? settings.Pause : RejoinPauseMin;
+        while (settings.Addresses.Count > 0)
+        {
+            await Task.Delay(pause.ToTimeSpan(), time, stopping);
+            if (pool.View.Find(pool.Name)?.Status != MemberStatus.Alive || !hasLostServers())
+            {
+                continue;
+            }
+
+            LogServersLost(logger);
+            if (await JoinAsync(stopping) is { Joined: 0 } result)
+            {
+                LogNotJoined(logger, label, string.Join("; ", result.Errors), pause);
+            }
+        }
+    }
+
+    private async Task<JoinResult> JoinAsync(CancellationToken stopping)
+    {
+        var addresses = await JoinEntries.ResolveAsync(settings.Addresses, label, discover, logger, stopping);
+        LogJoining(logger, label, string.Join(", ", addresses));
+        var result = await pool.JoinAsync(addresses, ignoresOldEvents: true, stopping);
+        if (result.Joined > 0)
+        {
+            LogJoined(logger, label, result.Joined);
+        }
+
+        return result;
+    }
+
+    [LoggerMessage(
+        EventId = 11607,
+        Level = LogLevel.Information,
+        Message = "This agent knows no live server to connect to, so it tries the addresses in retry_join again"
+    )]
+    private static partial void LogServersLost(ILogger logger);
 
     [LoggerMessage(EventId = 11601, Level = LogLevel.Information, Message = "({Pool}) joining: addresses={Addresses}")]
     private static partial void LogJoining(ILogger logger, string pool, string addresses);

@@ -11,7 +11,7 @@ internal static class JoinKeys
     public static readonly ConfigKey<IReadOnlyList<string>> RetryJoin = Keys.List(
             "retry_join",
             "The addresses of agents to join at startup, or cloud auto-join strings. The agent retries until a "
-                + "join succeeds."
+                + "join succeeds, and joins again if it loses all servers."
         )
         .Flag("retry-join")
         .Template()
@@ -28,7 +28,8 @@ internal static class JoinKeys
     public static readonly ConfigKey<int> RetryMax = Keys.Integer(
             "retry_max",
             0,
-            "The number of failed retry_join attempts after which the agent exits. 0 means that it retries forever."
+            "The number of failed retry_join attempts at startup after which the agent exits. 0 means that it "
+                + "retries forever."
         )
         .Flag("retry-max")
         .HasEffect();

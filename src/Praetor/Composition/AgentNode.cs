@@ -141,7 +141,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _telemetry.Metrics.DeclareUnmeasured();
 
         // 7. Other members, now that this agent can answer them.
-        pools.RunJoins(_pools, _systemd.ReportReady, OnJoinFailed, _background, _parts.Stopping);
+        pools.RunJoins(_pools, role, _systemd.ReportReady, OnJoinFailed, _background, _parts.Stopping);
         LogRunning(_logger);
     }
 

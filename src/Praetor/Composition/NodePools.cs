@@ -79,12 +79,14 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
 
     /// <summary>Joins the members that the configuration names.</summary>
     /// <param name="pools">The pools.</param>
+    /// <param name="role">Tells whether this agent is a server that has a leader.</param>
     /// <param name="onJoined">Called when the datacenter's pool is joined, or there is none to join.</param>
     /// <param name="onFailed">Called when the last permitted attempt failed.</param>
     /// <param name="background">Owns the loops.</param>
     /// <param name="stopping">Ends them.</param>
     public void RunJoins(
         AgentPools pools,
+        IAgentRole role,
         Action onJoined,
         Action<string> onFailed,
         Background background,
@@ -116,7 +118,11 @@ internal sealed class NodePools(AgentConfig config, ILoggerFactory loggers, IMet
             if (await lan.RunAsync(ending))
             {
                 onJoined();
+                await lan.RejoinAsync(HasLostServers, ending);
             }
         }
+
+        // The only server of a cluster is its own leader, and needs no other server.
+        bool HasLostServers() => !pools.HasOtherServers && role is not ServerRole { KnowsLeader: true };
     }
 }

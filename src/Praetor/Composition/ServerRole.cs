@@ -133,6 +133,8 @@ internal sealed class ServerRole : IAgentRole
 
     public ISnapshotLink Snapshots => _server.Snapshots;
 
+    public bool KnowsLeader => _server.Raft.Leader is not null;
+
     /// <summary>What a server adds to the services of the gRPC ports.</summary>
     public IEnumerable<IGrpcService> DataplaneServices =>
         ExternalServices.OfServer(_grpcCalls, _server.Dataplanes).Append(PeerService);

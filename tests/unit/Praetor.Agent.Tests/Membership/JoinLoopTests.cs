@@ -99,18 +99,55 @@ public sealed class JoinLoopTests : IDisposable
             Assert.DoesNotContain(_log.Lines, static it => it.Text.Contains("hush", StringComparison.Ordinal));
         });
 
+    /// <summary>Bug: an agent never found the servers that had replaced all servers that it knew.</summary>
+    [Fact]
+    public void Agent_joins_again_while_it_has_no_server_and_never_gives_up() =>
+        _world.Run(async world =>
+        {
+            var members = await world.StartPoolAsync(2);
+            var agent = members[0];
+            var loop = LoopOf(agent, new JoinSettings([At(3)], Pause, AttemptsMax: 1));
+            agent.Run("rejoin", stopping => loop.RejoinAsync(() => agent.Alive == 1, stopping));
+            await world.PassAsync(TimeSpan.FromMinutes(2));
+            Assert.Empty(_log.Lines);
+
+            await members[1].StopAsync();
+            await world.PassAsync(TimeSpan.FromMinutes(3));
+            var replacement = world.Start(3);
+
+            await world.UntilAsync("the agent has joined the new server", () => replacement.Alive == 2);
+            Assert.Empty(_gaveUp);
+        });
+
+    [Fact]
+    public void Agent_that_has_left_does_not_join_again() =>
+        _world.Run(async world =>
+        {
+            var agent = (await world.StartPoolAsync(2))[0];
+            var loop = LoopOf(agent, new JoinSettings([At(2)], Pause, 0));
+            agent.Run("rejoin", stopping => loop.RejoinAsync(static () => true, stopping));
+
+            await agent.Pool.LeaveAsync(CancellationToken.None);
+            await world.PassAsync(TimeSpan.FromMinutes(2));
+
+            Assert.Empty(_log.Lines);
+        });
+
     public void Dispose() => _log.Dispose();
 
     private static string At(int number) => $"10.0.0.{number}:7946";
 
-    private Task RunAsync(PoolMember member, JoinSettings wish) =>
-        new JoinLoop(
+    private Task RunAsync(PoolMember member, JoinSettings settings) =>
+        LoopOf(member, settings).RunAsync(CancellationToken.None);
+
+    private JoinLoop LoopOf(PoolMember member, JoinSettings settings) =>
+        new(
             member.Pool,
             "LAN",
-            wish,
+            settings,
             (_, _) => Task.FromResult(_discovered.Dequeue()()),
             _world.World,
             _gaveUp.Add,
             _log.CreateLogger<JoinLoop>()
-        ).RunAsync(CancellationToken.None);
+        );
 }
