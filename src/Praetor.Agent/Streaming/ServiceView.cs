@@ -66,6 +66,9 @@ internal sealed partial class ServiceView(
     // For a view that is not worth keeping: long enough for a client that asks again as soon as it has its answer.
     private static readonly TimeSpan UnusedBriefly = TimeSpan.FromSeconds(2);
 
+    // A working subscription reaches the index of a client within milliseconds.
+    private static readonly TimeSpan CatchUpMax = TimeSpan.FromSeconds(1);
+
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(200), TimeSpan.FromSeconds(25));
 
     private readonly ResettableTimeout _unused = new(Timeout.InfiniteTimeSpan, time, CancellationToken.None);
@@ -176,6 +179,7 @@ internal sealed partial class ServiceView(
         while (true)
         {
             Task changed;
+            bool isBehind;
             lock (_gate)
             {
                 restores ??= _content.Restores;
@@ -195,11 +199,18 @@ internal sealed partial class ServiceView(
                 }
 
                 changed = _changed.Task;
+                isBehind = _content.Index > 0 && _content.Index < minIndex;
             }
 
             try
             {
-                await changed.WaitAsync(waitOver);
+                await changed.WaitAsync(isBehind ? CatchUpMax : Timeout.InfiniteTimeSpan, time, waitOver);
+            }
+            catch (TimeoutException)
+            {
+                // Either the view lags, or the client's index predates a snapshot restore. Only a server can tell,
+                // because this view may have been created after the restore.
+                return null;
             }
             catch (OperationCanceledException)
             {

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Filters;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
+using Praetor.Foundation.Text;
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
@@ -82,6 +83,7 @@ public sealed class ServiceViews(
             return await link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken);
         }
 
+        var began = time.GetTimestamp();
         IndexedCheckServiceNodes? reply;
         try
         {
@@ -101,7 +103,18 @@ public sealed class ServiceViews(
         cancellationToken.ThrowIfCancellationRequested();
         if (reply is null)
         {
-            return await link.CallAsync(HealthMethods.ServiceNodes, request, cancellationToken);
+            var rest = settings.Limit(request.MaxQueryTime) - time.GetElapsedTime(began);
+            var remaining =
+                rest > TimeSpan.Zero
+                    ? request with
+                    {
+                        MaxQueryTime = GoDuration.From(rest),
+                    }
+                    : request with
+                    {
+                        MinQueryIndex = 0,
+                    };
+            return await link.CallAsync(HealthMethods.ServiceNodes, remaining, cancellationToken);
         }
 
         return await filter.ApplyAsync(reply.Nodes ?? []) is not { } matching

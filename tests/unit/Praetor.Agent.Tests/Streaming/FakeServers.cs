@@ -16,6 +16,8 @@ internal sealed class FakeServers : IServerLink, IRemoteSubscriptions
     /// <summary>How many calls were answered.</summary>
     public int Calls { get; private set; }
 
+    public QueryOptions? LastQuery { get; private set; }
+
     /// <summary>The next subscription that the agent begins.</summary>
     public async Task<FakeSubscription> SubscribedAsync()
     {
@@ -30,6 +32,7 @@ internal sealed class FakeServers : IServerLink, IRemoteSubscriptions
     )
     {
         Calls++;
+        LastQuery = request as QueryOptions;
         RpcResult<IndexedCheckServiceNodes> reply = new IndexedCheckServiceNodes { Index = 99, KnownLeader = true };
         return ValueTask.FromResult((RpcResult<TReply>)(object)reply);
     }

@@ -153,6 +153,19 @@ public sealed class ServiceViewsTests : IAsyncDisposable
         Assert.Equal(["n0"], Names(await waiting.WaitAsync(Limit)));
     }
 
+    /// <summary>Bug: a client that was between two queries during a restore waited until its next timeout.</summary>
+    [Fact]
+    public async Task Query_with_an_index_that_the_view_does_not_reach_spends_the_rest_of_its_wait_at_a_server()
+    {
+        var waiting = Ask(5, wait: GoDuration.FromSeconds(300));
+        (await _servers.SubscribedAsync()).Send(Change(3, "n0"), new SnapshotEnd(3));
+
+        Assert.Equal(99UL, (await waiting.WaitAsync(Limit)).Index);
+        Assert.NotNull(_servers.LastQuery);
+        Assert.Equal(5UL, _servers.LastQuery.MinQueryIndex);
+        Assert.InRange(_servers.LastQuery.MaxQueryTime.ToTimeSpan().TotalSeconds, 1, 299.5);
+    }
+
     /// <summary>Bug: each such request held megabytes in the agent and in a server for 20 minutes.</summary>
     [Fact]
     public async Task Query_for_a_huge_name_gets_no_view()
