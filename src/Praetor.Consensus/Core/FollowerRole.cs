@@ -14,8 +14,8 @@ internal sealed class FollowerRole : RoleState
     private TimeSpan? _heardAt;
     private TimeSpan _campaignAt;
 
-    // The log has every entry that the leader had committed at this time.
-    private TimeSpan _matchedAt;
+    // The log has every entry that the leader had committed at this time. Null until the log has first matched.
+    private TimeSpan? _matchedAt;
 
     // While the log is catching up: a commit index of the leader that it lacks, and when that index was received.
     private (LogIndex Commit, TimeSpan At)? _goal;
@@ -29,7 +29,6 @@ internal sealed class FollowerRole : RoleState
     {
         _core = core;
         _leader = leader;
-        _matchedAt = core.Now;
         _heardAt = isStart || leader is not null ? core.Now : null;
         _search = isStart && !core.IsOnlyVoter && core.Configuration.IsVoter(core.Self) ? new LeaderSearch(core) : null;
 
@@ -48,16 +47,21 @@ internal sealed class FollowerRole : RoleState
     /// <summary>When the leader was last heard; null if never.</summary>
     public TimeSpan? HeardAt => _leader is null ? null : _heardAt;
 
-    /// <summary>When this server was last known to keep up with its leader; null if it knows no leader.</summary>
+    /// <summary>Null if this server knows no leader, or has not caught up since it became a follower.</summary>
     /// <remarks>
     /// Heartbeats have no commit index, so they do not show that entries are missing. A leader sends no more entries to
     /// a follower whose disk does not complete a write, or that needs a snapshot. All other followers get at least a
     /// probe in each idle interval.
     /// </remarks>
-    public TimeSpan? KeptUpAt
+    public override TimeSpan? KeptUpAt
     {
         get
         {
+            if (_matchedAt is null)
+            {
+                return null;
+            }
+
             var probeOverdueAt = _matchedAt + 2 * _core.Options.IdleProbeInterval;
             var behindSince = _core.WritingSince < probeOverdueAt ? _core.WritingSince : probeOverdueAt;
             return behindSince < HeardAt ? behindSince : HeardAt;

@@ -68,6 +68,12 @@ internal sealed class LeaderRole : RoleState
     /// <summary>Whether another server may have been elected while this one stood still.</summary>
     public bool IsInDoubt => _lease.IsInDoubt;
 
+    /// <summary>When a quorum last responded. A leader notices only later that it has lost its quorum.</summary>
+    public override TimeSpan? KeptUpAt =>
+        IsReady && !IsInDoubt
+            ? new TimeSpan((long)CommitRule.ReachedByMajority(_core.Configuration, LastResponseTicks))
+            : null;
+
     /// <summary>What is known of the followers, in the order of their ids.</summary>
     public IReadOnlyDictionary<ServerId, Progress> Followers => _followers;
 
@@ -236,6 +242,9 @@ internal sealed class LeaderRole : RoleState
         _transfer.Lost();
         _restoration.Lost();
     }
+
+    private ulong LastResponseTicks(ServerId id) =>
+        (ulong)(id == _core.Self ? _core.Now : _followers[id].LastResponse).Ticks;
 
     private bool CanTake =>
         !_transfer.IsUnderWay

@@ -10,6 +10,11 @@ internal abstract class RoleState
     /// <summary>The leader that this server follows; itself if it leads; null if unknown.</summary>
     public abstract ServerId? Leader { get; }
 
+    /// <summary>
+    /// When this server was last known to have all committed entries. Null if this role has no evidence of that.
+    /// </summary>
+    public virtual TimeSpan? KeptUpAt => null;
+
     /// <summary>Called once when the server takes this role.</summary>
     public virtual void Enter() { }
 

@@ -85,7 +85,7 @@ internal sealed partial class CoreLoop
     public TimeSpan? HeardAt => Volatile.Read(ref _heardAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
     /// <summary>
-    /// The last value of <see cref="FollowerRole.KeptUpAt"/>, on the same clock; null if there never was one.
+    /// The last value of <see cref="RoleState.KeptUpAt"/>, on the same clock; null if there never was one.
     /// </summary>
     public TimeSpan? KeptUpAt => Volatile.Read(ref _keptUpAtTicks) is >= 0 and var ticks ? new TimeSpan(ticks) : null;
 
@@ -336,15 +336,19 @@ internal sealed partial class CoreLoop
 
     /// <summary>
     /// The time stays when the leader is gone: clients that accept stale answers see how old they are. A leader that
-    /// steps down was in contact with itself until now.
+    /// steps down was in contact with itself until now, but its state is as old as its last contact with a quorum.
     /// </summary>
     private void NoteContact(RaftView before)
     {
         var heardAt = before.IsLeader ? _core.Now : (_core.Role as FollowerRole)?.HeardAt;
         if (heardAt is { } at)
         {
-            var keptUpAt = (_core.Role as FollowerRole)?.KeptUpAt ?? at;
             Volatile.Write(ref _heardAtTicks, at.Ticks);
+        }
+
+        // A server that has not caught up since its start counts from its first contact with a leader.
+        if ((_core.Role.KeptUpAt ?? KeptUpAt ?? heardAt) is { } keptUpAt)
+        {
             Volatile.Write(ref _keptUpAtTicks, keptUpAt.Ticks);
         }
     }

@@ -80,10 +80,11 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
 
     /// <summary>
     /// How old this server's state may be: the time since it last heard from the leader, or since it fell behind if
-    /// that is longer. Zero on the leader, and before the first contact with a leader. Allocates nothing.
+    /// that is longer. A former leader counts from its last contact with a quorum. Zero on a leader whose lease holds,
+    /// and before the first contact with a leader. Allocates nothing.
     /// </summary>
     public TimeSpan StateAge =>
-        Started(_core) is { View.IsLeader: false, KeptUpAt: { } at }
+        Started(_core) is { View.IsReadyLeader: false, KeptUpAt: { } at }
             ? seams.Time.GetElapsedTime(_started) - at
             : TimeSpan.Zero;
 

@@ -55,6 +55,17 @@ public sealed class FollowerAgeTests
         Assert.Equal(3, KeptUpAt);
     }
 
+    /// <summary>Bug: the first heartbeat after a partition reset the age, before any entry had arrived.</summary>
+    [Fact]
+    public void Heartbeat_after_a_partition_does_not_show_that_the_follower_has_caught_up()
+    {
+        _bench.Tick(30).Receive(Heartbeat);
+        Assert.Null(KeptUpAt);
+
+        _bench.Receive(Probe);
+        Assert.Equal(30, KeptUpAt);
+    }
+
     private void ReceiveForFiveSeconds(RaftMessage message)
     {
         for (var step = 0; step < 10; step++)

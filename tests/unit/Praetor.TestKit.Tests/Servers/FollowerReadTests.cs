@@ -90,6 +90,21 @@ public sealed class FollowerReadTests
             Assert.Equal([ReadIndex], _calls);
         });
 
+    /// <summary>Bug: the age counted only from the moment at which the leader stepped down.</summary>
+    [Fact]
+    public void Stale_read_at_a_former_leader_reports_the_whole_time_without_a_quorum() =>
+        Run(async () =>
+        {
+            await _world.Pools.PassAsync(TimeSpan.FromSeconds(30));
+            var leader = _world.Running.Single(static it => it.Server.Raft.IsLeader);
+            _world.Pools.Network.SideOf = address => address.Equals(leader.Address.Address) ? 1 : 0;
+            await _world.Pools.PassAsync(TimeSpan.FromSeconds(20));
+
+            var stale = new KeyRequest { Key = Read.Key, AllowStale = true };
+            var reply = await leader.Server.Link.CallAsync(KvMethods.Get, stale, CancellationToken.None);
+            Assert.InRange(reply.Value.LastContact.ToTimeSpan().TotalSeconds, 19.95, 21);
+        });
+
     [Fact]
     public void Leader_of_Consul_is_not_asked_for_a_read_index()
     {
