@@ -80,9 +80,12 @@ internal sealed partial class CatalogWriter(
         }
     }
 
-    private async ValueTask WriteAsync(PendingSync item, WriteOutcome outcome, CancellationToken cancellationToken)
+    private ValueTask WriteAsync(PendingSync item, WriteOutcome outcome, CancellationToken cancellationToken) =>
+        WriteAsync(SyncPlan.StepOf(item, local.View, node(), tokens()), outcome, cancellationToken);
+
+    private async ValueTask WriteAsync(SyncStep? step, WriteOutcome outcome, CancellationToken cancellationToken)
     {
-        if (SyncPlan.StepOf(item, local.View, node(), tokens()) is not { } step)
+        if (step is null)
         {
             return;
         }
@@ -101,6 +104,8 @@ internal sealed partial class CatalogWriter(
                 _refused.Note(step, isRefused: true);
                 LogRefused(logger, Describe(step), error.Text);
                 MarkSynced(step, error.Text);
+                var fallback = DeniedChecks.FallbackOf(step, local.View, node(), tokens());
+                await WriteAsync(fallback, outcome, cancellationToken);
                 break;
             case { } error:
                 LogItemFailed(logger, Describe(step), error.Text);
@@ -128,6 +133,7 @@ internal sealed partial class CatalogWriter(
             ).Error,
             SyncStep.RemoveService remove => await RemoveAsync(remove.Request, remove.FallbackToken, cancellationToken),
             SyncStep.RemoveCheck remove => await RemoveAsync(remove.Request, remove.FallbackToken, cancellationToken),
+            SyncStep.Withdraw { Request: var request } => await RemoveAsync(request, request.Token, cancellationToken),
             _ => throw new Foundation.InvariantException($"no step is a {step.GetType().Name}"),
         };
 
@@ -179,6 +185,9 @@ internal sealed partial class CatalogWriter(
             case SyncStep.RemoveCheck remove:
                 local.Change(view => view.RemoveDeleted(remove.Check));
                 break;
+            case SyncStep.Withdraw withdraw when rejection.Length == 0:
+                local.Change(view => view.MarkWithdrawn(withdraw.Cause));
+                break;
         }
 
         if (rejection.Length > 0)
@@ -211,6 +220,9 @@ internal sealed partial class CatalogWriter(
             case SyncStep.RemoveCheck remove:
                 LogCheckDeregistered(logger, remove.Check.Check.CheckID);
                 break;
+            case SyncStep.Withdraw withdraw:
+                LogWithdrawn(logger, withdraw.Cause.ServiceID, withdraw.Cause.CheckID);
+                break;
             default:
                 LogNodeSynced(logger);
                 break;
@@ -233,6 +245,7 @@ internal sealed partial class CatalogWriter(
             SyncStep.Register { Checks: [var check, ..] } => $"check={check.Check.CheckID}",
             SyncStep.RemoveService remove => $"service={remove.Service.Service.ID}",
             SyncStep.RemoveCheck remove => $"check={remove.Check.Check.CheckID}",
+            SyncStep.Withdraw withdraw => $"service={withdraw.Cause.ServiceID}",
             _ => NodeInfo,
         };
 
@@ -258,6 +271,14 @@ internal sealed partial class CatalogWriter(
             + "Check the ACL token's permissions: {What} error={Fault}"
     )]
     private static partial void LogRefused(ILogger logger, string what, string fault);
+
+    [LoggerMessage(
+        EventId = 11207,
+        Level = LogLevel.Warning,
+        Message = "The agent keeps a service out of the catalog, because ACLs denied the update of its critical check. "
+            + "Register the service and the check again with a valid ACL token: service={Service} check={Check}"
+    )]
+    private static partial void LogWithdrawn(ILogger logger, string service, string check);
 
     [LoggerMessage(
         EventId = 11205,

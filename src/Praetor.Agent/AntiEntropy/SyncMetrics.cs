@@ -39,7 +39,7 @@ internal sealed class SyncMetrics(Meter meter)
         {
             SyncStep.Register { Service: not null } => _service,
             SyncStep.Register { Checks.Count: > 0 } => _check,
-            SyncStep.RemoveService => _serviceRemoval,
+            SyncStep.RemoveService or SyncStep.Withdraw => _serviceRemoval,
             SyncStep.RemoveCheck => _checkRemoval,
             _ => _node,
         };

@@ -17,13 +17,13 @@ internal static class SyncPlan
     /// </summary>
     public static IReadOnlyList<IReadOnlyList<PendingSync>> Pending(LocalView view)
     {
-        var services = view.UnsyncedServices.ToDictionary(
+        var services = view.DueServices.ToDictionary(
             static id => id,
             static id => new List<PendingSync> { PendingSync.OfService(id) },
             StringComparer.Ordinal
         );
         var alone = new List<List<PendingSync>>();
-        foreach (var entry in view.UnsyncedChecks.Select(id => view.Checks[id]).OrderBy(static it => it.Registration))
+        foreach (var entry in view.DueChecks.OrderBy(static it => it.Registration))
         {
             var item = PendingSync.OfCheck(entry.Check.CheckID);
             if (services.TryGetValue(entry.Check.ServiceID, out var items))
@@ -36,7 +36,7 @@ internal static class SyncPlan
             }
         }
 
-        return [.. view.UnsyncedServices.Select(id => services[id]), .. alone];
+        return [.. view.DueServices.Select(id => services[id]), .. alone];
     }
 
     /// <summary>The step that an item takes now; null when it needs none any more.</summary>
@@ -61,13 +61,16 @@ internal static class SyncPlan
 
     private static SyncStep? StepOf(ServiceEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
         entry.IsDeleted ? RemoveService(view, node, tokens, entry)
-        : entry.IsInSync || entry.AwaitsCentralConfig ? null
+        : entry.IsInSync || entry.AwaitsCentralConfig || view.IsWithheld(entry) ? null
         : RegisterService(view, node, tokens, entry);
 
     private static SyncStep? StepOf(CheckEntry entry, LocalView view, LocalNode node, SyncTokens tokens) =>
         entry.IsDeleted ? RemoveCheck(view, node, tokens, entry)
         // The check's request would contain its service.
-        : entry.IsInSync || view.Service(entry.Check.ServiceID) is { AwaitsCentralConfig: true } ? null
+        : entry.IsInSync
+        || view.Service(entry.Check.ServiceID) is { AwaitsCentralConfig: true }
+        || view.IsWithheld(entry)
+            ? null
         : RegisterCheck(view, node, tokens, entry);
 
     private static SyncStep.RemoveService RemoveService(
@@ -101,7 +104,7 @@ internal static class SyncPlan
         return new(Removal(node, first) with { CheckID = id }, entry, second);
     }
 
-    private static DeregisterRequest Removal(LocalNode node, string token) =>
+    public static DeregisterRequest Removal(LocalNode node, string token) =>
         new()
         {
             Datacenter = node.Datacenter,

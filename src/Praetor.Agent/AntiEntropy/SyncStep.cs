@@ -23,4 +23,9 @@ internal abstract record SyncStep
 
     /// <summary>Removes a check, likewise.</summary>
     public sealed record RemoveCheck(DeregisterRequest Request, CheckEntry Check, string FallbackToken) : SyncStep;
+
+    /// <summary>
+    /// Removes a service that stays registered at the agent, because ACLs denied the update of its critical check.
+    /// </summary>
+    public sealed record Withdraw(DeregisterRequest Request, HealthCheck Cause) : SyncStep;
 }

@@ -208,7 +208,7 @@ public sealed record LocalView
         Services.TryGetValue(sent.Service.ID, out var entry)
         && !entry.IsDeleted
         && ReferenceEquals(entry.Service, sent.Service)
-            ? With(entry with { IsInSync = true, Rejection = rejection })
+            ? With(entry with { IsInSync = true, Rejection = rejection, WithdrawnFor = null })
             : this;
 
     /// <summary>The view with a check marked as in sync, unless it changed since it was sent to the catalog.</summary>
@@ -285,7 +285,40 @@ public sealed record LocalView
     public TimeSpan? NextOutputDue => DeferredOutputs.IsEmpty ? null : DeferredOutputs.Min.Due;
 
     /// <summary>Whether something has to be written to the catalog.</summary>
-    public bool HasChanges => !IsNodeInSync || !UnsyncedServices.IsEmpty || !UnsyncedChecks.IsEmpty;
+    public bool HasChanges => !IsNodeInSync || DueServices.Any() || DueChecks.Any();
+
+    /// <summary>The IDs of the unsynced services that are not withheld.</summary>
+    internal IEnumerable<string> DueServices => UnsyncedServices.Where(id => !IsWithheld(Services[id]));
+
+    /// <summary>The unsynced checks that are not withheld.</summary>
+    internal IEnumerable<CheckEntry> DueChecks => UnsyncedChecks.Select(id => Checks[id]).Where(it => !IsWithheld(it));
+
+    /// <summary>
+    /// Whether a withdrawn service must stay out of the catalog. The service's own token may be valid, and would then
+    /// register the service without its critical check, and therefore as healthy.
+    /// </summary>
+    internal bool IsWithheld(ServiceEntry entry) =>
+        entry is { IsDeleted: false, WithdrawnFor: { } id }
+        && Check(id) is { Check.Status: HealthStatus.Critical, Rejection: not "" } cause
+        && cause.Check.ServiceID == entry.Service.ID;
+
+    /// <summary>The request for a check contains its service, so only the critical check itself is retried.</summary>
+    internal bool IsWithheld(CheckEntry entry) =>
+        Service(entry.Check.ServiceID) is { } owner && IsWithheld(owner) && owner.WithdrawnFor != entry.Check.CheckID;
+
+    /// <summary>The view after the service of a critical check was removed from the catalog.</summary>
+    internal LocalView MarkWithdrawn(HealthCheck cause)
+    {
+        if (Service(cause.ServiceID) is not { } entry)
+        {
+            return this;
+        }
+
+        var view = With(entry with { IsInSync = false, WithdrawnFor = cause.CheckID });
+        return ChecksOf(cause.ServiceID)
+            .Where(it => it.Check.CheckID != cause.CheckID)
+            .Aggregate(view, static (rest, check) => rest.With(check with { IsInSync = false }));
+    }
 
     /// <summary>A registration makes a new record, even if it says the same.</summary>
     private static bool IsSameProxy(ServiceEntry? before, ServiceEntry after) =>

@@ -36,6 +36,12 @@ public sealed record ServiceEntry
     /// </summary>
     public string Rejection { get; init; } = "";
 
+    /// <summary>
+    /// The ID of the critical check for which the agent has removed this service from the catalog, because ACLs denied
+    /// the check's update. Null if the agent has not removed the service, or has sent it again since.
+    /// </summary>
+    public string? WithdrawnFor { get; init; }
+
     /// <summary>Whether it was deregistered, and has to be removed from the catalog.</summary>
     public bool IsDeleted { get; init; }
 }

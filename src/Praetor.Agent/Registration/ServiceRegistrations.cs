@@ -227,6 +227,7 @@ internal sealed class ServiceRegistrations(
             Service = service,
             Token = definition.Token,
             Source = source,
+            WithdrawnFor = before.Service(service.ID)?.WithdrawnFor,
             IsInSync =
                 before.Service(service.ID) is { IsInSync: true, Rejection: "" } previous
                 && previous.Service.SameContent(service),

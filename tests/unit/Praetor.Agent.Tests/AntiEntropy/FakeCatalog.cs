@@ -32,6 +32,9 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     /// <summary>The names of the services whose registration is refused.</summary>
     public SortedSet<string> Refused { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The tokens whose writes are denied.</summary>
+    public SortedSet<string> DeletedTokens { get; } = new(StringComparer.Ordinal);
+
     /// <summary>Whether the node is healthy, so that its name is refused to another ID.</summary>
     public bool IsNameReserved { get; set; }
 
@@ -89,6 +92,9 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     {
         switch (request)
         {
+            case RegisterRequest write when DeletedTokens.Contains(write.Token):
+            case DeregisterRequest removal when DeletedTokens.Contains(removal.Token):
+                return new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
             case RegisterRequest register:
                 return Register(register);
             case DeregisterRequest deregister:
