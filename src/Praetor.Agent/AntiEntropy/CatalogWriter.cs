@@ -24,9 +24,14 @@ internal sealed partial class CatalogWriter(
     // one. More at once would only wait there.
     private const int UnderWayMax = 64;
 
+    // ACLs deny a renamed node until the leader has replaced its old name, which takes up to a minute after a crash.
+    // This many early retries cover that minute. Later denials wait for the regular sync.
+    private const int NodeRetriesMax = 4;
+
     private const string NodeInfo = "node info";
 
     private readonly RefusedRecords _refused = new();
+    private int _nodeDenials;
 
     /// <summary>
     /// Writes everything that is not in sync. One entry that the catalog refuses does not stop the others.
@@ -104,6 +109,11 @@ internal sealed partial class CatalogWriter(
                 _refused.Note(step, isRefused: true);
                 LogRefused(logger, Describe(step), error.Text);
                 MarkSynced(step, error.Text);
+                if (step is SyncStep.Register { Service: null, Checks: [] } && ++_nodeDenials <= NodeRetriesMax)
+                {
+                    outcome.HasFailures = true;
+                }
+
                 var fallback = DeniedChecks.FallbackOf(step, local.View, node(), tokens());
                 await WriteAsync(fallback, outcome, cancellationToken);
                 break;
@@ -304,7 +314,8 @@ internal sealed class WriteOutcome
     }
 
     /// <summary>
-    /// Whether the catalog refused an entry for the first time, and for another reason than missing rights.
+    /// Whether an early retry may help: ACLs denied the node shortly after the start, or the catalog rejected an entry
+    /// for the first time and for another reason.
     /// </summary>
     public bool HasFailures
     {

@@ -268,6 +268,25 @@ public sealed class AntiEntropyLoopTests
         );
     }
 
+    /// <summary>Bug: a renamed node that synced before the leader had renamed it was missing for two minutes.</summary>
+    [Fact]
+    public void Denied_node_is_retried_before_the_next_regular_sync()
+    {
+        _simulation.Catalog.DeletedTokens.Add("agent");
+        _simulation.Run(
+            async () =>
+            {
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(1));
+                Assert.Null(_simulation.Catalog.Node);
+
+                _simulation.Catalog.DeletedTokens.Clear();
+                await _simulation.WaitAsync(TimeSpan.FromSeconds(31));
+                Assert.Equal("", _simulation.Difference());
+            },
+            TimeSpan.FromMinutes(1)
+        );
+    }
+
     [Fact]
     public void Service_that_the_catalog_refuses_does_not_block_other_services()
     {
