@@ -94,7 +94,7 @@ public static class CatalogFindings
             Remedy =
                 kind == FindingKinds.Maintenance
                     ? "When the work is done, run `praetor maint -disable` on the node"
-                    : $"Fix the problem that the check reports. To list all instances, run: praetor health {ShellWord.Of(row.Name)}",
+                    : $"Fix the problem that the check reports. To list all instances, run: praetor health {ShellWord.OfArguments(row.Name)}",
             Detail = DetailOf(row.Cause),
             Service = name,
             Healthy = counts.Passing,

@@ -27,7 +27,7 @@ public static class MeshFindings
             Detail = step.Detail,
             Remedy =
                 $"{step.Remedy}. To check each step, run: praetor troubleshoot call "
-                + $"{ShellWord.Of(edge.Source)} {ShellWord.Of(edge.Destination)}",
+                + ShellWord.OfArguments(edge.Source, edge.Destination),
             Source = edge.Source,
             Service = edge.Destination,
         };

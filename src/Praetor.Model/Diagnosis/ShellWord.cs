@@ -6,7 +6,16 @@ namespace Praetor.Model.Diagnosis;
 /// </summary>
 public static class ShellWord
 {
-    /// <summary>Returns a text that a POSIX shell reads as exactly one word. An ordinary name stays as it is.</summary>
+    /// <summary>
+    /// Returns all positional arguments of a command. Quotes do not keep a command from reading a name such as
+    /// <c>-http-addr=HOST</c> as a flag, so <c>--</c> comes first if any name begins with a hyphen.
+    /// </summary>
+    public static string OfArguments(params string[] names) =>
+        (names.Any(static it => it.StartsWith('-')) ? "-- " : "") + string.Join(' ', names.Select(Of));
+
+    /// <summary>
+    /// Returns a text that a POSIX shell reads as exactly one word. Use it only for the value of a flag.
+    /// </summary>
     public static string Of(string text) =>
         text.Length > 0 && text.All(static it => char.IsAsciiLetterOrDigit(it) || it is '-' or '_' or '.' or '/')
             ? text

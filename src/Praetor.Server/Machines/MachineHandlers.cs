@@ -4,6 +4,7 @@ using Praetor.Acl.Rules;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Machines;
 using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
@@ -172,7 +173,7 @@ internal sealed partial class MachineHandlers(
         )
         {
             return RpcError.Invalid(
-                $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {node}`"
+                $"the name {node} is in use: choose another with -node, or free it with `praetor machine revoke {ShellWord.OfArguments(node)}`"
             );
         }
 

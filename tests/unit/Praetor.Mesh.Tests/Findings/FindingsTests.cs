@@ -80,6 +80,7 @@ public sealed class FindingsTests
     [InlineData("db", "web db")]
     [InlineData("db$(id)", "web 'db$(id)'")]
     [InlineData("a';id", @"web 'a'\'';id'")]
+    [InlineData("-h", "-- web -h")]
     public void Names_in_a_suggested_command_are_quoted(string destination, string expected)
     {
         var edge = new EdgeTraffic
@@ -96,6 +97,15 @@ public sealed class FindingsTests
             StringComparison.Ordinal
         );
     }
+
+    /// <summary>Bug: the suggested command sent the operator's token to the address in a service's name.</summary>
+    [Fact]
+    public void Name_in_a_suggested_command_is_not_read_as_a_flag() =>
+        Assert.EndsWith(
+            "praetor health -- '-http-addr=evil:80'",
+            Assert.Single(CatalogFindings.Of(CatalogWith("api1", "-http-addr=evil:80"), static _ => false)).Remedy,
+            StringComparison.Ordinal
+        );
 
     /// <summary>Bug: the status stayed green while a sidecar without a valid token enforced old intentions.</summary>
     [Theory]
@@ -147,13 +157,13 @@ public sealed class FindingsTests
     }
 
     /// <summary>Two instances of api with their sidecars. Each failing check is written as ID or ID:TYPE.</summary>
-    private static ReadableCatalog CatalogWith(string failing)
+    private static ReadableCatalog CatalogWith(string failing, string name = "api")
     {
         var sidecar = new NodeService
         {
             Service = "proxy",
             Kind = ServiceKinds.ConnectProxy,
-            Proxy = new() { DestinationServiceName = "api" },
+            Proxy = new() { DestinationServiceName = name },
         };
         var checks =
             from check in failing.Split(' ', StringSplitOptions.RemoveEmptyEntries)
@@ -169,7 +179,7 @@ public sealed class FindingsTests
         var services = Instances.SelectMany(it =>
             new NodeService[]
             {
-                new() { ID = $"api{it}", Service = "api" },
+                new() { ID = $"api{it}", Service = name },
                 sidecar with
                 {
                     ID = $"proxy{it}",
