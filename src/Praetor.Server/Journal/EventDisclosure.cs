@@ -42,14 +42,24 @@ internal sealed class EventDisclosure(JournalRequest request, Authorizer permiss
                 _readsAcl && it.AccessorID.Length > 0
                     ? ChangeEvents.Shortened(state.AclTokenByAccessor(it.AccessorID)?.Description ?? "")
                     : "",
+            HasValues = it.HasValues && CanReadValues(it),
             Before = Shown(it, it.Before),
             After = Shown(it, it.After),
         };
 
     private static string[] KindAndName(JournalEvent entry) => entry.Name.ToString().Split('/', 2);
 
+    /// <summary>
+    /// Even a client without a token can read the current <c>proxy-defaults</c>. An operator who removes a secret from
+    /// its free-form fields must not leave that secret public, so the kept values need the permission to write it.
+    /// </summary>
+    private bool CanReadValues(JournalEvent it) =>
+        it.Kind != JournalKinds.ConfigEntry
+        || KindAndName(it)[0] != ConfigEntryKinds.ProxyDefaults
+        || permissions.Allows(AclResource.Mesh, AclAccess.Write, "");
+
     private JournalValue? Shown(JournalEvent it, JournalValue? value) =>
-        !request.Values || value is null
+        !request.Values || value is null || !CanReadValues(it)
             ? null
             : it.Kind switch
             {

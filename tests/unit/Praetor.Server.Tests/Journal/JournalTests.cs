@@ -105,6 +105,29 @@ public sealed class JournalTests : IAsyncLifetime
         Assert.Empty(await LinesAsync(Keys with { Since = new GoDuration(1) }));
     }
 
+    /// <summary>Bug: a client without a token could read a secret that an operator had removed.</summary>
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("""mesh = "read" """, false)]
+    [InlineData("""mesh = "write" """, true)]
+    [InlineData("""operator = "write" """, true)]
+    public async Task Old_proxy_defaults_need_the_permission_to_write_them(string rules, bool isShown)
+    {
+        await _server.WriteAsync("proxy-defaults", "global", "'Config':{'key':'secret'}", Root);
+        await _server.WriteAsync("proxy-defaults", "global", token: Root);
+        var request = new JournalRequest
+        {
+            Token = rules.Length > 0 ? (await TokenAsync(rules)).SecretID : "",
+            Kinds = [JournalKinds.ConfigEntry],
+            Values = true,
+        };
+
+        var lines = await LinesAsync(request);
+
+        Assert.Equal([isShown, isShown], lines.Select(static it => it.Contains("secret", StringComparison.Ordinal)));
+        Assert.All((await PageAsync(request)).Events ?? [], it => Assert.Equal(isShown, it.HasValues));
+    }
+
     [Fact]
     public async Task Caller_sees_only_what_its_token_may_read()
     {
