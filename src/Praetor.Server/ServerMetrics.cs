@@ -87,9 +87,12 @@ internal sealed class ServerMetrics : IDisposable
         ca.Observe(_meter);
         quota.Observe(_meter);
         _ = new StateMetrics(_meter, store, _datacenter);
-        BackupMetrics.Observe(_meter, store, _time);
         _ = new GroupMetrics(_meter, raft, lan, autopilot, _datacenter);
     }
+
+    /// <summary>Reports the age of the last backup.</summary>
+    public void ObserveBackups(StateStore store, ServerSettings settings) =>
+        BackupMetrics.Observe(_meter, store, settings, _time);
 
     /// <summary>Reports the streams of peerings.</summary>
     public void Observe(StreamParts streams, RaftNode raft) => StreamMetrics.Observe(_meter, streams, raft);

@@ -6,8 +6,8 @@ namespace Praetor.Links.Backups;
 
 /// <summary>
 /// Describes a backup that was read back and verified. The KV entry <see cref="Key"/> holds the latest one as JSON. The
-/// next leader or snapshot agent computes from that entry when a backup is due, and the servers and the web UI report
-/// the backup's age.
+/// next snapshot agent computes from that entry when a backup is due. Servers that take backups write the entry for
+/// users, but trust only a record of their own.
 /// </summary>
 /// <param name="Address">The backup's path or address, in the form that <c>snapshot restore</c> accepts.</param>
 /// <param name="Time">When the backup started.</param>

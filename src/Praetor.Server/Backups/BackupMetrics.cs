@@ -4,16 +4,16 @@ using Praetor.State;
 namespace Praetor.Server.Backups;
 
 /// <summary>
-/// Reports the age of the last good backup, on every server, whether a leader or a snapshot agent has taken it.
+/// Reports the age of the last good backup (<see cref="BackupRecords.Last"/>) on every server.
 /// </summary>
 /// <remarks>A time in the future counts by its distance too: a negative age would silence every alert.</remarks>
 internal static class BackupMetrics
 {
-    public static void Observe(Meter meter, StateStore store, TimeProvider time) =>
+    public static void Observe(Meter meter, StateStore store, ServerSettings settings, TimeProvider time) =>
         meter.CreateObservableGauge<double>(
             "praetor.backup.age",
             () =>
-                LeaderBackups.LastIn(store) is { } last
+                BackupRecords.Last(settings, store.View()) is { } last
                     ? [new Measurement<double>((time.GetUtcNow() - last.Time).Duration().TotalSeconds)]
                     : [],
             "s",

@@ -8,10 +8,12 @@ internal static class BackupsFeature
     public static void AddTo(ServerCore core, SnapshotHandlers snapshots)
     {
         new BackupPlanHandlers(core.Proposals, core.Queries, core.Directory, core.Settings).AddTo(core.Methods);
+        core.Metrics.ObserveBackups(core.Store, core.Settings);
         new LeaderBackups(
             snapshots,
             core.Proposals,
             core.Store,
+            core.Directory,
             core.Settings,
             core.Seams,
             core.Logger<LeaderBackups>()

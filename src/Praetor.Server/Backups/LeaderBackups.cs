@@ -7,6 +7,7 @@ using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
+using Praetor.Server.Requests;
 using Praetor.Server.Snapshots;
 using Praetor.State;
 using Praetor.State.Watches;
@@ -20,6 +21,7 @@ internal sealed partial class LeaderBackups(
     SnapshotHandlers snapshots,
     Proposals proposals,
     StateStore store,
+    ServerDirectory servers,
     ServerSettings settings,
     ServerSeams seams,
     ILogger<LeaderBackups> logger
@@ -27,12 +29,6 @@ internal sealed partial class LeaderBackups(
 {
     // Kept from term to term, because a store knows which of its operations still hang.
     private (BackupPlace Place, IBackupStore Files)? _opened;
-
-    /// <summary>
-    /// The last good backup of a leader or of a snapshot agent; null if there is none. From any thread.
-    /// </summary>
-    public static GoodBackup? LastIn(StateStore store) =>
-        GoodBackup.FromJson(store.View().KvGet(null, GoodBackup.Key).Value?.Value ?? default);
 
     public void AddTo(LeaderTasks tasks)
     {
@@ -65,6 +61,22 @@ internal sealed partial class LeaderBackups(
     async Task IBackupSource.ReportAsync(GoodBackup backup, CancellationToken cancellationToken)
     {
         LogSaved(logger, backup.Address);
+
+        // An old Consul server would crash on this log entry.
+        if (!servers.HasServerWithoutFeatures())
+        {
+            var recorded = await proposals.ProposeAsync(
+                MessageType.SystemMetadata,
+                BackupRecords.CommandOf(backup),
+                CommandAuthor.None,
+                cancellationToken
+            );
+            if (recorded.Error is { } failure)
+            {
+                throw new IOException(failure.Text);
+            }
+        }
+
         var request = new KvsRequest
         {
             Datacenter = settings.Datacenter,
@@ -112,7 +124,8 @@ internal sealed partial class LeaderBackups(
             var files = _opened is { } opened && opened.Place == plan.Place ? opened.Files : storeOf(plan.Place);
             _opened = (plan.Place, files);
             LogPlan(logger, plan.Place, GoDuration.From(plan.Interval));
-            await new BackupJob(plan, files, this, seams.Time).RunAsync(LastIn(store), failuresMax: 0, outdated.Token);
+            var last = BackupRecords.Last(settings, store.View());
+            await new BackupJob(plan, files, this, seams.Time).RunAsync(last, failuresMax: 0, outdated.Token);
         }
         catch (OperationCanceledException) when (outdated.IsCancellationRequested)
         {

@@ -42,7 +42,7 @@ internal sealed class AgentReportHandler(
         }
 
         var plan = BackupPlans.Of(settings, store.View(), watch: null);
-        var backup = LeaderBackups.LastIn(store);
+        var backup = BackupRecords.Last(settings, store.View());
         return report with
         {
             LastBackup = backup is null

@@ -1,7 +1,12 @@
 using System.Threading.Channels;
 using Praetor.Foundation.Backups;
+using Praetor.Foundation.Wire;
+using Praetor.Links.Backups;
 using Praetor.Model.Acl;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
+using Praetor.Model.Kv;
+using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
 using Praetor.Platform.ObjectStores;
@@ -122,6 +127,35 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         Assert.Equal(StoredBackupPlan.Empty, (await BackupsAsync()).Plan);
     }
 
+    /// <summary>Bug: any token that could write the KV entry could hide that the servers' backups failed.</summary>
+    [Fact]
+    public async Task KV_entry_counts_as_a_backup_only_while_the_servers_have_no_plan()
+    {
+        var failing = PlanAt("file");
+        await File.WriteAllTextAsync(failing.Location, "", TestContext.Current.CancellationToken);
+        await ClaimBackupAsync();
+        Assert.Equal(DateTimeOffset.UnixEpoch, (await LastBackupAsync()).ToDateTimeOffset());
+
+        Assert.Null(await SetPlanAsync(failing));
+
+        Assert.True((await LastBackupAsync()).IsZero);
+    }
+
+    [Fact]
+    public async Task Leader_writes_the_KV_entry_but_reports_its_own_record()
+    {
+        await ClaimBackupAsync();
+        var read = new KeyRequest { Token = Management, Key = GoodBackup.Key };
+        var claimed = await _server.CallAsync(KvMethods.Get, read);
+        Assert.Null(await SetPlanAsync(PlanAt("a")));
+        var written = await _server.CallAsync(KvMethods.Get, read with { MinQueryIndex = claimed.Index });
+
+        await ClaimBackupAsync();
+
+        Assert.True(written.Index > claimed.Index);
+        Assert.True((await LastBackupAsync()).ToDateTimeOffset() > DateTimeOffset.UnixEpoch);
+    }
+
     [Fact]
     public async Task Configuration_takes_precedence()
     {
@@ -179,7 +213,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
                     InitialManagement = Management,
                 },
             },
-            seams => seams with { BackupStoreOf = Open }
+            seams => seams with { BackupStoreOf = Open, MakeReport = static (_, _) => new(new AgentReport()) }
         );
         await _server.AwaitFirstRoundAsync(Management);
     }
@@ -195,6 +229,24 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         using var timeout = new CancellationTokenSource(TimeSpan.FromMinutes(1));
         return await _opened.Reader.ReadAsync(timeout.Token);
     }
+
+    private async Task ClaimBackupAsync()
+    {
+        var claim = new GoodBackup("elsewhere", DateTimeOffset.UnixEpoch, TimeSpan.FromHours(1));
+        var entry = new DirEntry { Key = GoodBackup.Key, Value = claim.ToJson() };
+        await _server.CallAsync(
+            KvMethods.Apply,
+            new()
+            {
+                Token = Management,
+                Op = KvOp.Set,
+                Entry = entry,
+            }
+        );
+    }
+
+    private async Task<GoTime> LastBackupAsync() =>
+        (await _server.CallAsync(StatusMethods.AgentReport, new() { Token = Management })).LastBackup;
 
     private StoredBackupPlan PlanAt(string name) =>
         new() { Location = Path.Combine(_directory.FullName, name), Interval = "1h" };
