@@ -7,7 +7,7 @@ import { type Column, Table } from '../design/Table';
 import { formatNumber } from '../i18n/format';
 import { Link } from '../routing/Link';
 import { paths } from '../routing/paths';
-import { quote } from '../snippets/snippets';
+import { positional, quote } from '../snippets/snippets';
 import { Actions } from './actions/Actions';
 import { useText } from './messages';
 import { type Row, treeRows } from './tree/rows';
@@ -39,7 +39,11 @@ export function FolderPanel({ dc, keys, folder }: { dc: string; keys: string[]; 
       ) : (
         <Empty icon={FolderOpen} title={t.empty}>
           <p>{t.emptyAdvice}</p>
-          <Copyable text={`praetor kv put -datacenter ${quote(dc)} ${quote(`${folder}greeting`)} hello`} />
+          <Copyable
+            text={['praetor', 'kv', 'put', '-datacenter', dc, ...positional(`${folder}greeting`, 'hello')]
+              .map(quote)
+              .join(' ')}
+          />
         </Empty>
       )}
       {inside[0] === folder && (

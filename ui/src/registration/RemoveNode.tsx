@@ -3,6 +3,7 @@ import { useState } from 'react';
 import { toast } from '../design/Toasts';
 import { navigate } from '../routing/location';
 import { paths } from '../routing/paths';
+import { positional } from '../snippets/snippets';
 import { ConfirmChange } from './ConfirmChange';
 import { removeNode, type Subject } from './changes';
 import { useText } from './messages';
@@ -27,7 +28,7 @@ export function RemoveNode({ subject, instances }: { subject: Subject; instances
       {isOpen && (
         <ConfirmChange
           subject={subject}
-          command={['force-leave', name]}
+          command={['force-leave', ...positional(name)]}
           advice={t.runIn(subject.dc)}
           title={t.removeTitle(name)}
           action={t.remove}

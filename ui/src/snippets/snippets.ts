@@ -11,6 +11,11 @@ export function quote(argument: string): string {
   return `'${argument.replaceAll("'", `'\\''`).replace(/[^\P{Cc}\n]+/gu, printed)}'`;
 }
 
+/** All positional arguments of a command. Without `--`, a name such as `-http-addr=HOST` would be read as a flag. */
+export function positional(...names: string[]): string[] {
+  return names.some((name) => name.startsWith('-')) ? ['--', ...names] : names;
+}
+
 /** A terminal acts on a pasted control character, such as Ctrl-C, also between quotation marks. */
 function printed(controls: string): string {
   const escapes = [...new TextEncoder().encode(controls)].map((byte) => `\\${byte.toString(8)}`);
@@ -34,5 +39,7 @@ export function csharp(url: string, hasToken: boolean): string {
 }
 
 export function dig(host: string, port: number, { name, type }: NonNullable<ShownQuery['dns']>): string {
-  return `dig @${host.replace(/[[\]]/g, '')} -p ${port} ${quote(name)} ${type}`;
+  // dig does not know `--`. Its flag -q marks a name that looks like an option or a server.
+  const query = /^[-+@]/.test(name) ? `-q ${quote(name)}` : quote(name);
+  return `dig @${host.replace(/[[\]]/g, '')} -p ${port} ${query} ${type}`;
 }
