@@ -24,11 +24,7 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var serial = NewSerial();
-        var name =
-            options.CommonName.Length > 0
-                ? options.CommonName
-                : $"Consul Agent CA {new BigInteger(serial, isUnsigned: true, isBigEndian: true).ToString(CultureInfo.InvariantCulture)}";
-        var request = new CertificateRequest(SubjectOf(name), key, HashAlgorithmName.SHA256);
+        var request = new CertificateRequest(SubjectOf(options, serial), key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(
                 X509KeyUsageFlags.DigitalSignature | X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign,
@@ -126,12 +122,19 @@ public sealed class AgentCA(X509Certificate2 certificate) : IDisposable
         throw new CryptographicException("the key is neither ECDSA nor RSA");
     }
 
-    // Consul's subject, which scripts that look for its certificates know.
-    private static X500DistinguishedName SubjectOf(string commonName)
+    private static X500DistinguishedName SubjectOf(CAOptions options, byte[] serial)
     {
+        var product = options.HasConsulSubject ? "Consul" : "Praetor";
+        var number = new BigInteger(serial, isUnsigned: true, isBigEndian: true).ToString(CultureInfo.InvariantCulture);
         var subject = new X500DistinguishedNameBuilder();
         // The builder encodes what was added last first.
-        subject.AddCommonName(commonName);
+        subject.AddCommonName(options.CommonName.Length > 0 ? options.CommonName : $"{product} Agent CA {number}");
+        if (!options.HasConsulSubject)
+        {
+            subject.AddOrganizationName(product);
+            return subject.Build();
+        }
+
         subject.Add("2.5.4.17", "94105");
         subject.Add("2.5.4.9", "101 Second Street");
         subject.AddStateOrProvinceName("CA");

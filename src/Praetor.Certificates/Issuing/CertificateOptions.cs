@@ -12,6 +12,9 @@ public sealed record CAOptions
     /// <summary>Its name; empty for a generated one.</summary>
     public string CommonName { get; init; } = "";
 
+    /// <summary>Whether the subject is that of <c>consul tls ca create</c>, which users' scripts may match.</summary>
+    public bool HasConsulSubject { get; init; }
+
     /// <summary>The DNS domains for which it may issue certificates; empty for all.</summary>
     public IReadOnlyList<string> PermittedNames { get; init; } = [];
 

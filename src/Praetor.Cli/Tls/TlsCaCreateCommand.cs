@@ -70,6 +70,7 @@ internal sealed class TlsCaCreateCommand : Command
         var options = new CAOptions
         {
             Days = (int)_days.Value,
+            HasConsulSubject = true,
             CommonName = _commonName.Value,
             PermittedNames = _isConstrained.Value ? [.. _names.Value, "localhost", domain] : [],
             Uri = _cluster.Value.Length > 0 ? $"spiffe://{_cluster.Value}.{domain}" : null,

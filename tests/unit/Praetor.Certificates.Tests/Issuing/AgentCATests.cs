@@ -10,9 +10,17 @@ public sealed class AgentCATests
     private static readonly DateTimeOffset Now = DateTimeOffset.UtcNow;
 
     [Fact]
-    public void Authority_has_the_subject_of_Consul()
+    public void Subject_names_Praetor_by_default()
     {
         using var ca = AgentCA.Create(new CAOptions { Days = 1 }, Now);
+
+        Assert.Matches("^CN=Praetor Agent CA [0-9]+, O=Praetor$", ca.Certificate.Subject);
+    }
+
+    [Fact]
+    public void Authority_has_the_subject_of_Consul()
+    {
+        using var ca = AgentCA.Create(new CAOptions { Days = 1, HasConsulSubject = true }, Now);
 
         Assert.Matches(
             "^C=US, O=HashiCorp Inc., L=San Francisco, S=CA, STREET=101 Second Street, (PostalCode|OID.2.5.4.17)=94105, CN=Consul Agent CA [0-9]+$",
