@@ -10,7 +10,8 @@ for host in far other nftables iptables legacy; do
   eventually "$host listens" on "$host" "$who" tcp 127.0.0.1 21600
 done
 mkdir "$work/legacy"
-for name in save restore; do ln -s "$(command -v xtables-legacy-multi)" "$work/legacy/iptables-$name"; done
+for name in ip{,6}tables-{save,restore}; do ln -s "$(command -v xtables-legacy-multi)" "$work/legacy/$name"; done
+on far ip addr add fd00::2/64 dev eth0 nodad
 
 # arrives WHERE FROM PROTOCOL ADDRESS PORT [USER]
 arrives() {
@@ -57,6 +58,19 @@ for each in nftables/nftables/10.0.0.11 iptables/iptables/10.0.0.12 legacy/iptab
   for port in 9102 21600; do arrives "$pod:$port" far tcp "$address" $port; done
   [ "$firewall" = nftables ] || count 2 '^-A (OUTPUT|PREROUTING)' on "$pod" iptables-save -t nat >/dev/null
   echo "ok: $pod, from the registration"
+
+  ipv6=fd00::${address##*.}
+  count 0 Warning redirect -proxy-inbound-port 20000
+  on "$pod" ip addr add "$ipv6/64" dev eth0 nodad
+  for port in 80 81; do count 0 Warning redirect -proxy-inbound-port 20000 -exclude-inbound-port $port -reject-inbound-ipv6; done
+  arrives "$pod:81" far tcp "$ipv6" 81
+  if arrives "$pod:80" far tcp "$ipv6" 80 &>"$work/rejected"; then exit 1; fi
+  grep 'Connection refused' "$work/rejected"
+  arrives "$pod:80" "$pod" tcp ::1 80
+  arrives far:80 "$pod" tcp fd00::2 80
+  output 'routable IPv6 address' redirect -proxy-inbound-port 20000
+  arrives "$pod:80" far tcp "$ipv6" 80
+  echo "ok: $pod, IPv6"
 done
 
 on far consul connect redirect-traffic -netns "/run/netns/$prefix-other" -proxy-uid 1000 -proxy-inbound-port 20000

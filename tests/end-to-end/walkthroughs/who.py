@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Shows where a connection arrives.
 
-who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP
+who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
 who.py tcp|udp ADDRESS PORT [USER]    prints the answer that a user gets
 """
 import os, select, socket, sys
@@ -9,7 +9,7 @@ import os, select, socket, sys
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 if sys.argv[1] != "serve":
     os.setuid(int(sys.argv[4]) if len(sys.argv) > 4 else 0)
-    client = socket.socket(type=KINDS[sys.argv[1]])
+    client = socket.socket(socket.AF_INET6 if ":" in sys.argv[2] else socket.AF_INET, KINDS[sys.argv[1]])
     client.settimeout(10)
     client.connect((sys.argv[2], int(sys.argv[3])))
     if sys.argv[1] == "udp":
@@ -19,7 +19,7 @@ if sys.argv[1] != "serve":
 
 sockets = []
 for port in map(int, sys.argv[3:]):
-    sockets += [socket.socket(type=KINDS["udp"]), socket.create_server(("", port))]
+    sockets += [socket.socket(type=KINDS["udp"]), socket.create_server(("", port), family=socket.AF_INET6, dualstack_ipv6=True)]
     sockets[-2].bind(("", port))
 while True:
     for ready in select.select(sockets, [], [])[0]:

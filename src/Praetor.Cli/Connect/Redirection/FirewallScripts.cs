@@ -9,19 +9,22 @@ namespace Praetor.Cli.Connect.Redirection;
 internal static partial class FirewallScripts
 {
     private const string Table = "ip consul_proxy";
+    private const string IPv6Table = "ip6 consul_proxy";
     private const string InboundChain = "CONSUL_PROXY_INBOUND";
     private const string OutboundChain = "CONSUL_PROXY_OUTPUT";
 
     /// <summary>
     /// The input of <c>nft -f -</c>. The table is created first, because deleting a missing one fails.
     /// </summary>
-    public static string ForNftables(RedirectionPlan plan) =>
+    /// <param name="present">The output of <c>nft list tables</c>.</param>
+    public static string ForNftables(RedirectionPlan plan, string present) =>
         LinesOf([
             $"add table {Table}",
             $"delete table {Table}",
             $"add table {Table}",
             .. NftChain("prerouting", plan.Inbound()),
             .. NftChain("output", plan.Outbound()),
+            .. NftIPv6Table(plan, present),
         ]);
 
     /// <summary>The input of <c>iptables-restore --noflush</c>, for which declaring a chain empties it.</summary>
@@ -40,6 +43,45 @@ internal static partial class FirewallScripts
             $"-A OUTPUT -j {OutboundChain}",
             "COMMIT",
         ]);
+
+    /// <summary>The input of <c>ip6tables-restore --noflush</c>; null if there is nothing to add or remove.</summary>
+    /// <param name="present">The output of <c>ip6tables-save</c>.</param>
+    public static string? ForIp6tables(RedirectionPlan plan, string present)
+    {
+        const string Jump = $"INPUT -j {InboundChain}";
+        List<string> lines = present.Contains($"-A {Jump}\n", StringComparison.Ordinal) ? [$"-D {Jump}"] : [];
+        if (plan.RejectsInboundIPv6)
+        {
+            lines.AddRange([
+                .. plan.InboundExclusions().Select(static rule => IptablesRule(InboundChain, rule)),
+                $"-A {InboundChain} ! -i lo -p tcp --tcp-flags SYN,ACK SYN -j REJECT --reject-with tcp-reset",
+                // The jump comes first, because an earlier rule of the host could accept the connection.
+                $"-I {Jump}",
+            ]);
+        }
+
+        return lines.Count > 0 ? LinesOf(["*filter", $":{InboundChain} - [0:0]", .. lines, "COMMIT"]) : null;
+    }
+
+    /// <summary>Mentions IPv6 only if there is something to add or remove, because a kernel may lack IPv6.</summary>
+    private static List<string> NftIPv6Table(RedirectionPlan plan, string present)
+    {
+        List<string> lines = present.Contains($"table {IPv6Table}\n", StringComparison.Ordinal)
+            ? [$"delete table {IPv6Table}"]
+            : [];
+        if (plan.RejectsInboundIPv6)
+        {
+            lines.AddRange([
+                $"add table {IPv6Table}",
+                $"add chain {IPv6Table} input {{ type filter hook input priority 0; }}",
+                .. plan.InboundExclusions().Select(static rule => $"add rule {IPv6Table} input {NftRule(rule)}"),
+                // Only the first packet of a connection matches, so replies to outbound connections still arrive.
+                $"add rule {IPv6Table} input iif != lo tcp flags & (syn | ack) == syn reject with tcp reset",
+            ]);
+        }
+
+        return lines;
+    }
 
     // The priority is that of iptables' table nat.
     private static IEnumerable<string> NftChain(string hook, IEnumerable<NatRule> rules) =>

@@ -55,6 +55,9 @@ internal sealed class RedirectTrafficCommand : ApiCommand
             Installs firewall rules that redirect all IPv4 TCP traffic of a network
             namespace through a transparent proxy. Run the command as root on Linux.
 
+            IPv6 traffic is not redirected. If the namespace has a routable IPv6 address,
+            the command prints a warning, unless you pass -reject-inbound-ipv6.
+
                 $ praetor connect redirect-traffic -proxy-id web-sidecar-proxy -proxy-uid 1234
             """;
 
@@ -142,30 +145,62 @@ internal sealed class RedirectTrafficCommand : ApiCommand
         Task<ProgramRun> RunAsync(string[] command, string input) =>
             ProgramRun.OfAsync(context, [.. enter, .. command], input, cancellationToken);
 
-        var unusable = _firewall.Value.Length == 0 ? (await RunAsync(["nft", "list", "tables"], "")).Fault : null;
-        ProgramRun run;
-        if (_firewall.Value != Iptables && unusable is null)
+        if (await InstallAsync(plan, RunAsync) is { } fault)
         {
-            run = await RunAsync(["nft", "-f", "-"], FirewallScripts.ForNftables(plan));
-        }
-        else
-        {
-            run = await RunAsync(["iptables-save", "-t", "nat"], "");
-            if (run.Fault is null)
-            {
-                run = await RunAsync(
-                    ["iptables-restore", "--wait", "--noflush"],
-                    FirewallScripts.ForIptables(plan, run.Output)
-                );
-            }
+            return Fail(context, $"Error setting up traffic redirection rules: {fault}");
         }
 
-        if (run.Fault is { } fault)
+        if (
+            !plan.RejectsInboundIPv6
+            && File.Exists(IPv6Exposure.AddressFile)
+            && IPv6Exposure.WarningOf(await RunAsync(["cat", IPv6Exposure.AddressFile], "")) is { } warning
+        )
         {
-            return Fail(context, $"Error setting up traffic redirection rules: {fault}\n{unusable}".TrimEnd());
+            context.Error.WriteLine(warning);
         }
 
         context.Output.WriteLine("Successfully applied traffic redirection rules");
         return ExitCodes.Success;
+    }
+
+    /// <returns>The error of the firewall's program; null after a success.</returns>
+    private async Task<string?> InstallAsync(RedirectionPlan plan, Func<string[], string, Task<ProgramRun>> run)
+    {
+        if (_firewall.Value == Iptables)
+        {
+            return await InstallWithIptablesAsync(plan, run);
+        }
+
+        var tables = await run(["nft", "list", "tables"], "");
+        if (tables.Fault is null || _firewall.Value == Nftables)
+        {
+            return tables.Fault
+                ?? (await run(["nft", "-f", "-"], FirewallScripts.ForNftables(plan, tables.Output))).Fault;
+        }
+
+        return await InstallWithIptablesAsync(plan, run) is { } fault ? $"{fault}\n{tables.Fault}" : null;
+    }
+
+    private static async Task<string?> InstallWithIptablesAsync(
+        RedirectionPlan plan,
+        Func<string[], string, Task<ProgramRun>> run
+    )
+    {
+        async Task<string?> RestoreAsync(string program, string script) =>
+            (await run([program, "--wait", "--noflush"], script)).Fault;
+
+        var ipv4 = await run(["iptables-save", "-t", "nat"], "");
+        var fault =
+            ipv4.Fault ?? await RestoreAsync("iptables-restore", FirewallScripts.ForIptables(plan, ipv4.Output));
+        if (fault is not null)
+        {
+            return fault;
+        }
+
+        // A host without ip6tables has no earlier rules to remove, so the fault matters only if there are rules to add.
+        var ipv6 = await run(["ip6tables-save"], "");
+        return FirewallScripts.ForIp6tables(plan, ipv6.Output) is { } rules
+            ? ipv6.Fault ?? await RestoreAsync("ip6tables-restore", rules)
+            : null;
     }
 }

@@ -59,6 +59,11 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
         "Redirects only the DNS queries that are addressed to -consul-dns-ip (by default 127.0.0.1), and "
             + "sends them to this port."
     );
+    private readonly GoFlag<bool> _rejectsIPv6 = flags.AddBool(
+        "reject-inbound-ipv6",
+        false,
+        "Rejects inbound TCP connections over IPv6, which would bypass the proxy. Excluded inbound ports stay open."
+    );
 
     /// <summary>What the flags alone say.</summary>
     /// <param name="hasProxy">Whether a registration will give the two ports.</param>
@@ -80,6 +85,7 @@ internal sealed partial class RedirectionFlags(GoFlagSet flags)
             ExcludedNetworks = Checked(_networks, Network()),
             AgentDnsAddress = _dnsAddress.Value.Length > 0 ? Checked(_dnsAddress, _dnsAddress.Value, Address()) : null,
             AgentDnsPort = PortOf(_dnsPort),
+            RejectsInboundIPv6 = _rejectsIPv6.Value,
         };
     }
 

@@ -33,9 +33,15 @@ internal sealed record RedirectionPlan
     /// <summary>The port of the agent's DNS; 0 if none was given.</summary>
     public required int AgentDnsPort { get; init; }
 
+    /// <summary>Whether inbound TCP connections over IPv6 are rejected, except on the excluded ports.</summary>
+    public required bool RejectsInboundIPv6 { get; init; }
+
     /// <summary>The rules for new connections that arrive; the first that matches decides.</summary>
-    public IEnumerable<NatRule> Inbound() =>
-        [.. ExcludedInboundPorts.Select(static port => new NatRule { Port = port }), new() { LocalPort = InboundPort }];
+    public IEnumerable<NatRule> Inbound() => [.. InboundExclusions(), new() { LocalPort = InboundPort }];
+
+    /// <summary>The rules that let inbound connections bypass the proxy, over both IPv4 and IPv6.</summary>
+    public IEnumerable<NatRule> InboundExclusions() =>
+        ExcludedInboundPorts.Select(static port => new NatRule { Port = port });
 
     /// <summary>
     /// The rules for new connections that leave. Those for DNS are first, so they hold for the proxy's user too.

@@ -22,10 +22,37 @@ public sealed class RedirectTrafficTests
 
         var plan = flags.PlanOf(hasProxy: false);
 
-        Assert.Contains("tcp dport \"ssh\" return", FirewallScripts.ForNftables(plan), StringComparison.Ordinal);
-        Assert.Contains("ip daddr \"db.example\" return", FirewallScripts.ForNftables(plan), StringComparison.Ordinal);
+        Assert.Contains("tcp dport \"ssh\" return", FirewallScripts.ForNftables(plan, ""), StringComparison.Ordinal);
+        Assert.Contains(
+            "ip daddr \"db.example\" return",
+            FirewallScripts.ForNftables(plan, ""),
+            StringComparison.Ordinal
+        );
         Assert.Contains("--dport ssh -j RETURN", FirewallScripts.ForIptables(plan, ""), StringComparison.Ordinal);
     }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Firewall_needs_IPv6_only_with_the_flag(bool rejects)
+    {
+        var set = new GoFlagSet();
+        var flags = new RedirectionFlags(set);
+        set.Parse(["-proxy-uid=1", "-proxy-inbound-port=2", $"-reject-inbound-ipv6={rejects}"]);
+
+        var plan = flags.PlanOf(hasProxy: false);
+
+        Assert.Equal(rejects, FirewallScripts.ForNftables(plan, "").Contains("ip6", StringComparison.Ordinal));
+        Assert.Equal(rejects, FirewallScripts.ForIp6tables(plan, "") is not null);
+    }
+
+    [Theory]
+    [InlineData("00000000000000000000000000000001 01 80 10 80       lo\n", null, false)]
+    [InlineData("fe800000000000000000000000000001 02 40 20 80     eth0\n", null, false)]
+    [InlineData("fd000000000000000000000000000001 02 40 00 80     eth0\n", null, true)]
+    [InlineData("", "cat: executable file not found in $PATH", true)]
+    public void Routable_or_unknown_IPv6_addresses_cause_a_warning(string addresses, string? fault, bool warns) =>
+        Assert.Equal(warns, IPv6Exposure.WarningOf(new(addresses, fault)) is not null);
 
     [Theory]
     [InlineData("-exclude-outbound-cidr=a\" accept", "invalid value")]
