@@ -1,10 +1,10 @@
+using System.Net;
 using Praetor.Cli.Hosts;
 using Praetor.Cli.Output;
 using Praetor.Cli.Running;
-using Praetor.Foundation.Ids;
-using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
 using Praetor.Model.Services;
 using Praetor.RestClient;
 
@@ -12,10 +12,14 @@ namespace Praetor.Cli.Services;
 
 /// <summary>
 /// Creates and removes the three parts of a service instance: its ACL token, its registration and its sidecar. Each
-/// part is found by the instance's ID, so a removal also cleans up after a process that was killed.
+/// part is found by the instance's ID, so a removal also cleans up after a process that was killed. If the client
+/// has only a service's token, the instance uses that token, and this class neither creates nor deletes a token.
 /// </summary>
 internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
 {
+    private const string TokenAdvice =
+        "Run `praetor services token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
+
     private readonly SidecarUnit _sidecar = new(host, id);
 
     /// <summary>How long a sidecar may need to pass its health check, which runs every ten seconds.</summary>
@@ -46,7 +50,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
 
         if (found is { Registration: null, HasToken: false } && !_sidecar.Exists)
         {
-            throw new CommandException($"{found.Node} has no service {id}.");
+            throw new CommandException($"There is no service {id} on {found.Node}.");
         }
 
         if (_sidecar.Exists)
@@ -71,6 +75,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
             await client.Acl.Tokens.DeleteAsync(found.Accessor, cancellationToken);
             report($"Deleted the ACL token {found.Accessor}.");
         }
+        else if (found.SuppliedToken is not null)
+        {
+            report(
+                $"The ACL token is still valid. To delete it, run `praetor acl token delete -accessor-id {found.Accessor}` on a server."
+            );
+        }
     }
 
     private async Task<string> AddAsync(NewService service, Rollback rollback, CancellationToken cancellationToken)
@@ -79,7 +89,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         if (found.Registration is not null || found.HasToken || _sidecar.Exists)
         {
             throw new CommandException(
-                $"{found.Node} already has a registration, an ACL token or a sidecar for {id}. To replace them, first run `praetor services remove {id}`. To add another instance, pass -id."
+                $"{id} already has a registration, an ACL token or a sidecar on {found.Node}. To replace them, first run `praetor services remove {id}`. To add another instance, pass -id."
             );
         }
 
@@ -89,7 +99,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         }
 
         // The requests that change something are not cancelled, or they could take effect after their undo.
-        var secret = found.Accessor.Length > 0 ? await CreateTokenAsync(service, found, rollback) : "";
+        var secret = await SecretOfAsync(service, found, rollback);
         rollback.Add(DeregisterIfPresentAsync);
         await client
             .Agent.RegisterServiceAsync(service.Definition(secret), CancellationToken.None)
@@ -112,30 +122,59 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
 
     private async Task<Parts> FindAsync(CancellationToken cancellationToken)
     {
-        var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
         var registration = (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault(id);
-        var parts = new Parts(agent.NodeName, registration);
-        if (!await client.Acl.IsEnabledAsync(cancellationToken))
+        var hasAcls = await client.Acl.IsEnabledAsync(cancellationToken);
+
+        // Without a secret, the agent would describe its own default token.
+        if (hasAcls && client.Transport.Secret.Length > 0)
         {
-            return parts;
+            var own = await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
+            if (ServiceTokens.ServiceOf(own) is not null)
+            {
+                // Reading the node's name would need agent:read.
+                return new Parts("this node", registration) { Accessor = own.AccessorID, SuppliedToken = own };
+            }
         }
 
-        var accessor = UuidText.Derive($"service/{agent.Datacenter}/{NameCase.Lower(agent.NodeName)}/{id}");
-        var token = await client.Acl.FindTokenAsync(accessor, cancellationToken);
-        return parts with { Accessor = accessor, HasToken = token is not null };
+        try
+        {
+            var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
+            var accessor = hasAcls ? ServiceTokens.AccessorOf(agent.Datacenter, agent.NodeName, id) : "";
+            var hasToken = hasAcls && await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null;
+            return new Parts(agent.NodeName, registration) { Accessor = accessor, HasToken = hasToken };
+        }
+        catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
+        {
+            throw new CommandException($"{denied.Message}\n{TokenAdvice}");
+        }
+    }
+
+    /// <summary>The secret that the agent and the sidecar keep; empty without ACLs.</summary>
+    private async Task<string> SecretOfAsync(NewService service, Parts parts, Rollback rollback)
+    {
+        if (parts.SuppliedToken is not { } supplied)
+        {
+            return parts.Accessor.Length > 0 ? await CreateTokenAsync(service, parts, rollback) : "";
+        }
+
+        var owner = ServiceTokens.ServiceOf(supplied);
+        if (owner != service.Name)
+        {
+            throw new CommandException(
+                $"The ACL token is for the service {owner}, not for {service.Name}. {TokenAdvice}"
+            );
+        }
+
+        return supplied.ExpirationTime is { IsZero: false }
+            ? throw new CommandException(
+                $"The ACL token expires, and the service would then stop working. {TokenAdvice}"
+            )
+            : client.Transport.Secret;
     }
 
     private async Task<string> CreateTokenAsync(NewService service, Parts parts, Rollback rollback)
     {
-        // A global token, so that the sidecar can fail over to other datacenters.
-        var token = new AclToken
-        {
-            AccessorID = parts.Accessor,
-            // .NET takes its 122 bits from the system's cryptographic generator.
-            SecretID = Guid.NewGuid().ToString(),
-            Description = $"Service {id} on {parts.Node}, from `praetor services add`",
-            ServiceIdentities = [new() { ServiceName = service.Name }],
-        };
+        var token = ServiceTokens.New(parts.Accessor, service, parts.Node);
         rollback.Add(async () =>
         {
             // A token with another secret belongs to a command that ran at the same time.
@@ -184,7 +223,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
 
         lines.AddRange(
             service.Upstreams.Select(it =>
-                $"  Upstream:  {it.Service} at 127.0.0.1:{it.Port}. To allow the calls, run `praetor intention create {service.Name} {it.Service}`."
+                $"  Upstream:  {it.Service} at 127.0.0.1:{it.Port}. To allow the calls, run `praetor intention create {ShellWord.OfArguments(service.Name, it.Service)}`."
             )
         );
         return string.Join('\n', lines);
@@ -204,6 +243,10 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         /// <summary>The accessor that the instance's token has or would have; empty without ACLs.</summary>
         public string Accessor { get; init; } = "";
 
+        /// <summary>Whether the instance has a token that a removal must delete.</summary>
         public bool HasToken { get; init; }
+
+        /// <summary>The client's own token, if it is a service's token.</summary>
+        public AclToken? SuppliedToken { get; init; }
     }
 }

@@ -34,13 +34,16 @@ internal sealed class ServicesAddCommand : ApiCommand
 
     protected override string Description =>
         """
-            Sets up a service that runs on this host. The command creates an ACL token for
-            the service, and registers the service with the agent. With -mesh, it also
-            starts a sidecar proxy. All of this survives a restart of the host. If a step
-            fails, the command undoes the earlier steps.
+            Sets up a service that runs on this host. The command registers the service
+            with the agent. With -mesh, it also starts a sidecar proxy. Both survive a
+            restart of the host. If a step fails, the command undoes the earlier steps.
 
-            With ACLs, the command requires acl:write, agent:read, and service:write for
-            the service and its sidecar.
+            With ACLs, run the command with the token that "services token" has created on
+            another host. The agent and the sidecar keep that token.
+
+            On a host that you trust like a server, you can instead use a token with
+            acl:write, agent:read, and service:write for the service and its sidecar. The
+            command then creates the service's token, and does not keep yours.
 
                 $ praetor services add db -port 5432 -check tcp://localhost:5432 -mesh
                 $ praetor services add web -port 8080 -mesh -upstream db:5432

@@ -22,5 +22,6 @@ internal static class ServicesCommands
             ),
             new("services register", "Registers services", () => new ServicesRegisterCommand()),
             new("services remove", "Undoes \"services add\"", () => new ServicesRemoveCommand()),
+            new("services token", "Creates the ACL token for \"services add\"", () => new ServicesTokenCommand()),
         ];
 }

@@ -10,9 +10,12 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
 
     protected override string Description =>
         """
-            Undoes "services add" on this host. The command deregisters the service, stops
-            its sidecar, and deletes its ACL token. The ID is the service name, unless you
-            passed -id. If a step fails, run the command again.
+            Undoes "services add" on this host. The command deregisters the service and
+            stops its sidecar. The ID is the service name, unless you passed -id. If a step
+            fails, run the command again.
+
+            With the service's own ACL token, the command prints how to delete that token.
+            With a token that has acl:write, the command deletes the service's token itself.
 
                 $ praetor services remove web
             """;

@@ -13,6 +13,8 @@ namespace Praetor.Cli.Tests.Services;
 public sealed class ServiceSetupTests : IDisposable
 {
     private const string TokenFile = "/etc/consul-proxy/web.token";
+    private const string ClientSecret = "secret-of-the-client";
+    private const string WebIdentity = """ "ServiceIdentities": [{"ServiceName": "web"}] """;
 
     private static readonly NewService Web = new()
     {
@@ -28,7 +30,7 @@ public sealed class ServiceSetupTests : IDisposable
 
     public ServiceSetupTests()
     {
-        _client = new ApiClient(new ClientSettings(), _agent);
+        _client = new ApiClient(new ClientSettings { Token = ClientSecret }, _agent);
         _host.System.Write("/run/systemd/system/present", "");
         _host.System.Write("/usr/lib/systemd/system/consul-sidecar@.service", "");
     }
@@ -50,6 +52,71 @@ public sealed class ServiceSetupTests : IDisposable
             _host.Commands
         );
         AssertNothingIsLeft();
+    }
+
+    /// <summary>Bug: every application's host needed a token with <c>acl:write</c>.</summary>
+    [Fact]
+    public async Task Token_of_the_service_is_enough_to_add_and_remove_it()
+    {
+        _agent.ClientTokenFields = WebIdentity;
+        _agent.Failing = "GET /v1/agent/self";
+        List<string> lines = [await AddAsync()];
+
+        Assert.Null(_agent.Token);
+        Assert.Equal(ClientSecret, $"{_agent.Registration?["Token"]}");
+        Assert.Equal($"{ClientSecret}\n", _host.System.Read(TokenFile));
+        await Setup.RemoveAsync(lines.Add, TestContext.Current.CancellationToken);
+        Assert.Contains("acl token delete -accessor-id own", lines[^1], StringComparison.Ordinal);
+        Assert.DoesNotContain(ClientSecret, string.Concat(lines), StringComparison.Ordinal);
+        AssertNothingIsLeft();
+    }
+
+    [Theory]
+    [InlineData(WebIdentity + """, "Policies": [{"Name": "global-management"}]""")]
+    [InlineData(WebIdentity + """, "Roles": [{"Name": "admin"}]""")]
+    [InlineData(WebIdentity + """, "NodeIdentities": [{"NodeName": "c1"}]""")]
+    [InlineData(WebIdentity + """, "TemplatedPolicies": [{"TemplateName": "builtin/nomad-server"}]""")]
+    [InlineData(""" "ServiceIdentities": [{"ServiceName": "web"}, {"ServiceName": "db"}]""")]
+    public async Task Token_with_further_permissions_is_never_stored(string fields)
+    {
+        _agent.ClientTokenFields = fields;
+
+        await AddAsync();
+
+        Assert.DoesNotContain(
+            ClientSecret,
+            $"{_agent.Registration}{_host.System.Read(TokenFile)}",
+            StringComparison.Ordinal
+        );
+    }
+
+    [Theory]
+    [InlineData(""" "ServiceIdentities": [{"ServiceName": "db"}]""", "for the service db")]
+    [InlineData(WebIdentity + """, "ExpirationTime": "2099-01-01T00:00:00Z" """, "expires")]
+    [InlineData(""" "Policies": []""", "`praetor services token`")]
+    public async Task Unsuitable_token_is_rejected(string fields, string error)
+    {
+        _agent.ClientTokenFields = fields;
+        _agent.Failing = "GET /v1/agent/self";
+
+        var failure = await Assert.ThrowsAsync<CommandException>(AddAsync);
+
+        Assert.Contains(error, failure.Message, StringComparison.Ordinal);
+        AssertNothingIsLeft();
+    }
+
+    [Fact]
+    public async Task Services_token_prints_only_the_secret_and_does_not_replace_a_token()
+    {
+        string[] line = ["services", "token", "web", "-node", "c2", "-id", "web-2"];
+
+        var first = await CliRun.OfAsync(line, network: _agent);
+        var second = await CliRun.OfAsync(line, network: _agent);
+
+        Assert.Equal($"{_agent.Token?["SecretID"]}\n", first.Output);
+        Assert.Equal("web", $"{_agent.Token?["ServiceIdentities"]?[0]?["ServiceName"]}");
+        Assert.Equal((1, ""), (second.Exit, second.Output));
+        Assert.Contains($"-accessor-id {_agent.Token?["AccessorID"]}", second.Error, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -148,6 +215,9 @@ public sealed class ServiceSetupTests : IDisposable
 
         public JsonNode? Registration { get; set; }
 
+        /// <summary>The JSON members that give the client's token its permissions.</summary>
+        public string ClientTokenFields { get; set; } = """ "Policies": [{"Name": "global-management"}]""";
+
         /// <summary>A request that fails after its effect, or "sidecar" for a sidecar that never listens.</summary>
         public string Failing { get; set; } = "";
 
@@ -171,6 +241,8 @@ public sealed class ServiceSetupTests : IDisposable
             {
                 case [.., "agent", "self"]:
                     return """{"Config": {"NodeName": "c1", "Datacenter": "dc1"}}""";
+                case [.., "token", "self"]:
+                    return $$"""{"AccessorID": "own", {{ClientTokenFields}} }""";
                 case [.., "services"]:
                     return Registration is null ? "{}" : $$"""{"web": {"Meta": {{Registration["Meta"]}} } }""";
                 case [.., "checks"]:

@@ -1,0 +1,94 @@
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>Creates the token with which <c>services add</c> runs on another host: <c>services token</c>.</summary>
+internal sealed class ServicesTokenCommand : ApiCommand
+{
+    private readonly GoFlag<string> _id;
+    private readonly GoFlag<string> _node;
+
+    public ServicesTokenCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
+        _node = Flags.AddString("node", "", "The `name` of the node on which the instance will run. Required.");
+    }
+
+    protected override string Usage => "praetor services token NAME [options]";
+
+    protected override string Description =>
+        """
+            Creates an ACL token for one instance of a service, and prints its secret.
+            "services add" needs only that token, so your own token stays off the host of
+            the service. Run this command on a server or on your own computer, against an
+            agent in the service's datacenter. It requires acl:write and agent:read.
+
+            The node and the ID label the token, so that you can find and delete it later.
+            They do not limit where the token works.
+
+                $ praetor services token web -node app-1
+            """;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments is not [var name, ..])
+        {
+            return FailWithHelp(context, "Pass the name of the service.");
+        }
+
+        // As in `services add`, the flags may follow the name.
+        if (ExitCodeOfFlags(context, [.. arguments.Skip(1)]) is { } exit)
+        {
+            return exit;
+        }
+
+        RefuseMoreThan(1, [name, .. Flags.Arguments]);
+        if (_node.Value.Length == 0)
+        {
+            return Fail(context, "Pass -node with the name of the node on which the service will run.");
+        }
+
+        var service = new NewService { Name = name, Id = _id.Value.Length > 0 ? _id.Value : name };
+        return service.Fault() is { } fault
+            ? Fail(context, fault)
+            : await RequestAsync(
+                context,
+                "Error creating the ACL token",
+                client => CreateAsync(context, client, service, cancellationToken)
+            );
+    }
+
+    private async Task<int> CreateAsync(
+        CommandContext context,
+        ApiClient client,
+        NewService service,
+        CancellationToken cancellationToken
+    )
+    {
+        var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
+        var accessor = ServiceTokens.AccessorOf(datacenter, _node.Value, service.Id);
+
+        // The old secret is not printed again, because the operator may want to replace a stolen token.
+        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null)
+        {
+            return Fail(
+                context,
+                $"{service.Id} on {_node.Value} already has an ACL token.\n"
+                    + $"To see its secret, run `praetor acl token read -accessor-id {accessor}`.\n"
+                    + $"To replace it, first run `praetor acl token delete -accessor-id {accessor}`."
+            );
+        }
+
+        var token = ServiceTokens.New(accessor, service, _node.Value);
+        await client.Acl.Tokens.CreateAsync(token, cancellationToken);
+        context.Output.WriteLine(token.SecretID);
+        return ExitCodes.Success;
+    }
+}
