@@ -23,10 +23,13 @@ internal sealed class JoinCommand : ApiCommand
             defaults. It accepts -bind, -config-dir, -data-dir, -node and -start instead
             of the flags below.
 
+            Pass - as TOKEN to read the join token from standard input. Other users of
+            this machine can read a token that you pass as an argument.
+
             With addresses, tells a running agent to join the cluster of the agents at
             those addresses. The command succeeds if at least one address can be reached.
 
-                $ praetor join "$JOIN_TOKEN"
+                $ praetor join - < join.token
                 $ praetor join 10.0.0.11 10.0.0.12
             """;
 

@@ -44,9 +44,9 @@ internal sealed class MachineInviteCommand : ApiCommand
 
     protected override string Description =>
         """
-            Prints a join token. Run "praetor join TOKEN" on a new machine to add it as a
-            client agent. To create a join token, your ACL token needs acl:write and
-            agent:read.
+            Prints a join token. To add a new machine as a client agent, run
+            "praetor join -" there and paste the token. To create a join token, your ACL
+            token needs acl:write and agent:read.
 
                 $ praetor machine invite
                 $ praetor machine invite -server -count 1

@@ -15,7 +15,7 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
             Revokes a join token or a machine.
 
             If you revoke a join token, the machines that have already joined with it stay
-            in the cluster.
+            in the cluster. Pass - to read the join token from standard input.
 
             If you revoke a machine, the command deletes its agent's ACL token, and
             removes the machine from the member list and the catalog. This requires
@@ -37,7 +37,7 @@ internal sealed class MachineRevokeCommand() : ApiCommand(HttpFlagKinds.Client)
                 async client =>
                 {
                     context.Output.WriteLine(
-                        JoinToken.Parse(subject) is { } token
+                        await JoinTokenArgument.ReadAsync(context, subject, cancellationToken) is { } token
                             ? await RevokeAsync(client, token, cancellationToken)
                             : await RevokeAsync(client, NameCase.Lower(subject), cancellationToken)
                     );

@@ -53,7 +53,7 @@ internal static class CommandLine
         using var error = new BufferedStream(
             Terminal.TryOpen(2, Console.IsErrorRedirected) ?? Console.OpenStandardError()
         );
-        using var input = Console.OpenStandardInput();
+        using var input = Terminal.OpenInput();
         var context = new CommandContext
         {
             Output = Terminal.OutputOf(output, Console.IsOutputRedirected),
@@ -81,7 +81,7 @@ internal static class CommandLine
 
     /// <summary>
     /// Under the name of a program that it replaces, the executable runs the command that replaces it.
-    /// <c>join TOKEN</c> is <c>machine join</c>.
+    /// <c>join -</c> and <c>join TOKEN</c> are <c>machine join</c>.
     /// </summary>
     private static string[] LineOf(string[] args) =>
         ProgramName.Read() switch
@@ -89,7 +89,7 @@ internal static class CommandLine
             "registrator" => ["registrator", .. args],
             "consul-template" => ["template", .. args],
             _ when args is ["join", ..]
-                    && args.Any(static it => it.StartsWith(JoinToken.Prefix, StringComparison.Ordinal)) =>
+                    && args.Any(static it => it == "-" || it.StartsWith(JoinToken.Prefix, StringComparison.Ordinal)) =>
             [
                 "machine",
                 .. args,

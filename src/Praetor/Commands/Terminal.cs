@@ -3,7 +3,7 @@ using Praetor.Cli.Output;
 
 namespace Praetor.Commands;
 
-/// <summary>Decides which escape sequences the outputs of the process get.</summary>
+/// <summary>Opens the standard streams, and decides which escape sequences the outputs get.</summary>
 internal static class Terminal
 {
     /// <summary>
@@ -26,4 +26,13 @@ internal static class Terminal
         isRedirected || OperatingSystem.IsWindows()
             ? null
             : new FileStream(new SafeFileHandle(descriptor, ownsHandle: false), FileAccess.Write, bufferSize: 0);
+
+    /// <summary>
+    /// Opens standard input. Reading a terminal through <see cref="Console"/> turns the terminal's echo off until the
+    /// runtime exits. The echo would stay off after <c>join -</c>, whose process is replaced by the agent.
+    /// </summary>
+    public static Stream OpenInput() =>
+        Console.IsInputRedirected || OperatingSystem.IsWindows()
+            ? Console.OpenStandardInput()
+            : new FileStream(new SafeFileHandle(0, ownsHandle: false), FileAccess.Read, bufferSize: 0);
 }

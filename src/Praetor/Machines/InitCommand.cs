@@ -169,11 +169,11 @@ internal sealed class InitCommand : SetUpCommand
             The management token has all permissions. It is shown only now, so put it in a secret store:
                 export CONSUL_HTTP_TOKEN={management}
 
-            On two more servers:
-                praetor join {servers.Text}
+            On two more servers, run `praetor join -` and paste this join token:
+                {servers.Text}
 
-            On every other machine:
-                praetor join {clients.Text}
+            On every other machine, run `praetor join -` and paste this join token:
+                {clients.Text}
 
             Both join tokens expire in an hour. To create new ones, run `praetor machine invite`.
 
@@ -184,7 +184,8 @@ internal sealed class InitCommand : SetUpCommand
                 praetor status                                  # check the cluster
                 praetor settings backups /var/backups/consul    # take a backup every hour
                 praetor resolver enable                         # resolve service names on a host
-                praetor services add web -port 8080 -mesh       # add a service on its host
+                praetor services token web -node NODE           # create a token for a service
+                praetor services add web -port 8080 -mesh       # add the service on NODE, with that token
             """;
     }
 }

@@ -1,4 +1,5 @@
 using System.Net;
+using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
@@ -23,12 +24,13 @@ internal sealed class MachineJoinCommand : SetUpCommand
         """
             Sets up this machine as a member of a cluster. TOKEN is a join token from
             "praetor init" or "praetor machine invite", or - for standard input. The token
-            determines whether the machine becomes a server or a client agent.
+            determines whether the machine becomes a server or a client agent. Prefer -,
+            because other users of this machine can read the arguments of a command.
 
             If you pass IP addresses, the command contacts them instead of the servers
             that the token lists.
 
-                $ praetor machine join "$JOIN_TOKEN"
+                $ praetor machine join - < join.token
             """;
 
     protected override async Task WriteAsync(
@@ -39,14 +41,9 @@ internal sealed class MachineJoinCommand : SetUpCommand
         CancellationToken cancellationToken
     )
     {
-        using var input = new StreamReader(context.Input, leaveOpen: true);
-        var text =
-            arguments is ["-", ..] ? await input.ReadLineAsync(cancellationToken)
-            : arguments is [var first, ..] ? first
-            : null;
         var token =
-            JoinToken.Parse(text?.Trim() ?? "")
-            ?? throw new CommandException("The first argument must be a complete join token.");
+            await JoinTokenArgument.ReadAsync(context, arguments is [var first, ..] ? first : "", cancellationToken)
+            ?? throw new CommandException("The first argument must be a complete join token, or - for standard input.");
         var servers = (arguments.Count > 1 ? arguments.Skip(1) : token.Servers)
             .Select(it => AddressOf(it, present.Ports.Server))
             .ToList();

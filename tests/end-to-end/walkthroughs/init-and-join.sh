@@ -29,7 +29,7 @@ output 'set up already' fails at s1 praetor init
 join c1 "$for_clients"
 join s2 "$for_servers"
 expiring=$(admin s1 machine invite -ttl 1m)
-at s3 praetor machine join - <<<"$for_servers"
+at s3 praetor join "$for_servers"
 eventually "three servers vote" output 'Failure Tolerance: +1' admin s1 operator autopilot state
 output '\[4/4\]' admin c1 keyring -list
 eventually "status finds nothing" admin c1 status
@@ -63,7 +63,7 @@ at s1 bash -c 'kill -9 $(cat /run/consul.pid)'
 eventually "another server leads" admin s2 kv put a b
 at s2 export "$management"
 late=$(follow s2 'machine invite')
-follow s2 'revoke "$TOKEN"' "s/\$TOKEN/$for_clients/"
+follow s2 'revoke -' "s/\$TOKEN/$for_clients/"
 refused 'was revoked' "$for_clients" 10.0.0.12
 join c2 "$late"
 eventually "a client has joined without the first server" output '^b$' admin c2 kv get a

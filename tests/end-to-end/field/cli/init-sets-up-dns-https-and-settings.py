@@ -8,13 +8,13 @@ check(exposed.returncode == 1 and "acl.tokens.default" in exposed.err, "a server
 
 server, worker = Machine(0, "s1"), Machine(1, "worker")
 _, for_clients = server.init()
-check((got := worker.set_up("join", for_clients)).returncode == 0, "a client agent joins", got.err)
+check((got := worker.set_up("join", "-", input=for_clients)).returncode == 0, "a client agent joins with a token from standard input", got.err)
 worker.start()
 ca = f"{server.files}/tls/servers-ca.pem"
 
 
-def must(*command):
-    check((got := worker.cli(*command)).returncode == 0, " ".join(command), got.out + got.err)
+def must(*command, env=None):
+    check((got := worker.cli(*command, env=env)).returncode == 0, " ".join(command), got.out + got.err)
     return got.out
 
 
@@ -30,7 +30,8 @@ def https(path, headers=None, trust=ssl.create_default_context(cafile=ca), host=
         return None, str(failure)
 
 
-must("services", "add", "web", "-port", "8080")
+web_token = server.cli("services", "token", "web", "-node", "worker").out.strip()
+must("services", "add", "web", "-port", "8080", env={"CONSUL_HTTP_TOKEN": web_token})
 for agent in (server, worker):
     check(until(lambda: agent.short("web.service.consul") == [worker.host]), f"DNS of {agent.node} finds the service", agent.output()[-600:])
 check(worker.get("/v1/catalog/services").json == {}, "the anonymous token finds none")

@@ -8,8 +8,8 @@ class Machine(AclAgent):
         self.bind, self.env = bind or self.host, env or {}
         self.configure({"client_addr": self.host, **(own or {})}, name="server")
 
-    def set_up(self, command, *arguments):
-        return self.cli(command, "-start=false", "-config-dir", self.files, "-data-dir", self.data, "-node", self.node, "-bind", self.bind, *arguments)
+    def set_up(self, command, *arguments, input=None):
+        return self.cli(command, "-start=false", "-config-dir", self.files, "-data-dir", self.data, "-node", self.node, "-bind", self.bind, *arguments, input=input)
 
     def start(self):
         self.process = subprocess.Popen([BINARY, "agent", "-config-dir", self.files], stdout=open(self.log, "ab"), stderr=subprocess.STDOUT,
@@ -22,4 +22,4 @@ class Machine(AclAgent):
         printed = self.set_up("init").out
         ROOT["X-Consul-Token"] = os.environ["CONSUL_HTTP_TOKEN"] = re.search(r"TOKEN=(\S+)", printed)[1]
         self.start()
-        return re.findall(r"praetor join (\S+)", printed)
+        return re.findall(r"`praetor join -`.*\n +(\S+)", printed)
