@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# From installed packages to two services that call each other through the mesh, with DNS, HTTPS and backups, in at most 12 commands.
+# From installed packages to two services that call each other through the mesh, with DNS, HTTPS and backups, in at most 13 commands.
 source "$(dirname "$0")/guides.bash"
 own_directories="/usr/lib /usr/share /var/backups"
 all="s1 s2 s3 c1 c2"
@@ -34,19 +34,21 @@ guide docs/get-started/five-hosts.md
 counted s1 'praetor init' | tee "$work/init"
 counted "s2 s3" SERVER_TOKEN "s/\$SERVER_TOKEN/$(grep -o 'praetor1+server.*' "$work/init")/"
 counted "c1 c2" CLIENT_TOKEN "s/\$CLIENT_TOKEN/$(grep -o 'praetor1+client.*' "$work/init")/"
-follow "$all" 'export CONSUL_HTTP_TOKEN' "s/=.*/=$(sed -n 's/.*CONSUL_HTTP_TOKEN=//p' "$work/init")/"
+# The hosts of the applications never get the management token.
+follow "s1 s2" 'export CONSUL_HTTP_TOKEN' "s/=.*/=$(sed -n 's/.*CONSUL_HTTP_TOKEN=//p' "$work/init")/"
 counted s1 'settings backups'
 counted "c1 c2" 'resolver enable'
-counted c2 'services add api'
-counted c1 'services add web'
+counted s1 'services token' >"$work/tokens"
+counted c2 'services add api' "s/\$API_TOKEN/$(sed -n 1p "$work/tokens")/"
+counted c1 'services add web' "s/\$WEB_TOKEN/$(sed -n 2p "$work/tokens")/"
 fails at c1 curl -fs localhost:9191
-counted c1 'sh praetor intention create'
+counted s1 'sh praetor intention create'
 echo "The cluster took $(wc -l <"$work/counted") commands."
-[ "$(wc -l <"$work/counted")" -le 12 ]
+[ "$(wc -l <"$work/counted")" -le 13 ]
 
 eventually "web calls api through the mesh" output 'hello from c2' follow c1 'curl -fs localhost:9191'
 eventually "a program resolves the service" output '^10.0.0.22 ' follow c1 'getent hosts'
-eventually "status finds nothing" output 'all 3 voters' follow c1 'sh praetor status'
+eventually "status finds nothing" output 'all 3 voters' follow s1 'sh praetor status'
 for host in $all; do
   output '^10.0.0.22$' at "$host" dig +short @127.0.0.1 -p 8600 api.service.consul
 done
@@ -76,15 +78,17 @@ at c2 systemctl restart consul
 eventually "the service survives a restart of its agent" output 'hello from c2' at c1 curl -fs localhost:9191
 
 guide docs/howto/add-a-service.md
-follow c1 'services remove web'
+follow c1 'services remove' | tee "$work/removed"
+follow s1 'acl token delete' "s/ACCESSOR_ID/$(grep -oE '[0-9a-f-]{36}' "$work/removed")/"
 fails at c1 curl -fs localhost:9191
 count 0 . at c1 ls /etc/consul-proxy
-count 0 'Service web' at c1 praetor acl token list >/dev/null
-follow c1 'services add web' 's|/health|/|'
-follow c1 'services add db'
+count 0 'Service web' at s1 praetor acl token list >/dev/null
+follow s1 'services token' >"$work/tokens"
+follow c1 'services add web' "s|/health|/|; s/\$WEB_TOKEN/$(sed -n 2p "$work/tokens")/"
+follow c1 'services add db' "s/\$DB_TOKEN/$(sed -n 1p "$work/tokens")/"
 count 2 . at c1 bash -c 'for pid in /run/consul-sidecar@*.pid; do stat -c %u "/proc/$(cat "$pid")"; done | sort -u'
-follow c1 'intention create'
-eventually "the service is healthy" follow c1 'praetor health web'
+follow s1 'intention create'
+eventually "the service is healthy" follow s1 'praetor health web'
 followed
 
 guide docs/howto/resolve-consul-names.md
