@@ -12,7 +12,7 @@ namespace Praetor.Proxy.Http;
 /// <summary>
 /// Sends a request to one host, and passes the response on to the client unless the route retries the request.
 /// </summary>
-internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider time)
+internal sealed class Attempt(Forwarding forwarding, Host host, RetryBudget budget, TimeProvider time)
 {
     private readonly HttpCall _call = forwarding.Call;
     private readonly long _began = time.GetTimestamp();
@@ -20,29 +20,29 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
 
     private HttpResponse Response => _call.Context.Response;
 
-    /// <summary>
-    /// Returns the proxy's own reply, or null if the upstream has responded or the client has left. Whether a retry
-    /// follows has been decided with <see cref="Forwarding.TryRetry"/>.
-    /// </summary>
-    public async Task<LocalReply?> RunAsync(UpstreamClient client, bool speaksHttp2)
+    public async Task<AttemptOutcome> RunAsync(UpstreamClient client, bool speaksHttp2)
     {
         using var idle = new IdleTimeout(forwarding.Route.IdleTimeout ?? _call.Table.IdleTimeout, time, _call.Aborted);
         forwarding.Body?.Idle = idle;
+        var isRetried = false;
         try
         {
             await using var exchange = client.NewExchange(NewRequest(), host, speaksHttp2, idle.Token);
             var status = await exchange.SendAsync(Response.Headers);
             idle.Restart();
-            if (TryAcceptResponse(status))
+            isRetried = !TryAcceptResponse(status);
+            if (isRetried)
             {
-                await ForwardResponseAsync(exchange, idle);
+                return new(AttemptStatus.Retry);
             }
 
-            return null;
+            await ForwardResponseAsync(exchange, idle);
+            return new(AttemptStatus.Responded);
         }
         catch (Exception failure) when (Connection.HasEnded(failure) || failure is FormatException)
         {
-            return Fail(failure, idle);
+            // A failure to close the discarded response does not cancel the retry.
+            return isRetried ? new(AttemptStatus.Retry) : Fail(failure, idle);
         }
     }
 
@@ -89,7 +89,7 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
             grpcStatus,
             headers.ContainsKey("x-envoy-ratelimited")
         );
-        if (forwarding.TryRetry(isRetriable == true))
+        if (budget.TryTakeRetry(isRetriable == true))
         {
             return false;
         }
@@ -207,26 +207,36 @@ internal sealed class Attempt(Forwarding forwarding, Host host, TimeProvider tim
         }
     }
 
-    private LocalReply? Fail(Exception failure, IdleTimeout idle)
+    private AttemptOutcome Fail(Exception failure, IdleTimeout idle)
     {
         if (_call.IsAborted)
         {
-            return Forwarding.ReasonOfAbort(_call);
+            return Forwarding.ReasonOfAbort(_call) is { } reason
+                ? AttemptOutcome.Failed(reason)
+                : new(AttemptStatus.ClientLeft);
         }
 
         if (failure is FormatException || forwarding.Body is { HasFailed: true })
         {
-            return LocalReply.Malformed.Because("a request's body or one of its headers is malformed");
+            return AttemptOutcome.Failed(
+                LocalReply.Malformed.Because("a request's body or one of its headers is malformed")
+            );
         }
 
         var (reply, kind) = ReplyOf(failure, idle);
-        if (!_hasResponse && !(kind == AttemptFailure.Refused && forwarding.TryResend()))
+        if (_hasResponse)
         {
-            host.Cluster.Report(host, hasFailed: true);
-            forwarding.TryRetry(kind is { } retriable && forwarding.Route.Retries?.Covers(retriable) == true);
+            return AttemptOutcome.Failed(reply);
         }
 
-        return reply;
+        if (kind == AttemptFailure.Refused && budget.TryTakeResend())
+        {
+            return new(AttemptStatus.Resend);
+        }
+
+        host.Cluster.Report(host, hasFailed: true);
+        var isCovered = kind is { } retriable && forwarding.Route.Retries?.Covers(retriable) == true;
+        return budget.TryTakeRetry(isCovered) ? new(AttemptStatus.Retry) : AttemptOutcome.Failed(reply);
     }
 
     private (LocalReply Reply, AttemptFailure? Retriable) ReplyOf(Exception failure, IdleTimeout idle)

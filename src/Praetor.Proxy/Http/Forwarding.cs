@@ -1,4 +1,3 @@
-using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
 using Praetor.Proxy.Clusters;
@@ -11,15 +10,6 @@ namespace Praetor.Proxy.Http;
 /// <summary>Sends one request along its route, in as many attempts as the route allows.</summary>
 internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient client, TimeProvider time)
 {
-    // As often as .NET's client sends a refused request without a body again.
-    private const int ResendsMax = 3;
-
-    private int _retries;
-    private int _resends;
-
-    // Held from the decision to retry until that retry has its answer.
-    private RateLimitLease? _retry;
-
     /// <summary>
     /// Whether an answer of HTTP/1.1 is the last of its connection. It is so before the request's end, whose rest may
     /// never be read.
@@ -83,6 +73,7 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         var hash = route.Hashes.Of(call);
         try
         {
+            using var budget = new RetryBudget(route.Retries, cluster, Body);
             while (true)
             {
                 if ((call.Host = cluster.Choose(hash, call.Downstream.RedirectedFrom)) is not { } host)
@@ -90,16 +81,22 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
                     return LocalReply.NoHost(cluster);
                 }
 
-                var (retries, resends) = (_retries, _resends);
-                var reply = await AttemptAsync(host);
-                if ((_retries, _resends) == (retries, resends))
+                var outcome = await AttemptAsync(host, budget);
+                switch (outcome.Status)
                 {
-                    return reply;
-                }
-
-                if (_retries > retries)
-                {
-                    await Task.Delay(RetryRules.PauseBefore(_retries, Random.Shared), time, call.Aborted);
+                    case AttemptStatus.Responded or AttemptStatus.ClientLeft:
+                        return null;
+                    case AttemptStatus.Failed:
+                        return outcome.Reply;
+                    case AttemptStatus.Retry:
+                        await Task.Delay(
+                            RetryRules.PauseBefore(budget.RetriesTaken, Random.Shared),
+                            time,
+                            call.Aborted
+                        );
+                        break;
+                    case AttemptStatus.Resend:
+                        break;
                 }
 
                 Body?.Rewind();
@@ -108,36 +105,8 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         }
         finally
         {
-            _retry?.Dispose();
             await EndBodyAsync();
         }
-    }
-
-    /// <summary>Ends an attempt, and says whether another follows.</summary>
-    /// <param name="isCovered">Whether the route's conditions cover how it has ended.</param>
-    public bool TryRetry(bool isCovered)
-    {
-        _retry?.Dispose();
-        _retry = isCovered && _retries < route.Retries?.CountMax ? call.Cluster?.Breaker.AdmitRetry() : null;
-        if (_retry is not { IsAcquired: true } || Body?.TryHold() == false)
-        {
-            _retry?.Dispose();
-            return false;
-        }
-
-        _retries++;
-        return true;
-    }
-
-    /// <summary>
-    /// Ends an attempt that the upstream has refused unprocessed (RFC 9113, section 8.7), as a sidecar does that
-    /// drains, and says whether another follows. That is safe for every request, so it needs no retries of the route.
-    /// </summary>
-    public bool TryResend()
-    {
-        var canResend = _resends < ResendsMax && Body?.CanRewind == true;
-        _resends += canResend ? 1 : 0;
-        return canResend;
     }
 
     private async ValueTask EndBodyAsync()
@@ -188,22 +157,24 @@ internal sealed class Forwarding(HttpCall call, RouteEntry route, UpstreamClient
         call.StartDeadline(route.Timeout);
     }
 
-    private async Task<LocalReply?> AttemptAsync(Host host)
+    private async Task<AttemptOutcome> AttemptAsync(Host host, RetryBudget budget)
     {
         var speaksHttp2 = host.Cluster.SpeaksHttp2(HttpProtocol.IsHttp2(call.Context.Request.Protocol));
         using var connection = speaksHttp2 ? null : await host.Cluster.Breaker.AwaitConnectionAsync(call.Aborted);
         using var request = connection?.IsAcquired == false ? null : host.Cluster.Breaker.AdmitRequest();
         if (request?.IsAcquired != true)
         {
-            return LocalReply.Overflow.Because(
-                $"{host.Cluster.Destination.Description} has reached its limit of concurrent and pending requests"
+            return AttemptOutcome.Failed(
+                LocalReply.Overflow.Because(
+                    $"{host.Cluster.Destination.Description} has reached its limit of concurrent and pending requests"
+                )
             );
         }
 
         host.Enter();
         try
         {
-            return await new Attempt(this, host, time).RunAsync(client, speaksHttp2);
+            return await new Attempt(this, host, budget, time).RunAsync(client, speaksHttp2);
         }
         finally
         {
