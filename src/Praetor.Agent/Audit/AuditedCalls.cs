@@ -26,11 +26,7 @@ public sealed record AuditedCalls(
         CancellationToken cancellationToken
     )
     {
-        var started = Begin(
-            method.Name,
-            isRead: request is QueryOptions or EmptyRequest,
-            (request as IServerRequest)?.Token ?? ""
-        );
+        var started = Begin(method.Name, method.IsRead, (request as IServerRequest)?.Token ?? "");
         var call = Server.CallAsync(method, request, cancellationToken);
         return Tokens.IsEnabled || started is not null
             ? EndAsync(method.Name, started, call, static result => result.Error)

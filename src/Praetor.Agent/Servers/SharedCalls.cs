@@ -58,7 +58,7 @@ public sealed class SharedCalls(
         CancellationToken cancellationToken
     )
     {
-        if (request is not QueryOptions options || !IsShared(method) || KeyOf(method, options) is not { } key)
+        if (request is not QueryOptions options || !method.IsShared || KeyOf(method, options) is not { } key)
         {
             return inner.CallAsync(method, request, cancellationToken);
         }
@@ -70,15 +70,6 @@ public sealed class SharedCalls(
 
         return ReadAsync(method, request, key, cancellationToken);
     }
-
-    /// <summary>
-    /// Other reads are rare, have an effect (the renewal of a session), or differ for each caller (the order of a
-    /// prepared query).
-    /// </summary>
-    private static bool IsShared(RpcMethod method) =>
-        method.Name.StartsWith("KVS.", StringComparison.Ordinal)
-        || method.Name.StartsWith("Health.", StringComparison.Ordinal)
-        || method.Name.StartsWith("Catalog.", StringComparison.Ordinal);
 
     private CallKey? KeyOf<TRequest, TReply>(RpcMethod<TRequest, TReply> method, QueryOptions request)
     {

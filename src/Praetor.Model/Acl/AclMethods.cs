@@ -11,184 +11,188 @@ public static class AclMethods
     public static readonly RpcMethod<AclBootstrapRequest, AclToken> BootstrapTokens = Family.Add<
         AclBootstrapRequest,
         AclToken
-    >("ACL.BootstrapTokens");
+    >("ACL.BootstrapTokens", MethodTraits.Write);
 
     /// <summary>One token, by accessor or by secret.</summary>
     public static readonly RpcMethod<AclTokenReadRequest, AclTokenReply> TokenRead = Family.Add<
         AclTokenReadRequest,
         AclTokenReply
-    >("ACL.TokenRead");
+    >("ACL.TokenRead", MethodTraits.Read);
 
     /// <summary>Creates or changes a token.</summary>
     public static readonly RpcMethod<AclTokenSetRequest, AclToken> TokenSet = Family.Add<AclTokenSetRequest, AclToken>(
-        "ACL.TokenSet"
+        "ACL.TokenSet",
+        MethodTraits.Write
     );
 
     /// <summary>Creates a token with the rights of another.</summary>
     public static readonly RpcMethod<AclTokenSetRequest, AclToken> TokenClone = Family.Add<
         AclTokenSetRequest,
         AclToken
-    >("ACL.TokenClone");
+    >("ACL.TokenClone", MethodTraits.Write);
 
     /// <summary>Deletes a token; the reply is its accessor.</summary>
     public static readonly RpcMethod<AclTokenDeleteRequest, string> TokenDelete = Family.Add<
         AclTokenDeleteRequest,
         string
-    >("ACL.TokenDelete", WireCodecs.Text);
+    >("ACL.TokenDelete", MethodTraits.Write, WireCodecs.Text);
 
     /// <summary>Tokens in the order of their secrets.</summary>
     public static readonly RpcMethod<AclTokenListRequest, AclTokenListReply> TokenList = Family.Add<
         AclTokenListRequest,
         AclTokenListReply
-    >("ACL.TokenList");
+    >("ACL.TokenList", MethodTraits.Read);
 
     /// <summary>Those of some tokens that exist.</summary>
     public static readonly RpcMethod<AclTokenBatchRequest, AclTokenBatchReply> TokenBatchRead = Family.Add<
         AclTokenBatchRequest,
         AclTokenBatchReply
-    >("ACL.TokenBatchRead");
+    >("ACL.TokenBatchRead", MethodTraits.Read);
 
     public static readonly RpcMethod<AclPolicyReadRequest, AclPolicyReply> PolicyRead = Family.Add<
         AclPolicyReadRequest,
         AclPolicyReply
-    >("ACL.PolicyRead");
+    >("ACL.PolicyRead", MethodTraits.Read);
 
     /// <summary>Creates or changes a policy.</summary>
     public static readonly RpcMethod<AclPolicySetRequest, AclPolicy> PolicySet = Family.Add<
         AclPolicySetRequest,
         AclPolicy
-    >("ACL.PolicySet");
+    >("ACL.PolicySet", MethodTraits.Write);
 
     /// <summary>Deletes a policy; the reply is its name.</summary>
     public static readonly RpcMethod<AclPolicyDeleteRequest, string> PolicyDelete = Family.Add<
         AclPolicyDeleteRequest,
         string
-    >("ACL.PolicyDelete", WireCodecs.Text);
+    >("ACL.PolicyDelete", MethodTraits.Write, WireCodecs.Text);
 
     /// <summary>All policies, without their rules.</summary>
     public static readonly RpcMethod<AclListRequest, AclPolicyListReply> PolicyList = Family.Add<
         AclListRequest,
         AclPolicyListReply
-    >("ACL.PolicyList");
+    >("ACL.PolicyList", MethodTraits.Read);
 
     /// <summary>Those of some policies that exist.</summary>
     public static readonly RpcMethod<AclPolicyBatchRequest, AclPolicyBatchReply> PolicyBatchRead = Family.Add<
         AclPolicyBatchRequest,
         AclPolicyBatchReply
-    >("ACL.PolicyBatchRead");
+    >("ACL.PolicyBatchRead", MethodTraits.Read);
 
     /// <summary>Policies of the caller's own token; needs no right.</summary>
     public static readonly RpcMethod<AclPolicyBatchRequest, AclPolicyBatchReply> PolicyResolve = Family.Add<
         AclPolicyBatchRequest,
         AclPolicyBatchReply
-    >("ACL.PolicyResolve");
+    >("ACL.PolicyResolve", MethodTraits.Read);
 
     public static readonly RpcMethod<AclRoleReadRequest, AclRoleReply> RoleRead = Family.Add<
         AclRoleReadRequest,
         AclRoleReply
-    >("ACL.RoleRead");
+    >("ACL.RoleRead", MethodTraits.Read);
 
     /// <summary>Creates or changes a role.</summary>
     public static readonly RpcMethod<AclRoleSetRequest, AclRole> RoleSet = Family.Add<AclRoleSetRequest, AclRole>(
-        "ACL.RoleSet"
+        "ACL.RoleSet",
+        MethodTraits.Write
     );
 
     /// <summary>Deletes a role; the reply is its name.</summary>
     public static readonly RpcMethod<AclRoleDeleteRequest, string> RoleDelete = Family.Add<
         AclRoleDeleteRequest,
         string
-    >("ACL.RoleDelete", WireCodecs.Text);
+    >("ACL.RoleDelete", MethodTraits.Write, WireCodecs.Text);
 
     /// <summary>All roles, or those of a policy.</summary>
     public static readonly RpcMethod<AclRoleListRequest, AclRoleListReply> RoleList = Family.Add<
         AclRoleListRequest,
         AclRoleListReply
-    >("ACL.RoleList");
+    >("ACL.RoleList", MethodTraits.Read);
 
     /// <summary>Those of some roles that exist.</summary>
     public static readonly RpcMethod<AclRoleBatchRequest, AclRoleListReply> RoleBatchRead = Family.Add<
         AclRoleBatchRequest,
         AclRoleListReply
-    >("ACL.RoleBatchRead");
+    >("ACL.RoleBatchRead", MethodTraits.Read);
 
     /// <summary>Roles of the caller's own token; needs no right.</summary>
     public static readonly RpcMethod<AclRoleBatchRequest, AclRoleListReply> RoleResolve = Family.Add<
         AclRoleBatchRequest,
         AclRoleListReply
-    >("ACL.RoleResolve");
+    >("ACL.RoleResolve", MethodTraits.Read);
 
     public static readonly RpcMethod<AclBindingRuleReadRequest, AclBindingRuleReply> BindingRuleRead = Family.Add<
         AclBindingRuleReadRequest,
         AclBindingRuleReply
-    >("ACL.BindingRuleRead");
+    >("ACL.BindingRuleRead", MethodTraits.Read);
 
     /// <summary>Creates or changes a binding rule.</summary>
     public static readonly RpcMethod<AclBindingRuleSetRequest, AclBindingRule> BindingRuleSet = Family.Add<
         AclBindingRuleSetRequest,
         AclBindingRule
-    >("ACL.BindingRuleSet");
+    >("ACL.BindingRuleSet", MethodTraits.Write);
 
     /// <summary>Deletes a binding rule.</summary>
     public static readonly RpcMethod<AclBindingRuleDeleteRequest, bool> BindingRuleDelete = Family.Add<
         AclBindingRuleDeleteRequest,
         bool
-    >("ACL.BindingRuleDelete", WireCodecs.Flag);
+    >("ACL.BindingRuleDelete", MethodTraits.Write, WireCodecs.Flag);
 
     /// <summary>Binding rules in the order of their IDs.</summary>
     public static readonly RpcMethod<AclBindingRuleListRequest, AclBindingRuleListReply> BindingRuleList = Family.Add<
         AclBindingRuleListRequest,
         AclBindingRuleListReply
-    >("ACL.BindingRuleList");
+    >("ACL.BindingRuleList", MethodTraits.Read);
 
     public static readonly RpcMethod<AclAuthMethodReadRequest, AclAuthMethodReply> AuthMethodRead = Family.Add<
         AclAuthMethodReadRequest,
         AclAuthMethodReply
-    >("ACL.AuthMethodRead");
+    >("ACL.AuthMethodRead", MethodTraits.Read);
 
     /// <summary>Creates or changes an auth method.</summary>
     public static readonly RpcMethod<AclAuthMethodSetRequest, AclAuthMethod> AuthMethodSet = Family.Add<
         AclAuthMethodSetRequest,
         AclAuthMethod
-    >("ACL.AuthMethodSet");
+    >("ACL.AuthMethodSet", MethodTraits.Write);
 
     /// <summary>Deletes an auth method.</summary>
     public static readonly RpcMethod<AclAuthMethodDeleteRequest, bool> AuthMethodDelete = Family.Add<
         AclAuthMethodDeleteRequest,
         bool
-    >("ACL.AuthMethodDelete", WireCodecs.Flag);
+    >("ACL.AuthMethodDelete", MethodTraits.Write, WireCodecs.Flag);
 
     /// <summary>All auth methods, without their configuration.</summary>
     public static readonly RpcMethod<AclListRequest, AclAuthMethodListReply> AuthMethodList = Family.Add<
         AclListRequest,
         AclAuthMethodListReply
-    >("ACL.AuthMethodList");
+    >("ACL.AuthMethodList", MethodTraits.Read);
 
     /// <summary>Exchanges a credential for a token.</summary>
     public static readonly RpcMethod<AclLoginRequest, AclToken> Login = Family.Add<AclLoginRequest, AclToken>(
-        "ACL.Login"
+        "ACL.Login",
+        MethodTraits.Write
     );
 
     /// <summary>Begins a login by OIDC. Consul's free edition has neither this method nor the next two.</summary>
     public static readonly RpcMethod<OidcAuthUrlRequest, OidcAuthUrlReply> OidcAuthUrl = Family.Add<
         OidcAuthUrlRequest,
         OidcAuthUrlReply
-    >("ACL.OIDCAuthURL");
+    >("ACL.OIDCAuthURL", MethodTraits.Write);
 
     /// <summary>Finishes a login by OIDC.</summary>
     public static readonly RpcMethod<OidcCallbackRequest, AclToken> OidcCallback = Family.Add<
         OidcCallbackRequest,
         AclToken
-    >("ACL.OIDCCallback");
+    >("ACL.OIDCCallback", MethodTraits.Write);
 
     /// <summary>The auth methods that a login page offers.</summary>
     public static readonly RpcMethod<AclListRequest, OidcAuthMethodListReply> OidcAuthMethods = Family.Add<
         AclListRequest,
         OidcAuthMethodListReply
-    >("Internal.OIDCAuthMethods");
+    >("Internal.OIDCAuthMethods", MethodTraits.Read);
 
     /// <summary>Deletes the caller's token.</summary>
     public static readonly RpcMethod<AclLogoutRequest, bool> Logout = Family.Add<AclLogoutRequest, bool>(
         "ACL.Logout",
+        MethodTraits.Write,
         WireCodecs.Flag
     );
 
@@ -196,11 +200,11 @@ public static class AclMethods
     public static readonly RpcMethod<AclAuthorizeRequest, IReadOnlyList<AclAuthorization>?> Authorize = Family.Add<
         AclAuthorizeRequest,
         IReadOnlyList<AclAuthorization>?
-    >("ACL.Authorize", WireCodecs.List(WireCodecs.Record<AclAuthorization>()));
+    >("ACL.Authorize", MethodTraits.Read, WireCodecs.List(WireCodecs.Record<AclAuthorization>()));
 
     /// <summary>How far the leader has copied from the primary datacenter.</summary>
     public static readonly RpcMethod<DCSpecificRequest, AclReplicationStatus> ReplicationStatus = Family.Add<
         DCSpecificRequest,
         AclReplicationStatus
-    >("ACL.ReplicationStatus");
+    >("ACL.ReplicationStatus", MethodTraits.Read);
 }

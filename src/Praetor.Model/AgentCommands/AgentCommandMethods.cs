@@ -15,13 +15,13 @@ public static class AgentCommandMethods
     public static readonly RpcMethod<AgentCommandRequest, EmptyReply> Submit = Family.Add<
         AgentCommandRequest,
         EmptyReply
-    >("Praetor.SubmitOrder");
+    >("Praetor.SubmitOrder", MethodTraits.Write);
 
     /// <summary>Reports the result of an agent's previous command, and fetches its next command.</summary>
     public static readonly RpcMethod<NextAgentCommandRequest, NextAgentCommandReply> Next = Family.Add<
         NextAgentCommandRequest,
         NextAgentCommandReply
-    >("Praetor.NextOrder");
+    >("Praetor.NextOrder", MethodTraits.Write);
 }
 
 [WireRecord]

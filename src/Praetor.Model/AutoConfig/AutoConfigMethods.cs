@@ -16,11 +16,12 @@ public static class AutoConfigMethods
     public static readonly RpcMethod<AutoEncryptRequest, AutoEncryptReply> Sign = Family.Add<
         AutoEncryptRequest,
         AutoEncryptReply
-    >("AutoEncrypt.Sign");
+    >("AutoEncrypt.Sign", MethodTraits.Write);
 
     /// <summary>Gives an agent with a JWT its certificate, its token, the gossip key and the servers to join.</summary>
     public static readonly RpcMethod<AutoConfigRequest, AutoConfigResponse> InitialConfiguration = Family.Add(
         "AutoConfig.InitialConfiguration",
+        MethodTraits.Write,
         WireCodecs.Message(AutoConfigRequest.Parser),
         WireCodecs.Message(AutoConfigResponse.Parser)
     );

@@ -21,84 +21,84 @@ public static class CatalogMethods
     public static readonly RpcMethod<DatacentersRequest, IReadOnlyList<string>?> ListDatacenters = Family.Add<
         DatacentersRequest,
         IReadOnlyList<string>?
-    >("Catalog.ListDatacenters", WireCodecs.List(WireCodecs.Text));
+    >("Catalog.ListDatacenters", MethodTraits.SharedRead, WireCodecs.List(WireCodecs.Text));
 
     public static readonly RpcMethod<DCSpecificRequest, IndexedNodes> ListNodes = Family.Add<
         DCSpecificRequest,
         IndexedNodes
-    >("Catalog.ListNodes");
+    >("Catalog.ListNodes", MethodTraits.SharedRead);
 
     /// <summary>All services with their tags.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedServices> ListServices = Family.Add<
         DCSpecificRequest,
         IndexedServices
-    >("Catalog.ListServices");
+    >("Catalog.ListServices", MethodTraits.SharedRead);
 
     /// <summary>The names of all services.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedServiceList> ServiceList = Family.Add<
         DCSpecificRequest,
         IndexedServiceList
-    >("Catalog.ServiceList");
+    >("Catalog.ServiceList", MethodTraits.SharedRead);
 
     /// <summary>The instances of a service.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceNodes> ServiceNodes = Family.Add<
         ServiceSpecificRequest,
         IndexedServiceNodes
-    >("Catalog.ServiceNodes");
+    >("Catalog.ServiceNodes", MethodTraits.SharedRead);
 
     /// <summary>The instances on a node, by ID.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedNodeServices> NodeServices = Family.Add<
         NodeSpecificRequest,
         IndexedNodeServices
-    >("Catalog.NodeServices");
+    >("Catalog.NodeServices", MethodTraits.SharedRead);
 
     /// <summary>The instances on a node.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedNodeServiceList> NodeServiceList = Family.Add<
         NodeSpecificRequest,
         IndexedNodeServiceList
-    >("Catalog.NodeServiceList");
+    >("Catalog.NodeServiceList", MethodTraits.SharedRead);
 
     /// <summary>What a gateway serves.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedGatewayServices> GatewayServices = Family.Add<
         ServiceSpecificRequest,
         IndexedGatewayServices
-    >("Catalog.GatewayServices");
+    >("Catalog.GatewayServices", MethodTraits.SharedRead);
 
     /// <summary>All nodes with their services and checks.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedNodeDump> NodeDump = Family.Add<
         DCSpecificRequest,
         IndexedNodeDump
-    >("Internal.NodeDump");
+    >("Internal.NodeDump", MethodTraits.Read);
 
     /// <summary>One node with its services and checks.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedNodeDump> NodeInfo = Family.Add<
         NodeSpecificRequest,
         IndexedNodeDump
-    >("Internal.NodeInfo");
+    >("Internal.NodeInfo", MethodTraits.Read);
 
     /// <summary>The instances of all services.</summary>
     public static readonly RpcMethod<ServiceDumpRequest, ServiceDump> ServiceDump = Family.Add<
         ServiceDumpRequest,
         ServiceDump
-    >("Internal.ServiceDump");
+    >("Internal.ServiceDump", MethodTraits.Read);
 
     /// <summary>The instances of the services behind a gateway.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, GatewayServiceDump> GatewayServiceDump = Family.Add<
         ServiceSpecificRequest,
         GatewayServiceDump
-    >("Internal.GatewayServiceDump");
+    >("Internal.GatewayServiceDump", MethodTraits.Read);
 
     /// <summary>The numbers of nodes, instances and checks by status.</summary>
     public static readonly RpcMethod<DCSpecificRequest, CatalogOverview> Overview = Family.Add<
         DCSpecificRequest,
         CatalogOverview
-    >("Internal.CatalogOverview");
+    >("Internal.CatalogOverview", MethodTraits.Read);
 
     /// <summary>The virtual address of a service, or nothing.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, string> VirtualIPForService = Family.Add<
         ServiceSpecificRequest,
         string
-    >("Catalog.VirtualIPForService", WireCodecs.Text);
+    >("Catalog.VirtualIPForService", MethodTraits.SharedRead, WireCodecs.Text);
 
     /// <summary>
     /// What has an address. Praetor's own: at Consul's servers an agent has to look through the whole catalog.
@@ -106,11 +106,11 @@ public static class CatalogMethods
     public static readonly RpcMethod<AddressOwnerRequest, AddressOwner> AddressOwner = Family.Add<
         AddressOwnerRequest,
         AddressOwner
-    >("Praetor.AddressOwner");
+    >("Praetor.AddressOwner", MethodTraits.Read);
 
     /// <summary>The totals of the catalog, and its services and nodes in the worst state. Praetor's own.</summary>
     public static readonly RpcMethod<CatalogSummaryRequest, IndexedCatalogSummary> Summary = Family.Add<
         CatalogSummaryRequest,
         IndexedCatalogSummary
-    >("Praetor.CatalogSummary");
+    >("Praetor.CatalogSummary", MethodTraits.Read);
 }

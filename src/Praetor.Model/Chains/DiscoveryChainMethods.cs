@@ -11,5 +11,5 @@ public static class DiscoveryChainMethods
     public static readonly RpcMethod<DiscoveryChainRequest, DiscoveryChainReply> Get = Family.Add<
         DiscoveryChainRequest,
         DiscoveryChainReply
-    >("DiscoveryChain.Get");
+    >("DiscoveryChain.Get", MethodTraits.Read);
 }

@@ -10,6 +10,7 @@ public static class ConfigEntryMethods
     /// <summary>Writes a configuration entry; says whether a condition held.</summary>
     public static readonly RpcMethod<ConfigEntryRequest, bool> Apply = Family.Add<ConfigEntryRequest, bool>(
         "ConfigEntry.Apply",
+        MethodTraits.Write,
         WireCodecs.Flag
     );
 
@@ -17,28 +18,28 @@ public static class ConfigEntryMethods
     public static readonly RpcMethod<ConfigEntryRequest, ConfigEntryDeleteResponse> Delete = Family.Add<
         ConfigEntryRequest,
         ConfigEntryDeleteResponse
-    >("ConfigEntry.Delete");
+    >("ConfigEntry.Delete", MethodTraits.Write);
 
     public static readonly RpcMethod<ConfigEntryQuery, ConfigEntryResponse> Get = Family.Add<
         ConfigEntryQuery,
         ConfigEntryResponse
-    >("ConfigEntry.Get", ConfigEntryCodecs.One);
+    >("ConfigEntry.Get", MethodTraits.Read, ConfigEntryCodecs.One);
 
     /// <summary>The configuration entries of a kind.</summary>
     public static readonly RpcMethod<ConfigEntryQuery, IndexedConfigEntries> List = Family.Add<
         ConfigEntryQuery,
         IndexedConfigEntries
-    >("ConfigEntry.List", ConfigEntryCodecs.OfKind);
+    >("ConfigEntry.List", MethodTraits.Read, ConfigEntryCodecs.OfKind);
 
     /// <summary>The configuration entries of several kinds.</summary>
     public static readonly RpcMethod<ConfigEntryListAllRequest, IndexedGenericConfigEntries> ListAll = Family.Add<
         ConfigEntryListAllRequest,
         IndexedGenericConfigEntries
-    >("ConfigEntry.ListAll", ConfigEntryCodecs.OfKinds);
+    >("ConfigEntry.ListAll", MethodTraits.Read, ConfigEntryCodecs.OfKinds);
 
     /// <summary>What configuration entries say about a service's proxy.</summary>
     public static readonly RpcMethod<ServiceConfigRequest, ServiceConfigResponse> ResolveServiceConfig = Family.Add<
         ServiceConfigRequest,
         ServiceConfigResponse
-    >("ConfigEntry.ResolveServiceConfig", ConfigEntryCodecs.Wrapped<ServiceConfigResponse>());
+    >("ConfigEntry.ResolveServiceConfig", MethodTraits.Read, ConfigEntryCodecs.Wrapped<ServiceConfigResponse>());
 }

@@ -11,23 +11,23 @@ public static class CoordinateMethods
     public static readonly RpcMethod<CoordinateUpdateRequest, EmptyReply> Update = Family.Add<
         CoordinateUpdateRequest,
         EmptyReply
-    >("Coordinate.Update");
+    >("Coordinate.Update", MethodTraits.Write);
 
     /// <summary>Where the servers of all datacenters are.</summary>
     public static readonly RpcMethod<EmptyRequest, IReadOnlyList<DatacenterMap>?> ListDatacenters = Family.Add<
         EmptyRequest,
         IReadOnlyList<DatacenterMap>?
-    >("Coordinate.ListDatacenters", WireCodecs.List(WireCodecs.Record<DatacenterMap>()));
+    >("Coordinate.ListDatacenters", MethodTraits.Read, WireCodecs.List(WireCodecs.Record<DatacenterMap>()));
 
     /// <summary>Where all nodes are.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedCoordinates> ListNodes = Family.Add<
         DCSpecificRequest,
         IndexedCoordinates
-    >("Coordinate.ListNodes");
+    >("Coordinate.ListNodes", MethodTraits.Read);
 
     /// <summary>Where a node is.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedCoordinates> Node = Family.Add<
         NodeSpecificRequest,
         IndexedCoordinates
-    >("Coordinate.Node");
+    >("Coordinate.Node", MethodTraits.Read);
 }

@@ -12,19 +12,22 @@ public static class FindingMethods
     public static readonly RpcMethod<DCSpecificRequest, FindingsReply> List = Family.Add<
         DCSpecificRequest,
         FindingsReply
-    >("Praetor.ListFindings");
+    >("Praetor.ListFindings", MethodTraits.Read);
 
     public static readonly RpcMethod<DismissRequest, EmptyReply> Dismiss = Family.Add<DismissRequest, EmptyReply>(
-        "Praetor.DismissFinding"
+        "Praetor.DismissFinding",
+        MethodTraits.Write
     );
 
     public static readonly RpcMethod<ProblemReport, EmptyReply> ReportProblems = Family.Add<ProblemReport, EmptyReply>(
-        "Praetor.ReportProblems"
+        "Praetor.ReportProblems",
+        MethodTraits.Write
     );
 
     /// <summary>The permission that the request's token lacks for DNS; empty if it lacks none.</summary>
     public static readonly RpcMethod<DCSpecificRequest, string> CheckDnsToken = Family.Add<DCSpecificRequest, string>(
         "Praetor.CheckDNSToken",
+        MethodTraits.Read,
         WireCodecs.Text
     );
 }

@@ -11,5 +11,5 @@ public static class EventMethods
     public static readonly RpcMethod<EventFireRequest, EventFireResponse> Fire = Family.Add<
         EventFireRequest,
         EventFireResponse
-    >("Internal.EventFire");
+    >("Internal.EventFire", MethodTraits.Write);
 }

@@ -8,21 +8,22 @@ public static class JournalMethods
     internal static readonly MethodFamily Family = new();
 
     public static readonly RpcMethod<JournalRequest, JournalReply> List = Family.Add<JournalRequest, JournalReply>(
-        "Praetor.JournalList"
+        "Praetor.JournalList",
+        MethodTraits.Read
     );
 
     public static readonly RpcMethod<JournalPurgeRequest, EmptyReply> Purge = Family.Add<
         JournalPurgeRequest,
         EmptyReply
-    >("Praetor.JournalPurge");
+    >("Praetor.JournalPurge", MethodTraits.Write);
 
     public static readonly RpcMethod<DCSpecificRequest, JournalPrefixesReply> GetPrefixes = Family.Add<
         DCSpecificRequest,
         JournalPrefixesReply
-    >("Praetor.JournalGetPrefixes");
+    >("Praetor.JournalGetPrefixes", MethodTraits.Read);
 
     public static readonly RpcMethod<JournalPrefixesRequest, EmptyReply> SetPrefixes = Family.Add<
         JournalPrefixesRequest,
         EmptyReply
-    >("Praetor.JournalSetPrefixes");
+    >("Praetor.JournalSetPrefixes", MethodTraits.Write);
 }

@@ -11,5 +11,5 @@ public static class KeyringMethods
     public static readonly RpcMethod<KeyringRequest, KeyringResponses> Operation = Family.Add<
         KeyringRequest,
         KeyringResponses
-    >("Internal.KeyringOperation");
+    >("Internal.KeyringOperation", MethodTraits.Read);
 }

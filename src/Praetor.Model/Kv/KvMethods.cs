@@ -10,27 +10,30 @@ public static class KvMethods
     /// <summary>Changes the key/value store; says whether a condition held.</summary>
     public static readonly RpcMethod<KvsRequest, bool> Apply = Family.Add<KvsRequest, bool>(
         "KVS.Apply",
+        MethodTraits.Write,
         WireCodecs.Flag
     );
 
     public static readonly RpcMethod<KeyRequest, IndexedDirEntries> Get = Family.Add<KeyRequest, IndexedDirEntries>(
-        "KVS.Get"
+        "KVS.Get",
+        MethodTraits.SharedRead
     );
 
     /// <summary>All keys with a prefix, with their values.</summary>
     public static readonly RpcMethod<KeyRequest, IndexedDirEntries> List = Family.Add<KeyRequest, IndexedDirEntries>(
-        "KVS.List"
+        "KVS.List",
+        MethodTraits.SharedRead
     );
 
     /// <summary>The names of all keys with a prefix.</summary>
     public static readonly RpcMethod<KeyListRequest, IndexedKeyList> ListKeys = Family.Add<
         KeyListRequest,
         IndexedKeyList
-    >("KVS.ListKeys");
+    >("KVS.ListKeys", MethodTraits.SharedRead);
 
     /// <summary>The keys that match a search, without their values. Praetor's own.</summary>
     public static readonly RpcMethod<KeySearchRequest, IndexedDirEntries> Search = Family.Add<
         KeySearchRequest,
         IndexedDirEntries
-    >("Praetor.SearchKeys");
+    >("Praetor.SearchKeys", MethodTraits.Read);
 }

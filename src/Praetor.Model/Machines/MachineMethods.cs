@@ -14,11 +14,12 @@ public static class MachineMethods
     public static readonly RpcMethod<MachineRequest, MachineCACertificates> CACertificates = Family.Add<
         MachineRequest,
         MachineCACertificates
-    >("Machine.Authorities");
+    >("Machine.Authorities", MethodTraits.Read);
 
     /// <summary>Gives the bearer of a join token what a new agent needs.</summary>
     public static readonly RpcMethod<MachineRequest, Admission> Join = Family.Add<MachineRequest, Admission>(
-        "Machine.Join"
+        "Machine.Join",
+        MethodTraits.Write
     );
 
     /// <summary>Whether a method is one of these.</summary>

@@ -11,16 +11,18 @@ public static class CAMethods
     public static readonly RpcMethod<DCSpecificRequest, IndexedCARoots> Roots = Family.Add<
         DCSpecificRequest,
         IndexedCARoots
-    >("ConnectCA.Roots");
+    >("ConnectCA.Roots", MethodTraits.Read);
 
     /// <summary>Signs a leaf for a service, an agent, a server or a mesh gateway.</summary>
     public static readonly RpcMethod<CASignRequest, IssuedCert> Sign = Family.Add<CASignRequest, IssuedCert>(
-        "ConnectCA.Sign"
+        "ConnectCA.Sign",
+        MethodTraits.Write
     );
 
     /// <summary>Signs the intermediate of a secondary datacenter, and answers it in PEM.</summary>
     public static readonly RpcMethod<CASignRequest, string> SignIntermediate = Family.Add<CASignRequest, string>(
         "ConnectCA.SignIntermediate",
+        MethodTraits.Write,
         WireCodecs.Text
     );
 
@@ -28,15 +30,17 @@ public static class CAMethods
     public static readonly RpcMethod<DCSpecificRequest, CAConfiguration> ConfigurationGet = Family.Add<
         DCSpecificRequest,
         CAConfiguration
-    >("ConnectCA.ConfigurationGet");
+    >("ConnectCA.ConfigurationGet", MethodTraits.Read);
 
     /// <summary>Replaces the configuration, which may rotate the root.</summary>
     public static readonly RpcMethod<CARequest, EmptyReply> ConfigurationSet = Family.Add<CARequest, EmptyReply>(
-        "ConnectCA.ConfigurationSet"
+        "ConnectCA.ConfigurationSet",
+        MethodTraits.Write
     );
 
     /// <summary>Rotates the root certificate and keeps the other settings. Consul does not have this method.</summary>
     public static readonly RpcMethod<CARotationRequest, EmptyReply> Rotate = Family.Add<CARotationRequest, EmptyReply>(
-        "Praetor.RotateRoot"
+        "Praetor.RotateRoot",
+        MethodTraits.Write
     );
 }

@@ -12,6 +12,7 @@ public static class FederationMethods
     /// <summary>Writes or deletes the state of a datacenter, always in the primary one.</summary>
     public static readonly RpcMethod<FederationStateRequest, bool> Apply = Family.Add<FederationStateRequest, bool>(
         "FederationState.Apply",
+        MethodTraits.Write,
         WireCodecs.Flag
     );
 
@@ -19,19 +20,19 @@ public static class FederationMethods
     public static readonly RpcMethod<FederationStateQuery, FederationStateReply> Get = Family.Add<
         FederationStateQuery,
         FederationStateReply
-    >("FederationState.Get");
+    >("FederationState.Get", MethodTraits.Read);
 
     /// <summary>The states of all datacenters.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedFederationStates> List = Family.Add<
         DCSpecificRequest,
         IndexedFederationStates
-    >("FederationState.List");
+    >("FederationState.List", MethodTraits.Read);
 
     /// <summary>The mesh gateways of all datacenters that the token may read.</summary>
     public static readonly RpcMethod<DCSpecificRequest, DatacenterGateways> ListMeshGateways = Family.Add<
         DCSpecificRequest,
         DatacenterGateways
-    >("FederationState.ListMeshGateways");
+    >("FederationState.ListMeshGateways", MethodTraits.Read);
 }
 
 /// <summary>Asks <c>FederationState.Get</c>.</summary>

@@ -10,6 +10,7 @@ public static class IntentionMethods
     /// <summary>Changes one intention, and answers its ID; empty if its services name it.</summary>
     public static readonly RpcMethod<IntentionRequest, string> Apply = Family.Add<IntentionRequest, string>(
         "Intention.Apply",
+        MethodTraits.Write,
         WireCodecs.Text
     );
 
@@ -17,23 +18,23 @@ public static class IntentionMethods
     public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentions> Get = Family.Add<
         IntentionQueryRequest,
         IndexedIntentions
-    >("Intention.Get");
+    >("Intention.Get", MethodTraits.Read);
 
     /// <summary>All intentions, in the order in which they decide.</summary>
     public static readonly RpcMethod<IntentionListRequest, IndexedIntentions> List = Family.Add<
         IntentionListRequest,
         IndexedIntentions
-    >("Intention.List");
+    >("Intention.List", MethodTraits.Read);
 
     /// <summary>The intentions that apply to services as sources or as destinations.</summary>
     public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentionMatches> Match = Family.Add<
         IntentionQueryRequest,
         IndexedIntentionMatches
-    >("Intention.Match");
+    >("Intention.Match", MethodTraits.Read);
 
     /// <summary>Whether one service may connect to another.</summary>
     public static readonly RpcMethod<IntentionQueryRequest, IntentionCheckResponse> Check = Family.Add<
         IntentionQueryRequest,
         IntentionCheckResponse
-    >("Intention.Check");
+    >("Intention.Check", MethodTraits.Read);
 }

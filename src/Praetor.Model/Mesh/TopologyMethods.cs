@@ -15,13 +15,13 @@ public static class TopologyMethods
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceList> IntentionUpstreams = Family.Add<
         ServiceSpecificRequest,
         IndexedServiceList
-    >("Internal.IntentionUpstreams");
+    >("Internal.IntentionUpstreams", MethodTraits.Read);
 
     /// <summary>The same for the destinations outside of the catalog, which <c>service-defaults</c> describe.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceList> IntentionDestinations = Family.Add<
         ServiceSpecificRequest,
         IndexedServiceList
-    >("Internal.IntentionUpstreamsDestination");
+    >("Internal.IntentionUpstreamsDestination", MethodTraits.Read);
 
     /// <summary>
     /// The instances of the gateways of <see cref="ServiceSpecificRequest.ServiceKind"/> that serve a service.
@@ -29,56 +29,60 @@ public static class TopologyMethods
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedCheckServiceNodes> ServiceGateways = Family.Add<
         ServiceSpecificRequest,
         IndexedCheckServiceNodes
-    >("Internal.ServiceGateways");
+    >("Internal.ServiceGateways", MethodTraits.Read);
 
     /// <summary>The intentions of the services behind the gateway that the match names.</summary>
     public static readonly RpcMethod<IntentionQueryRequest, IndexedIntentions> GatewayIntentions = Family.Add<
         IntentionQueryRequest,
         IndexedIntentions
-    >("Internal.GatewayIntentions");
+    >("Internal.GatewayIntentions", MethodTraits.Read);
 
     /// <summary>The services that a service calls, and those that call it.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, IndexedServiceTopology> ServiceTopology = Family.Add<
         ServiceSpecificRequest,
         IndexedServiceTopology
-    >("Internal.ServiceTopology");
+    >("Internal.ServiceTopology", MethodTraits.Read);
 
     /// <summary>Replaces the virtual addresses that an operator has given a service.</summary>
     public static readonly RpcMethod<ManualVirtualIPsRequest, ManualVirtualIPsReply> AssignManualVirtualIPs =
-        Family.Add<ManualVirtualIPsRequest, ManualVirtualIPsReply>("Internal.AssignManualServiceVIPs");
+        Family.Add<ManualVirtualIPsRequest, ManualVirtualIPsReply>(
+            "Internal.AssignManualServiceVIPs",
+            MethodTraits.Write
+        );
 
     /// <summary>The services that are imported from peers. Consul's agents ask for each transparent proxy.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedPeeredServices> PeeredUpstreams = Family.Add<
         DCSpecificRequest,
         IndexedPeeredServices
-    >("Internal.PeeredUpstreams");
+    >("Internal.PeeredUpstreams", MethodTraits.Read);
 
     /// <summary>The services that are exported, by peer. Consul's agents ask for each mesh gateway.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedExportedServices> ExportedPeeredServices = Family.Add<
         DCSpecificRequest,
         IndexedExportedServices
-    >("Internal.ExportedPeeredServices");
+    >("Internal.ExportedPeeredServices", MethodTraits.Read);
 
     /// <summary>The services that are exported to the peer that the request names.</summary>
     public static readonly RpcMethod<ServiceDumpRequest, IndexedServiceList> ExportedServicesForPeer = Family.Add<
         ServiceDumpRequest,
         IndexedServiceList
-    >("Internal.ExportedServicesForPeer");
+    >("Internal.ExportedServicesForPeer", MethodTraits.Read);
 
     /// <summary>Tells the leader the states of an agent's proxies. Praetor's own.</summary>
     public static readonly RpcMethod<ProxyReport, EmptyReply> ReportProxies = Family.Add<ProxyReport, EmptyReply>(
-        "Praetor.ReportProxies"
+        "Praetor.ReportProxies",
+        MethodTraits.Write
     );
 
     /// <summary>The reported proxies of a service, or of all if the request names none. Praetor's own.</summary>
     public static readonly RpcMethod<ServiceSpecificRequest, ReportedProxies> ListProxies = Family.Add<
         ServiceSpecificRequest,
         ReportedProxies
-    >("Praetor.ListProxies");
+    >("Praetor.ListProxies", MethodTraits.Read);
 
     /// <summary>The reported traffic, summed for each pair of services. Praetor's own.</summary>
     public static readonly RpcMethod<DCSpecificRequest, ReportedTraffic> ListTraffic = Family.Add<
         DCSpecificRequest,
         ReportedTraffic
-    >("Praetor.ListTraffic");
+    >("Praetor.ListTraffic", MethodTraits.Read);
 }

@@ -11,52 +11,53 @@ public static class OperatorMethods
     public static readonly RpcMethod<DCSpecificRequest, RaftConfiguration> RaftGetConfiguration = Family.Add<
         DCSpecificRequest,
         RaftConfiguration
-    >("Operator.RaftGetConfiguration");
+    >("Operator.RaftGetConfiguration", MethodTraits.Read);
 
     /// <summary>Removes the server with an ID from the Raft group.</summary>
     public static readonly RpcMethod<RaftPeerRequest, EmptyReply> RaftRemovePeerByID = Family.Add<
         RaftPeerRequest,
         EmptyReply
-    >("Operator.RaftRemovePeerByID");
+    >("Operator.RaftRemovePeerByID", MethodTraits.Write);
 
     /// <summary>Removes the server with an address from the Raft group.</summary>
     public static readonly RpcMethod<RaftPeerRequest, EmptyReply> RaftRemovePeerByAddress = Family.Add<
         RaftPeerRequest,
         EmptyReply
-    >("Operator.RaftRemovePeerByAddress");
+    >("Operator.RaftRemovePeerByAddress", MethodTraits.Write);
 
     /// <summary>Gives the leadership to another server.</summary>
     public static readonly RpcMethod<RaftPeerRequest, EmptyReply> TransferLeader = Family.AddGrpc<
         RaftPeerRequest,
         EmptyReply
-    >("Operator.TransferLeader");
+    >("Operator.TransferLeader", MethodTraits.Write);
 
     /// <summary>The configuration of autopilot.</summary>
     public static readonly RpcMethod<DCSpecificRequest, AutopilotConfig> AutopilotGetConfiguration = Family.Add<
         DCSpecificRequest,
         AutopilotConfig
-    >("Operator.AutopilotGetConfiguration");
+    >("Operator.AutopilotGetConfiguration", MethodTraits.Read);
 
     /// <summary>Changes the configuration of autopilot; says whether a condition held.</summary>
     public static readonly RpcMethod<AutopilotSetConfigRequest, bool> AutopilotSetConfiguration = Family.Add<
         AutopilotSetConfigRequest,
         bool
-    >("Operator.AutopilotSetConfiguration", WireCodecs.Flag);
+    >("Operator.AutopilotSetConfiguration", MethodTraits.Write, WireCodecs.Flag);
 
     /// <summary>The health of the servers.</summary>
     public static readonly RpcMethod<DCSpecificRequest, ServerHealthReply> ServerHealth = Family.Add<
         DCSpecificRequest,
         ServerHealthReply
-    >("Operator.ServerHealth");
+    >("Operator.ServerHealth", MethodTraits.Read);
 
     /// <summary>Everything that autopilot knows of the servers.</summary>
     public static readonly RpcMethod<DCSpecificRequest, AutopilotState> AutopilotState = Family.Add<
         DCSpecificRequest,
         AutopilotState
-    >("Operator.AutopilotState");
+    >("Operator.AutopilotState", MethodTraits.Read);
 
     /// <summary>How many services and nodes there are.</summary>
     public static readonly RpcMethod<UsageRequest, UsageReply> Usage = Family.Add<UsageRequest, UsageReply>(
-        "Operator.Usage"
+        "Operator.Usage",
+        MethodTraits.Read
     );
 }

@@ -11,23 +11,24 @@ public static class VerificationMethods
     public static readonly RpcMethod<DCSpecificRequest, StateComparison> CompareStates = Family.Add<
         DCSpecificRequest,
         StateComparison
-    >("Praetor.CompareStates");
+    >("Praetor.CompareStates", MethodTraits.Read);
 
     /// <summary>What in the state bars the way back to Consul 1.16. Praetor's own.</summary>
     public static readonly RpcMethod<DCSpecificRequest, DowngradeReport> DowngradeReport = Family.Add<
         DCSpecificRequest,
         DowngradeReport
-    >("Praetor.DowngradeReport");
+    >("Praetor.DowngradeReport", MethodTraits.Read);
 
     /// <summary>The checksum of a range of the server's Raft log. Praetor's own.</summary>
     public static readonly RpcMethod<LogChecksumRequest, LogChecksumReply> LogChecksum = Family.Add<
         LogChecksumRequest,
         LogChecksumReply
-    >("Praetor.LogChecksum");
+    >("Praetor.LogChecksum", MethodTraits.Read);
 
     /// <summary>The hash of the server's state at a checkpoint. Praetor's own.</summary>
     public static readonly RpcMethod<StateHashRequest, string> StateHash = Family.Add<StateHashRequest, string>(
         "Praetor.StateHash",
+        MethodTraits.Read,
         WireCodecs.Text
     );
 }

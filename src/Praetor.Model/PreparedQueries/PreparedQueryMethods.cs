@@ -10,6 +10,7 @@ public static class PreparedQueryMethods
     /// <summary>Creates, changes or deletes a prepared query; gives its ID.</summary>
     public static readonly RpcMethod<PreparedQueryRequest, string> Apply = Family.Add<PreparedQueryRequest, string>(
         "PreparedQuery.Apply",
+        MethodTraits.Write,
         WireCodecs.Text
     );
 
@@ -17,27 +18,30 @@ public static class PreparedQueryMethods
     public static readonly RpcMethod<PreparedQuerySpecificRequest, IndexedPreparedQueries> Get = Family.Add<
         PreparedQuerySpecificRequest,
         IndexedPreparedQueries
-    >("PreparedQuery.Get");
+    >("PreparedQuery.Get", MethodTraits.Read);
 
     /// <summary>The definitions of all prepared queries.</summary>
     public static readonly RpcMethod<DCSpecificRequest, IndexedPreparedQueries> List = Family.Add<
         DCSpecificRequest,
         IndexedPreparedQueries
-    >("PreparedQuery.List");
+    >("PreparedQuery.List", MethodTraits.Read);
 
     /// <summary>Executes a prepared query, in other datacenters too if it finds nothing here.</summary>
     public static readonly RpcMethod<PreparedQueryExecuteRequest, PreparedQueryExecuteResponse> Execute = Family.Add<
         PreparedQueryExecuteRequest,
         PreparedQueryExecuteResponse
-    >("PreparedQuery.Execute");
+    >("PreparedQuery.Execute", MethodTraits.Read);
 
     /// <summary>Executes a prepared query of another datacenter in this one only.</summary>
     public static readonly RpcMethod<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse> ExecuteRemote =
-        Family.Add<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse>("PreparedQuery.ExecuteRemote");
+        Family.Add<PreparedQueryExecuteRemoteRequest, PreparedQueryExecuteResponse>(
+            "PreparedQuery.ExecuteRemote",
+            MethodTraits.Read
+        );
 
     /// <summary>A prepared query as it would be executed for a name.</summary>
     public static readonly RpcMethod<PreparedQueryExecuteRequest, PreparedQueryExplainResponse> Explain = Family.Add<
         PreparedQueryExecuteRequest,
         PreparedQueryExplainResponse
-    >("PreparedQuery.Explain");
+    >("PreparedQuery.Explain", MethodTraits.Read);
 }

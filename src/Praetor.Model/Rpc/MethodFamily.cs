@@ -16,37 +16,39 @@ internal sealed class MethodFamily
     public bool ManagesAcls { get; init; }
 
     /// <summary>Declares a method whose reply is a record.</summary>
-    public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name)
+    public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, MethodTraits traits)
         where TRequest : IWireRecord<TRequest>
-        where TReply : IWireRecord<TReply> => Add<TRequest, TReply>(name, WireCodecs.Record<TReply>());
+        where TReply : IWireRecord<TReply> => Add<TRequest, TReply>(name, traits, WireCodecs.Record<TReply>());
 
     /// <summary>Declares a method with <see cref="RpcMethod.IsGrpc"/>.</summary>
-    public RpcMethod<TRequest, TReply> AddGrpc<TRequest, TReply>(string name)
+    public RpcMethod<TRequest, TReply> AddGrpc<TRequest, TReply>(string name, MethodTraits traits)
         where TRequest : IWireRecord<TRequest>
         where TReply : IWireRecord<TReply> =>
-        Keep<TRequest, TReply>(new(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<TReply>()) { IsGrpc = true });
+        Keep<TRequest, TReply>(
+            new(name, traits, WireCodecs.Record<TRequest>(), WireCodecs.Record<TReply>()) { IsGrpc = true }
+        );
 
     /// <summary>Declares a method with <see cref="RpcMethod.ChangesCatalog"/>.</summary>
     public RpcMethod<TRequest, EmptyReply> AddCatalogWrite<TRequest>(string name)
         where TRequest : IWireRecord<TRequest> =>
         Keep<TRequest, EmptyReply>(
-            new(name, WireCodecs.Record<TRequest>(), WireCodecs.Record<EmptyReply>()) { ChangesCatalog = true }
+            new(name, MethodTraits.Write, WireCodecs.Record<TRequest>(), WireCodecs.Record<EmptyReply>())
+            {
+                ChangesCatalog = true,
+            }
         );
 
     /// <summary>Declares a method whose reply is a text, a number or a list.</summary>
-    public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, WireCodec<TReply> reply)
-        where TRequest : IWireRecord<TRequest> => Add(name, WireCodecs.Record<TRequest>(), reply);
+    public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(string name, MethodTraits traits, WireCodec<TReply> reply)
+        where TRequest : IWireRecord<TRequest> => Add(name, traits, WireCodecs.Record<TRequest>(), reply);
 
     /// <summary>Declares a method whose request is no record either.</summary>
     public RpcMethod<TRequest, TReply> Add<TRequest, TReply>(
         string name,
+        MethodTraits traits,
         WireCodec<TRequest> request,
         WireCodec<TReply> reply
-    )
-    {
-        var isRead = typeof(TRequest).IsAssignableTo(typeof(QueryOptions));
-        return Keep(new RpcMethod<TRequest, TReply>(name, request, reply) { MayChangeAcls = ManagesAcls && !isRead });
-    }
+    ) => Keep<TRequest, TReply>(new(name, traits, request, reply) { MayChangeAcls = ManagesAcls && !traits.IsRead });
 
     private RpcMethod<TRequest, TReply> Keep<TRequest, TReply>(RpcMethod<TRequest, TReply> method)
     {

@@ -9,13 +9,30 @@ namespace Praetor.Model.Rpc;
 /// <summary>A method that servers answer, whatever its request and reply are.</summary>
 public abstract class RpcMethod
 {
-    private protected RpcMethod(string name) => Name = name;
+    private protected RpcMethod(string name, MethodTraits traits)
+    {
+        Name = name;
+        IsRead = traits.IsRead;
+        IsShared = traits.IsShared;
+        Priority = traits.Priority;
+    }
 
     /// <summary>Its name on the wire: <c>KVS.Apply</c>.</summary>
     public string Name { get; }
 
-    /// <summary>Whether its request has <see cref="QueryOptions"/>, and so may wait for a change.</summary>
-    public bool IsRead { get; private protected init; }
+    /// <summary>
+    /// Whether the method counts as a read. A read may be abandoned or sent again at any time, so running it twice must
+    /// be harmless. For example, renewing a session is a read, and firing a user event is a write.
+    /// </summary>
+    public bool IsRead { get; }
+
+    /// <summary>
+    /// Whether a client agent lets equal requests share one call. This suits a frequent read that has no effect, and
+    /// whose reply does not differ for each client as the order of a prepared query's instances does.
+    /// </summary>
+    public bool IsShared { get; }
+
+    public CallPriority Priority { get; }
 
     /// <summary>
     /// Whether agents and servers send it to each other by gRPC, the only way in which Consul has it. Its name is then
@@ -59,12 +76,11 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
     // report the status of such checks.
     private const int TextGrowthMax = 16 * 1024;
 
-    internal RpcMethod(string name, WireCodec<TRequest> request, WireCodec<TReply> reply)
-        : base(name)
+    internal RpcMethod(string name, MethodTraits traits, WireCodec<TRequest> request, WireCodec<TReply> reply)
+        : base(name, traits)
     {
         RequestCodec = request;
         ReplyCodec = reply;
-        IsRead = typeof(TRequest).IsAssignableTo(typeof(QueryOptions));
     }
 
     public WireCodec<TRequest> RequestCodec { get; }

@@ -10,28 +10,29 @@ public static class SessionMethods
     /// <summary>Makes or ends a session; gives its ID.</summary>
     public static readonly RpcMethod<SessionRequest, string> Apply = Family.Add<SessionRequest, string>(
         "Session.Apply",
+        MethodTraits.Write,
         WireCodecs.Text
     );
 
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> Get = Family.Add<
         SessionSpecificRequest,
         IndexedSessions
-    >("Session.Get");
+    >("Session.Get", MethodTraits.Read);
 
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> List = Family.Add<
         SessionSpecificRequest,
         IndexedSessions
-    >("Session.List");
+    >("Session.List", MethodTraits.Read);
 
     /// <summary>The sessions of a node.</summary>
     public static readonly RpcMethod<NodeSpecificRequest, IndexedSessions> NodeSessions = Family.Add<
         NodeSpecificRequest,
         IndexedSessions
-    >("Session.NodeSessions");
+    >("Session.NodeSessions", MethodTraits.Read);
 
     /// <summary>Starts a session's time again.</summary>
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> Renew = Family.Add<
         SessionSpecificRequest,
         IndexedSessions
-    >("Session.Renew");
+    >("Session.Renew", MethodTraits.VitalRead);
 }

@@ -12,17 +12,17 @@ public static class SettingsMethods
     public static readonly RpcMethod<NodeSpecificRequest, DnsTokenReply> GetDnsToken = Family.Add<
         NodeSpecificRequest,
         DnsTokenReply
-    >("Praetor.GetDnsToken");
+    >("Praetor.GetDnsToken", MethodTraits.Read);
 
     public static readonly RpcMethod<DCSpecificRequest, BackupSettingsReply> GetBackupPlan = Family.Add<
         DCSpecificRequest,
         BackupSettingsReply
-    >("Praetor.GetBackupPlan");
+    >("Praetor.GetBackupPlan", MethodTraits.Read);
 
     public static readonly RpcMethod<BackupPlanRequest, EmptyReply> SetBackupPlan = Family.Add<
         BackupPlanRequest,
         EmptyReply
-    >("Praetor.SetBackupPlan");
+    >("Praetor.SetBackupPlan", MethodTraits.Write);
 }
 
 [WireRecord]

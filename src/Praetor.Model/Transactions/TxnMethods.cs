@@ -8,11 +8,14 @@ public static class TxnMethods
     internal static readonly MethodFamily Family = new();
 
     /// <summary>Does all of several operations or none.</summary>
-    public static readonly RpcMethod<TxnRequest, TxnResponse> Apply = Family.Add<TxnRequest, TxnResponse>("Txn.Apply");
+    public static readonly RpcMethod<TxnRequest, TxnResponse> Apply = Family.Add<TxnRequest, TxnResponse>(
+        "Txn.Apply",
+        MethodTraits.Write
+    );
 
     /// <summary>Does several reads in one go.</summary>
     public static readonly RpcMethod<TxnReadRequest, TxnReadResponse> Read = Family.Add<
         TxnReadRequest,
         TxnReadResponse
-    >("Txn.Read");
+    >("Txn.Read", MethodTraits.Read);
 }

@@ -44,10 +44,7 @@ internal sealed record CallAdmission(
     /// </summary>
     public static RequestKind KindOf(RpcMethod method, int length, QueueClient client)
     {
-        var isVital =
-            method.Name is "Session.Renew" or "Praetor.ReadIndex" or "Praetor.AgentReport"
-            || method.Name.StartsWith("Status.", StringComparison.Ordinal);
-        if (isVital && length <= CallLimits.FreeBytes)
+        if (method.Priority >= CallPriority.Vital && length <= CallLimits.FreeBytes)
         {
             return RequestKind.Exempt;
         }

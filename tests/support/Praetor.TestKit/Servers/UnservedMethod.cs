@@ -8,5 +8,5 @@ public static class UnservedMethod
     public static readonly RpcMethod<EmptyRequest, EmptyRequest> Instance = new MethodFamily().Add<
         EmptyRequest,
         EmptyRequest
-    >("Catalog.None");
+    >("Catalog.None", MethodTraits.Write);
 }

@@ -1,0 +1,11 @@
+namespace Praetor.Model.Rpc;
+
+/// <summary>What each RPC method must declare. <see cref="RpcMethod"/> explains the properties.</summary>
+internal sealed record MethodTraits(bool IsRead, bool IsShared = false, CallPriority Priority = CallPriority.Normal)
+{
+    public static readonly MethodTraits Write = new(IsRead: false);
+    public static readonly MethodTraits Read = new(IsRead: true);
+    public static readonly MethodTraits SharedRead = Read with { IsShared = true };
+    public static readonly MethodTraits VitalRead = Read with { Priority = CallPriority.Vital };
+    public static readonly MethodTraits Probe = Read with { Priority = CallPriority.Probe };
+}
