@@ -23,7 +23,7 @@ public static class CallDeadline
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
+            return new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
         }
     }
 }

@@ -9,9 +9,8 @@ public interface IRemoteServers
     /// <summary>Calls one server and waits for its answer.</summary>
     /// <remarks>
     /// An error of the method comes back as the server wrote it, without a prefix. If no connection can be made the
-    /// result is <see cref="RpcErrorKind.Unavailable"/> and the request was not sent. If the connection breaks after
-    /// the request was sent, the result is <see cref="RpcErrorKind.NoLeader"/> with another text than
-    /// <see cref="WellKnownErrors.NoLeader"/>: a write may have been done.
+    /// code is <see cref="RpcErrorCode.ServerUnreachable"/> and the request was not sent. If the connection breaks
+    /// after the request was sent, the code is <see cref="RpcErrorCode.Interrupted"/>.
     /// </remarks>
     /// <param name="server">The server to call.</param>
     /// <param name="method">The method.</param>

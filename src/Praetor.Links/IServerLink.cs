@@ -17,8 +17,8 @@ public interface IServerLink
     /// when the index exceeds the query's minimum index, or when the wait time has passed.
     /// </para>
     /// <para>
-    /// An error that Consul would return is in <see cref="RpcResult{T}.Error"/>, and is never thrown. A write that
-    /// failed with <see cref="RpcErrorKind.NoLeader"/> or <see cref="RpcErrorKind.Unavailable"/> may still have been
+    /// An error that Consul would return is in <see cref="RpcResult{T}.Error"/>, and is never thrown. The error's
+    /// <see cref="RpcError.Code"/> says whether a write that failed may nevertheless have been
     /// applied. The link itself never causes a write to be applied twice. A successful write is on the disks of a
     /// quorum. Every later call to the same servers sees that write, unless the call allows a stale reply.
     /// </para>

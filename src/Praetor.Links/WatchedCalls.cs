@@ -44,7 +44,7 @@ public static class WatchedCalls
         }
         catch (OperationCanceledException) when (watch.Reason is { } why && !cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.NoLeader, why);
+            return new RpcError(RpcErrorCode.Interrupted, why);
         }
     }
 

@@ -104,7 +104,7 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         || Enum.GetValues<AclResource>().Any(it => AllowsAny(it, AclAccess.Write))
             ? null
             : new(
-                RpcErrorKind.PermissionDenied,
+                RpcErrorCode.PermissionDenied,
                 $"{WellKnownErrors.PermissionDenied}: a request of this size needs a token that may write"
             );
 
@@ -117,7 +117,7 @@ public sealed class Authorizer(RuleSet rules, string accessorId)
         var text = IsAnonymous
             ? $"anonymous token {lack}. The anonymous token is used implicitly when a request does not specify a token."
             : $"token with AccessorID '{AccessorId}' {lack}";
-        return new RpcError(RpcErrorKind.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {text}");
+        return new RpcError(RpcErrorCode.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {text}");
     }
 
     /// <summary>The same for a key, of which only what is shown is decoded.</summary>

@@ -33,7 +33,7 @@ public static class ConfigEntryPermissions
         {
             if (entry.Kind == ConfigEntryKinds.BoundApiGateway)
             {
-                return RpcError.Of(BoundApiGateway.OnlyByController);
+                return new RpcError(RpcErrorCode.PermissionDenied, BoundApiGateway.OnlyByController);
             }
 
             if (entry.Kind == ConfigEntryKinds.ServiceIntentions)

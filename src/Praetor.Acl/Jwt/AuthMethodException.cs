@@ -1,3 +1,5 @@
+using Praetor.Model.Rpc;
+
 namespace Praetor.Acl.Jwt;
 
 /// <summary>
@@ -6,6 +8,11 @@ namespace Praetor.Acl.Jwt;
 /// </summary>
 public sealed class AuthMethodException(string message) : Exception(message)
 {
+    /// <summary>Whether the identity provider was unavailable, so that the same request may succeed later.</summary>
+    public bool IsTemporary { get; init; }
+
+    public RpcError ToError() => new(IsTemporary ? RpcErrorCode.NotReady : RpcErrorCode.Invalid, Message);
+
     public static void ThrowIf(bool condition, string message)
     {
         if (condition)
@@ -15,5 +22,5 @@ public sealed class AuthMethodException(string message) : Exception(message)
     }
 
     /// <summary>This failure, after a text that says what was being done.</summary>
-    public AuthMethodException In(string context) => new($"{context}: {Message}");
+    public AuthMethodException In(string context) => new($"{context}: {Message}") { IsTemporary = IsTemporary };
 }

@@ -78,7 +78,7 @@ public sealed partial class Published<T>(Func<Task<T>> fetch, TimeProvider time,
         }
 
         var last = _last;
-        return last.Document ?? throw new AuthMethodException(last.Failure);
+        return last.Document ?? throw new AuthMethodException(last.Failure) { IsTemporary = true };
     }
 
     private bool TryCountFetch()

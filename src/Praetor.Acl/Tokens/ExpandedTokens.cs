@@ -17,7 +17,7 @@ public static class ExpandedTokens
 
         if (reply.Token is not { } token)
         {
-            return TokenErrors.NotFound;
+            return RpcError.TokenNotFound;
         }
 
         if (token.Local && reply.SourceDatacenter != datacenter)

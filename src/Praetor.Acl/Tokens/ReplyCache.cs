@@ -55,7 +55,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
         );
         return TryJoinCall(key, fetch, waiter, isKnown: cached is not null)
             ? await CancellableWait.WaitAsync(waiter, cancellationToken)
-            : new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.CallsRateLimited);
+            : new RpcError(RpcErrorCode.RateLimited, WellKnownErrors.CallsRateLimited);
     }
 
     public void Remove(string key) => _replies.Remove(key);
@@ -99,7 +99,7 @@ internal sealed class ReplyCache<T>(TimeSpan ttl, AclSettings settings, ChildTas
     )
     {
         RpcResult<CachedReply<T>> result = new RpcError(
-            RpcErrorKind.Internal,
+            RpcErrorCode.Internal,
             "the resolution of the token was interrupted"
         );
         try

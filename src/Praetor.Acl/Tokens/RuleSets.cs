@@ -35,7 +35,7 @@ public sealed class RuleSets(bool allowsByDefault)
             var rules = _parsed.Find(source.Text);
             if (rules is null && !PolicyParser.TryParse(source.Text, out rules, out var error))
             {
-                return new RpcError(RpcErrorKind.Internal, $"failed to parse {GoQuote.Quote(source.Name)}: {error}");
+                return new RpcError(RpcErrorCode.Internal, $"failed to parse {GoQuote.Quote(source.Name)}: {error}");
             }
 
             all.AddRange(_parsed.Set(source.Text, rules));

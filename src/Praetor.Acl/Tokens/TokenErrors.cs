@@ -6,10 +6,8 @@ namespace Praetor.Acl.Tokens;
 /// <summary>Why a token is not resolved, with Consul's texts.</summary>
 internal static class TokenErrors
 {
-    public static readonly RpcError NotFound = new(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
-
     public static readonly RpcError NotBootstrapped = new(
-        RpcErrorKind.PermissionDenied,
+        RpcErrorCode.TokenNotFound,
         $"ACL system must be bootstrapped before making any requests that require authorization: {WellKnownErrors.AclNotFound}"
     );
 
@@ -21,15 +19,13 @@ internal static class TokenErrors
 
     public static RpcError LocalIn(string datacenter) =>
         new(
-            RpcErrorKind.PermissionDenied,
+            RpcErrorCode.PermissionDenied,
             $"{WellKnownErrors.PermissionDenied}: This is a local token in datacenter {GoQuote.Quote(datacenter)}"
         );
 
     extension(RpcError error)
     {
-        public bool IsNotFound => error.Text.EndsWith(WellKnownErrors.AclNotFound, StringComparison.Ordinal);
-
-        public bool IsAclDisabled => error.Text.EndsWith(WellKnownErrors.AclDisabled, StringComparison.Ordinal);
+        public bool IsAclDisabled => error.Code == RpcErrorCode.AclDisabled;
 
         /// <summary>
         /// Whether no server could answer, so that the down policy applies. A rate limit is no outage: a client can
@@ -37,7 +33,6 @@ internal static class TokenErrors
         /// </summary>
         public bool IsOutage =>
             error.Kind is not (RpcErrorKind.PermissionDenied or RpcErrorKind.RateLimited or RpcErrorKind.Internal)
-            && !error.IsNotFound
             && !error.IsAclDisabled;
     }
 }

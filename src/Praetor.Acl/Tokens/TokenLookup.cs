@@ -65,7 +65,7 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
 
         if (!Used(await remote.TokenAsync(secret, cancellationToken)).TryGet(out var reply, out var error))
         {
-            return error.IsNotFound ? Missing() : error;
+            return error.IsAclNotFound ? Missing() : error;
         }
 
         return reply.Token switch
@@ -89,7 +89,7 @@ internal sealed class TokenLookup(string secret, IAclView? state, RemoteAcls rem
             return TokenErrors.NotBootstrapped;
         }
 
-        return TokenErrors.NotFound;
+        return RpcError.TokenNotFound;
     }
 
     private async ValueTask<RpcResult<AclRole[]>> RolesAsync(string[] ids, CancellationToken cancellationToken)

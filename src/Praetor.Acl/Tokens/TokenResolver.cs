@@ -186,7 +186,7 @@ public sealed class TokenResolver : IDisposable
 
         if (secret is "allow" or "deny" or "manage" || secret.Length > SecretLengthMax)
         {
-            return secret.Length > SecretLengthMax ? TokenErrors.NotFound : TokenErrors.Root;
+            return secret.Length > SecretLengthMax ? RpcError.TokenNotFound : TokenErrors.Root;
         }
 
         using var timed = _metrics.Missed();
@@ -211,7 +211,7 @@ public sealed class TokenResolver : IDisposable
         }
 
         _resolved.Remove(secret);
-        return Unresolved(error ?? TokenErrors.NotFound);
+        return Unresolved(error ?? RpcError.TokenNotFound);
     }
 
     private RpcResult<Permissions> Keep(string secret, FoundToken found, (long, ulong)? version)

@@ -168,13 +168,7 @@ internal sealed partial class CatalogWriter(
             ).Error;
         }
 
-        var isGone =
-            error is { Kind: RpcErrorKind.Invalid, Text: var text }
-            && (
-                text.Contains(WellKnownErrors.UnknownServiceId, StringComparison.Ordinal)
-                || text.Contains(WellKnownErrors.UnknownCheckId, StringComparison.Ordinal)
-            );
-        return isGone ? null : error;
+        return error?.Code == RpcErrorCode.NotRegistered ? null : error;
     }
 
     /// <summary>

@@ -115,10 +115,7 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
             TokenIDType = AclTokenReadRequest.BySecret,
         };
         var result = await CallAsync(leader.Server, AclMethods.TokenRead, request, cancellationToken);
-        return result.Match(
-            static reply => reply.Token is null,
-            static error => error.Text.EndsWith(WellKnownErrors.AclNotFound, StringComparison.Ordinal)
-        );
+        return result.Match(static reply => reply.Token is null, static error => error.IsAclNotFound);
     }
 
     /// <summary>

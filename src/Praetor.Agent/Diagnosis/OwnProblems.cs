@@ -73,9 +73,7 @@ internal static class OwnProblems
         );
         if (!result.TryGet(out var missing, out var error))
         {
-            return error.Text.EndsWith(WellKnownErrors.AclNotFound, StringComparison.Ordinal)
-                ? new AgentProblem { Kind = AgentProblem.DnsTokenUnknown }
-                : null;
+            return error.IsAclNotFound ? new AgentProblem { Kind = AgentProblem.DnsTokenUnknown } : null;
         }
 
         var kind = token.Length == 0 ? AgentProblem.DnsTokenMissing : AgentProblem.DnsTokenDenied;

@@ -37,7 +37,7 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
         {
             if (Interlocked.Increment(ref _running) > RunningMax)
             {
-                return new RpcError(RpcErrorKind.RateLimited, "too many reports are being made; try again");
+                return new RpcError(RpcErrorCode.RateLimited, "too many reports are being made; try again");
             }
 
             var began = time.GetUtcNow();

@@ -88,7 +88,7 @@ public sealed partial class AgentEvents(
     {
         if (EventFilters.FaultOf(wanted) is { } fault)
         {
-            return new RpcError(RpcErrorKind.Invalid, fault);
+            return new RpcError(RpcErrorCode.Invalid, fault);
         }
 
         var it = wanted with { ID = seams.Ids.NewUuid(), Version = Version };

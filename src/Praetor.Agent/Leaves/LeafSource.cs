@@ -49,7 +49,7 @@ internal sealed class LeafSource(
         var result = await link.CallAsync(CAMethods.Roots, request, cancellationToken);
         // A server of Consul answers so while it sets up its authority.
         return result.TryGet(out var reply, out _) && reply.Roots?.Any(static root => root.Active) != true
-            ? RpcError.Invalid(WellKnownErrors.CANotInitialized)
+            ? RpcError.CANotInitialized
             : result;
     }
 

@@ -25,7 +25,7 @@ public sealed partial class RemoteServerLink
     private static readonly TimeSpan BehindMax = TimeSpan.FromSeconds(20);
 
     private static readonly RpcError Behind = new(
-        RpcErrorKind.Unavailable,
+        RpcErrorCode.Unavailable,
         "the server has fallen behind its leader; check its disk and its log"
     );
 

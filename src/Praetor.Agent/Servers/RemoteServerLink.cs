@@ -121,7 +121,7 @@ public sealed partial class RemoteServerLink(
         if (!_rate.TryTake())
         {
             _metrics.Exceeded();
-            return new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.CallsRateLimited);
+            return new RpcError(RpcErrorCode.RateLimited, WellKnownErrors.CallsRateLimited);
         }
 
         if (request is not QueryOptions { MinQueryIndex: > 0 })
@@ -136,7 +136,7 @@ public sealed partial class RemoteServerLink(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.Unavailable, "the agent is stopping");
+            return new RpcError(RpcErrorCode.Unavailable, "the agent is stopping");
         }
     }
 
@@ -148,11 +148,11 @@ public sealed partial class RemoteServerLink(
     {
         var hold = new RequestHold(request, time, _jitter, holdTimeout);
         var (result, fault) = await TryAsync(method, request, cancellationToken);
-        while (CanRepeat(request, fault) && hold.TryHold(out var pause))
+        while (fault?.AllowsResend(method) == true && hold.TryHold(out var pause))
         {
             await Task.Delay(pause, time, cancellationToken);
             (result, fault) = await TryAsync(method, hold.Again(request), cancellationToken);
-            if (fault == ServerFault.Broken)
+            if (fault?.Code == RpcErrorCode.Interrupted)
             {
                 hold.TryRestart();
             }
@@ -161,7 +161,7 @@ public sealed partial class RemoteServerLink(
         // A server without a leader has used up the whole hold. Repeating the request everywhere would multiply that in
         // an outage.
         if (
-            fault == ServerFault.NoLeader
+            fault?.Code == RpcErrorCode.NoLeader
             && Servers is [.., var last]
             && await TryChooseServerWithLeaderAsync(last, RpcError.NoLeader, cancellationToken)
         )
@@ -172,11 +172,8 @@ public sealed partial class RemoteServerLink(
         return result;
     }
 
-    // A write whose connection broke may have been done: only the client can know whether to repeat it.
-    private static bool CanRepeat<TRequest>(TRequest request, ServerFault? fault) =>
-        fault is not null && (fault != ServerFault.Broken || request is QueryOptions);
-
-    private async ValueTask<(RpcResult<TReply> Result, ServerFault? Fault)> TryAsync<TRequest, TReply>(
+    /// <returns>The result for the client, and the original error if the called server itself has failed.</returns>
+    private async ValueTask<(RpcResult<TReply> Result, RpcError? Fault)> TryAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
@@ -184,7 +181,7 @@ public sealed partial class RemoteServerLink(
     {
         if (Current() is not { } server)
         {
-            return (new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoServers), Fault: null);
+            return (new RpcError(RpcErrorCode.Unavailable, WellKnownErrors.NoServers), Fault: null);
         }
 
         RpcResult<TReply> result;
@@ -211,21 +208,14 @@ public sealed partial class RemoteServerLink(
             return (result, Fault: null);
         }
 
-        var fault = FaultOf(error);
+        var fault = error.IsFailureOfCalledServer ? error : null;
         if (fault is not null)
         {
-            Failed(server, fault.Value, error);
+            Failed(server, fault);
         }
 
-        return (
-            fault == ServerFault.Unreached || method.IsGrpc
-                ? error
-                : error with
-                {
-                    Text = WellKnownErrors.CallPrefix + error.Text,
-                },
-            fault
-        );
+        var keepsText = fault?.Code == RpcErrorCode.ServerUnreachable || method.IsGrpc;
+        return (keepsText ? error : error.ToForwarded(), fault);
 
         string? FaultOfServer()
         {
@@ -234,21 +224,7 @@ public sealed partial class RemoteServerLink(
         }
     }
 
-    /// <summary>Null for an error that every server would answer.</summary>
-    private static ServerFault? FaultOf(RpcError error) =>
-        error switch
-        {
-            { Text: WellKnownErrors.NoLeader } => ServerFault.NoLeader,
-            { Text: WellKnownErrors.RateLimited } => ServerFault.RateLimited,
-            _ when OverloadErrors.IsRetryable(error.Text) => ServerFault.RateLimited,
-            { Kind: RpcErrorKind.NoLeader } => ServerFault.Broken,
-            { Kind: RpcErrorKind.Unavailable }
-                when error.Text.StartsWith(WellKnownErrors.ConnectPrefix, StringComparison.Ordinal) =>
-                ServerFault.Unreached,
-            _ => null,
-        };
-
-    private void Failed(ServerAddress server, ServerFault fault, RpcError error)
+    private void Failed(ServerAddress server, RpcError error)
     {
         lock (_gate)
         {
@@ -256,7 +232,7 @@ public sealed partial class RemoteServerLink(
         }
 
         // While the datacenter has no leader, every server answers so, and none is at fault.
-        if (fault != ServerFault.NoLeader)
+        if (error.Code != RpcErrorCode.NoLeader)
         {
             Report(server, error);
         }
@@ -277,15 +253,4 @@ public sealed partial class RemoteServerLink(
         Message = "RPC failed to server, trying the next server: server={Server} error={Error} failed_since_last_line={Suppressed}"
     )]
     private static partial void LogServerFailed(ILogger logger, string server, string error, long suppressed);
-
-    /// <summary>
-    /// Why another server may do better. Only with <see cref="Broken"/> may the request have had an effect.
-    /// </summary>
-    private enum ServerFault
-    {
-        Unreached,
-        Broken,
-        RateLimited,
-        NoLeader,
-    }
 }

@@ -217,8 +217,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     /// A datacenter or a thing that is not there is a name that is not there; anything else is our failure.
     /// </summary>
     private static ResponseCode CodeOf(RpcError error) =>
-        error.Kind == RpcErrorKind.NotFound
-        || error.Text.Contains(WellKnownErrors.NoDatacenterPath, StringComparison.Ordinal)
+        error.Code is RpcErrorCode.NotFound or RpcErrorCode.UnknownDatacenter
             ? ResponseCode.NameError
             : ResponseCode.ServerFailure;
 }

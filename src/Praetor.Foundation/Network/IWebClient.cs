@@ -41,4 +41,6 @@ public sealed record WebCall(Uri Url)
 public sealed record WebReply(int Status, byte[] Body)
 {
     public bool IsSuccess => Status is >= 200 and < 300;
+
+    public bool IsTemporaryFailure => Status is 429 or >= 500;
 }

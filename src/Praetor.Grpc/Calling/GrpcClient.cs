@@ -61,20 +61,28 @@ public sealed class GrpcClient(
         catch (RpcException failed)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return StatusOf(failed) switch
-            {
-                var lost when ServerChannels.WasNotSent(failed) => new RpcError(
-                    RpcErrorKind.Unavailable,
-                    WellKnownErrors.ConnectPrefix + lost.Text
-                ),
-                { Code: CallCode.Unavailable, Text: not WellKnownErrors.LeaderRateLimited } lost => new RpcError(
-                    RpcErrorKind.NoLeader,
-                    lost.Text
-                ),
-                { Code: CallCode.PermissionDenied } denied => new RpcError(RpcErrorKind.PermissionDenied, denied.Text),
-                var refused => RpcError.Of(refused.Text),
-            };
+            return ToError(failed);
         }
+    }
+
+    private static RpcError ToError(RpcException failed)
+    {
+        var status = StatusOf(failed);
+        if (ServerChannels.WasNotSent(failed))
+        {
+            return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + status.Text);
+        }
+
+        var error = RpcError.Of(status.Text, ErrorTrailer.Find(failed));
+        return (status.Code, error.Code) switch
+        {
+            (CallCode.Unavailable, RpcErrorCode.Unknown) => error with { Code = RpcErrorCode.Interrupted },
+            (CallCode.PermissionDenied, RpcErrorCode.Unknown) => error with
+            {
+                Code = RpcErrorCode.PeeringTokenRejected,
+            },
+            _ => error,
+        };
     }
 
     /// <summary>The next event of a known kind, or the end.</summary>

@@ -11,8 +11,6 @@ namespace Praetor.Grpc.Services;
 /// <summary>Logs in and out. Servers of Consul forward the logins of dataplanes to the leader with it.</summary>
 internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, IGrpcService
 {
-    private const string UnknownMethodPrefix = WellKnownErrors.AclNotFound + ": ";
-
     // A usual bearer token has some KiB.
     private const int LoginLengthMax = 1024 * 1024;
 
@@ -59,21 +57,21 @@ internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, 
 
         var logout = new AclLogoutRequest { Token = request.Token, Datacenter = request.Datacenter };
         var result = await link.CallAsync(AclMethods.Logout, logout, context.CancellationToken);
-        return result.Error is { } error && TextOf(error) != WellKnownErrors.AclNotFound
+        return result.Error is { IsAclNotFound: false } error
             ? throw new RpcException(StatusOf(error, otherwise: StatusCode.Internal))
             : new LogoutResponse();
     }
 
     private static Status StatusOf(RpcError error, StatusCode otherwise)
     {
-        var text = TextOf(error);
+        var text = error.OriginalText;
         return error.Kind switch
         {
-            _ when text.StartsWith(UnknownMethodPrefix, StringComparison.Ordinal) => new(
+            _ when error.Code == RpcErrorCode.AclObjectNotFound => new(
                 StatusCode.InvalidArgument,
-                text[UnknownMethodPrefix.Length..]
+                text.Replace(AclErrors.MissingPrefix, "", StringComparison.Ordinal)
             ),
-            _ when text is WellKnownErrors.AclDisabled or WellKnownErrors.LoginNeedsReplication => new(
+            _ when error.Code is RpcErrorCode.AclDisabled or RpcErrorCode.FeatureDisabled => new(
                 StatusCode.FailedPrecondition,
                 text
             ),
@@ -86,7 +84,4 @@ internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, 
             _ => new(otherwise, text),
         };
     }
-
-    private static string TextOf(RpcError error) =>
-        error.Text.Replace(WellKnownErrors.CallPrefix, "", StringComparison.Ordinal);
 }

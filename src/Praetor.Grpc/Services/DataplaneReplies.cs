@@ -29,12 +29,11 @@ internal static class DataplaneReplies
     /// </summary>
     public static RpcException ExceptionOf(RpcError error)
     {
-        var text = error.Text.Replace(WellKnownErrors.CallPrefix, "", StringComparison.Ordinal);
-        var code = (error.Kind, text) switch
+        var code = (error.Kind, error.Code) switch
         {
-            (_, WellKnownErrors.AclNotFound or WellKnownErrors.TokenRequired) => StatusCode.Unauthenticated,
-            (_, WellKnownErrors.MeshDisabled) => StatusCode.FailedPrecondition,
-            (_, WellKnownErrors.LeaderRateLimited or WellKnownErrors.CANotInitialized) => StatusCode.Unavailable,
+            (_, RpcErrorCode.TokenNotFound) => StatusCode.Unauthenticated,
+            (_, RpcErrorCode.FeatureDisabled) => StatusCode.FailedPrecondition,
+            (_, RpcErrorCode.LeaderRateLimited or RpcErrorCode.NotReady) => StatusCode.Unavailable,
             (RpcErrorKind.NoLeader or RpcErrorKind.Unavailable, _) => StatusCode.Unavailable,
             (RpcErrorKind.RateLimited, _) => StatusCode.ResourceExhausted,
             (RpcErrorKind.PermissionDenied, _) => StatusCode.PermissionDenied,
@@ -42,6 +41,6 @@ internal static class DataplaneReplies
             (RpcErrorKind.Invalid, _) => StatusCode.InvalidArgument,
             _ => StatusCode.Internal,
         };
-        return new RpcException(new Status(code, text));
+        return new RpcException(new Status(code, error.OriginalText));
     }
 }

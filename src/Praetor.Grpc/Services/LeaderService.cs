@@ -23,7 +23,7 @@ internal sealed class LeaderService(IServerLink link) : OperatorService.Operator
         var transfer = new RaftPeerRequest { ID = request.Id, Token = context.Token() };
         var result = await link.CallAsync(OperatorMethods.TransferLeader, transfer, context.CancellationToken);
         return result.Error is { } error
-            ? throw new RpcException(new Status(StatusCode.Unknown, error.Text))
+            ? throw new RpcException(new Status(StatusCode.Unknown, error.Text), ErrorTrailer.Create(error))
             : new TransferLeaderResponse { Success = true };
     }
 }

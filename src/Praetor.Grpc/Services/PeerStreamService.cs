@@ -44,7 +44,8 @@ internal sealed class PeerStreamService(IServerLink link, IPeerAcceptor acceptor
             : throw new RpcException(
                 error.Kind == RpcErrorKind.PermissionDenied
                     ? new Status(StatusCode.PermissionDenied, error.Text)
-                    : PeeringsService.StatusOf(error)
+                    : PeeringsService.StatusOf(error),
+                ErrorTrailer.Create(error)
             );
     }
 

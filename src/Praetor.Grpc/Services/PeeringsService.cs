@@ -125,11 +125,10 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
         new(
             error switch
             {
-                { Text: WellKnownErrors.LeaderRateLimited } => StatusCode.Unavailable,
+                { Code: RpcErrorCode.LeaderRateLimited } => StatusCode.Unavailable,
                 { Kind: RpcErrorKind.RateLimited } => StatusCode.ResourceExhausted,
-                { Text: WellKnownErrors.PeeringDisabled } => StatusCode.FailedPrecondition,
-                { Kind: RpcErrorKind.PermissionDenied } when RpcError.Of(error.Text).Kind != error.Kind =>
-                    StatusCode.PermissionDenied,
+                { Code: RpcErrorCode.FeatureDisabled } => StatusCode.FailedPrecondition,
+                { Code: RpcErrorCode.PeeringTokenRejected } => StatusCode.PermissionDenied,
                 _ => StatusCode.Unknown,
             },
             error.Text
@@ -149,7 +148,7 @@ internal sealed class PeeringsService(IServerLink link) : PeeringService.Peering
 
         if (!(await link.CallAsync(method, request, context.CancellationToken)).TryGet(out var reply, out var error))
         {
-            throw new RpcException(StatusOf(error));
+            throw new RpcException(StatusOf(error), ErrorTrailer.Create(error));
         }
 
         if (reply is QueryMeta meta)

@@ -124,9 +124,15 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         {
             await exchange.RespondWithJsonAsync(true);
         }
-        else if (AclErrors.IsMissing(error))
+        else if (error.Code == RpcErrorCode.AclObjectNotFound)
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status404NotFound, $"Cannot find {kind} to delete");
+            await exchange.RespondWithErrorAsync(
+                StatusCodes.Status404NotFound,
+                error with
+                {
+                    Text = $"Cannot find {kind} to delete",
+                }
+            );
         }
         else
         {
@@ -156,9 +162,9 @@ internal sealed class AclRequests(ApiSettings settings, ApiAgent agent)
         if (found is null)
         {
             MetaHeaders.SetAfterStatus(exchange, meta);
-            return exchange.RespondWithTextAsync(
+            return exchange.RespondWithErrorAsync(
                 StatusCodes.Status404NotFound,
-                $"Requested {AclErrors.Missing(kind).Text}"
+                AclErrors.Missing($"Requested {kind}")
             );
         }
 

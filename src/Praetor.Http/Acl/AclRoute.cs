@@ -1,5 +1,6 @@
 using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
+using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Rpc;
@@ -18,7 +19,10 @@ internal static class AclRoute
             exchange =>
                 agent.Tokens.IsEnabled
                     ? handler(exchange)
-                    : exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled)
+                    : exchange.RespondWithErrorAsync(
+                        StatusCodes.Status401Unauthorized,
+                        new RpcError(RpcErrorCode.AclDisabled, WellKnownErrors.AclDisabled)
+                    )
         );
 
     /// <summary>A route whose body is an object to store.</summary>

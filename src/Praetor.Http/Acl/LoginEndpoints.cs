@@ -85,7 +85,10 @@ internal sealed class LoginEndpoints(ApiSettings settings, ApiAgent agent)
         var request = new AclLogoutRequest { Datacenter = DatacenterOf(exchange), Token = exchange.PresentedToken };
         if (request.Token.Length == 0)
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, "Supplied token does not exist");
+            await exchange.RespondWithErrorAsync(
+                StatusCodes.Status401Unauthorized,
+                new RpcError(RpcErrorCode.TokenNotFound, "Supplied token does not exist")
+            );
             return;
         }
 

@@ -1,3 +1,4 @@
+using Microsoft.AspNetCore.Http;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
@@ -42,9 +43,10 @@ internal sealed class TokenEndpoints(ApiSettings settings, ApiAgent agent)
         {
             await exchange.RespondWithJsonAsync(new AclBootstrapToken { ID = token.SecretID, Token = token });
         }
-        else if (error.Text.Contains(AclErrors.BootstrapDone, StringComparison.Ordinal))
+        else if (error.Code == RpcErrorCode.AclBootstrapDone)
         {
-            await exchange.RespondWithErrorAsync(RpcError.Of($"{WellKnownErrors.PermissionDenied}: {error.Text}"));
+            exchange.Denial = error with { Text = $"{WellKnownErrors.PermissionDenied}: {error.Text}" };
+            await exchange.RespondWithErrorAsync(StatusCodes.Status403Forbidden, exchange.Denial);
         }
         else
         {

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Filters;
 using Praetor.Http.Exchanges;
@@ -7,6 +6,7 @@ using Praetor.Http.Routing;
 using Praetor.Http.Serving;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
+using Praetor.Model.Rpc;
 using Praetor.Model.Services;
 
 namespace Praetor.Http.Agent;
@@ -52,10 +52,7 @@ internal sealed class AgentCheckEndpoints(ApiSettings settings, ApiAgent agent)
         );
         if (!isValid && (error.IsSyntax || readable.Length > 0))
         {
-            await exchange.RespondWithTextAsync(
-                StatusCodes.Status500InternalServerError,
-                error.IsSyntax ? error.Message : error.Reason
-            );
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(error.IsSyntax ? error.Message : error.Reason));
             return;
         }
 

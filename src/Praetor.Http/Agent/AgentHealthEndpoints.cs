@@ -6,6 +6,7 @@ using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
 using Praetor.Http.Routing;
 using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
 using Praetor.Model.Services;
 
 namespace Praetor.Http.Agent;
@@ -38,7 +39,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var id = exchange.PathRestText();
         if (id.Length == 0)
         {
-            return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, "Missing serviceID");
+            return exchange.RespondWithErrorAsync(RpcError.Invalid("Missing serviceID"));
         }
 
         var view = agent.Agent.Local.View;
@@ -66,7 +67,7 @@ internal sealed class AgentHealthEndpoints(ApiAgent agent)
         var name = exchange.PathRestText();
         if (name.Length == 0)
         {
-            return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, "Missing service Name");
+            return exchange.RespondWithErrorAsync(RpcError.Invalid("Missing service Name"));
         }
 
         if (authorizer.Require(AclResource.Service, AclAccess.Read, name) is { } denial)

@@ -36,7 +36,7 @@ internal sealed class AgentMembershipEndpoints(ApiAgent agent)
         }
         else if (segment is not ("" or "_all"))
         {
-            await FailAsync(exchange, WellKnownErrors.SegmentsNotSupported);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(WellKnownErrors.SegmentsNotSupported));
         }
         else if (isWan && !agent.IsServer)
         {

@@ -45,7 +45,7 @@ internal static class AgentRequests
 
         if (fault.Kind == RegistrationFaultKind.Denied)
         {
-            return exchange.RespondWithErrorAsync(new RpcError(RpcErrorKind.PermissionDenied, fault.Text));
+            return exchange.RespondWithErrorAsync(new RpcError(RpcErrorCode.PermissionDenied, fault.Text));
         }
 
         return exchange.RespondWithTextAsync(StatusOf(fault.Kind), fault.Text);
@@ -80,7 +80,7 @@ internal static class AgentRequests
     {
         if (!RecordFilter.TryRead<T>(exchange.Query.Get("filter"), exchange.Aborted, out var filter, out var error))
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Message);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(error.Message));
             return null;
         }
 
@@ -97,7 +97,7 @@ internal static class AgentRequests
         var matching = await filter.ApplyAsync(records);
         if (matching is null)
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, RecordFilter.TooMuchWork);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(RecordFilter.TooMuchWork));
         }
 
         return matching;

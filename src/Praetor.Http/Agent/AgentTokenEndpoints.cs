@@ -25,7 +25,10 @@ internal sealed class AgentTokenEndpoints(ApiSettings settings, ApiAgent agent)
     {
         if (!agent.Agent.Config.Acl.Enabled)
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, WellKnownErrors.AclDisabled);
+            await exchange.RespondWithErrorAsync(
+                StatusCodes.Status401Unauthorized,
+                new RpcError(RpcErrorCode.AclDisabled, WellKnownErrors.AclDisabled)
+            );
             return;
         }
 

@@ -135,7 +135,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!TryReadCondition(exchange.Query, out var index, out var refusal))
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
             return;
         }
 
@@ -227,7 +227,7 @@ internal sealed class ConfigEntryEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!TryReadCondition(exchange.Query, out var index, out var refusal))
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
             return;
         }
 

@@ -29,7 +29,10 @@ internal sealed class CoordinateEndpoints(ApiSettings settings, ApiAgent agent)
     private ApiHandler UnlessDisabled(ApiHandler response) =>
         exchange =>
             agent.Agent.Config.Node.DisableCoordinates
-                ? exchange.RespondWithTextAsync(StatusCodes.Status401Unauthorized, "Coordinate support disabled")
+                ? exchange.RespondWithErrorAsync(
+                    StatusCodes.Status401Unauthorized,
+                    new RpcError(RpcErrorCode.FeatureDisabled, "Coordinate support disabled")
+                )
                 : response(exchange);
 
     /// <summary>The servers of all datacenters, from the WAN pool: no other datacenter is contacted.</summary>

@@ -72,12 +72,12 @@ internal sealed class EventEndpoints(ApiSettings settings, ApiAgent agent)
             return exchange.RespondWithErrorAsync(error);
         }
 
-        if (error.Text.Contains(WellKnownErrors.PermissionDenied, StringComparison.Ordinal))
+        if (error.Code == RpcErrorCode.PermissionDenied)
         {
             return exchange.RespondWithErrorAsync(RpcError.PermissionDenied);
         }
 
-        return exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, error.Text);
+        return exchange.RespondWithErrorAsync(StatusCodes.Status500InternalServerError, error);
     }
 
     private async ValueTask ListAsync(ApiExchange exchange)

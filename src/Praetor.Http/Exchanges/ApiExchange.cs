@@ -242,6 +242,11 @@ internal sealed partial class ApiExchange : IDisposable
 
     public ValueTask RespondWithTextAsync(int status, string text, string contentType = PlainText)
     {
+        if (ErrorResponses.FindDefaultCode(status) is { } code)
+        {
+            Headers.TryAdd(ErrorCodes.Header, code.Name);
+        }
+
         ResponseText = text;
         _buffer.Advance(Encoding.UTF8.GetBytes(text, _buffer.GetSpan(Encoding.UTF8.GetMaxByteCount(text.Length))));
         return SendBufferAsync(status, contentType);

@@ -12,21 +12,38 @@ internal static class ErrorResponses
     public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, RpcError error)
     {
         exchange.Denial = error.Kind == RpcErrorKind.PermissionDenied ? error : null;
-        return exchange.RespondWithErrorAsync(StatusOf(error), error.Text);
+        return exchange.RespondWithErrorAsync(StatusOf(error), error);
     }
 
     /// <summary>
-    /// Responds with an error. Status 429 also gets the header <c>Retry-After</c> (RFC 6585, section 4).
+    /// Responds with an error and its code. Status 429 also gets <c>Retry-After</c> (RFC 6585, section 4).
     /// </summary>
-    public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, int status, string text)
+    public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, int status, RpcError error)
     {
+        exchange.Headers[ErrorCodes.Header] = error.Code.Name;
         if (status == StatusCodes.Status429TooManyRequests)
         {
             exchange.Headers.RetryAfter = "1";
         }
 
-        return exchange.RespondWithTextAsync(status, text);
+        return exchange.RespondWithTextAsync(status, error.Text);
     }
+
+    /// <summary>
+    /// Returns the code of a text response that has only a status, or null if the status is not that of an error. The
+    /// health endpoints use 429 and 503 to report a service's health.
+    /// </summary>
+    public static RpcErrorCode? FindDefaultCode(int status) =>
+        status switch
+        {
+            StatusCodes.Status400BadRequest or StatusCodes.Status405MethodNotAllowed => RpcErrorCode.Invalid,
+
+            StatusCodes.Status403Forbidden => RpcErrorCode.PermissionDenied,
+            StatusCodes.Status404NotFound => RpcErrorCode.NotFound,
+            StatusCodes.Status413PayloadTooLarge => RpcErrorCode.TooLarge,
+            StatusCodes.Status500InternalServerError => RpcErrorCode.Unknown,
+            _ => null,
+        };
 
     /// <summary>Answers 400 with a text.</summary>
     public static ValueTask RespondBadRequestAsync(this ApiExchange exchange, string text) =>
@@ -59,8 +76,7 @@ internal static class ErrorResponses
             RpcErrorKind.PermissionDenied => StatusCodes.Status403Forbidden,
             RpcErrorKind.NotFound => StatusCodes.Status404NotFound,
             // No other server can do it either.
-            RpcErrorKind.RateLimited
-                when error.Text.EndsWith(WellKnownErrors.LeaderRateLimited, StringComparison.Ordinal) =>
+            RpcErrorKind.RateLimited when error.Code == RpcErrorCode.LeaderRateLimited =>
                 StatusCodes.Status503ServiceUnavailable,
             RpcErrorKind.RateLimited => StatusCodes.Status429TooManyRequests,
             _ => StatusCodes.Status500InternalServerError,

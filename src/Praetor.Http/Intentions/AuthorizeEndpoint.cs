@@ -96,7 +96,7 @@ internal sealed class AuthorizeEndpoint(ApiSettings settings, ApiAgent agent)
         // other.
         if (reply.Matches is not [var intentions])
         {
-            return RpcError.Invalid("Internal error loading matches");
+            return new RpcError(RpcErrorCode.Internal, "Internal error loading matches");
         }
 
         var deciding = IntentionSet.Deciding(intentions ?? [], caller.Service, target);

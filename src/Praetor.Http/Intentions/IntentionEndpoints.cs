@@ -169,7 +169,7 @@ internal sealed class IntentionEndpoints(ApiSettings settings, ApiAgent agent)
             static (it, reply) =>
                 reply.Intentions is [var found, ..]
                     ? it.RespondWithJsonAsync(found)
-                    : it.RespondWithErrorAsync(RpcError.Of(WellKnownErrors.IntentionNotFound)),
+                    : it.RespondWithErrorAsync(RpcError.IntentionNotFound),
             marksErrors: false
         );
 

@@ -135,7 +135,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
         if (!TryReadWrite(exchange.Query, out var op, out var entry, out var refusal))
         {
-            await exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            await exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
             return;
         }
 
@@ -189,7 +189,7 @@ internal sealed class KvEndpoints(ApiSettings settings, ApiAgent agent)
 
         return TryReadNumber(query.Get("cas"), out var index, out var refusal)
             ? DeleteAsync(exchange, KvOp.DeleteCas, entry with { ModifyIndex = index })
-            : exchange.RespondWithTextAsync(StatusCodes.Status500InternalServerError, refusal);
+            : exchange.RespondWithErrorAsync(RpcError.Invalid(refusal));
     }
 
     private async ValueTask DeleteAsync(ApiExchange exchange, string op, DirEntry entry) =>

@@ -61,9 +61,15 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         {
             await exchange.RespondAsync(StatusCodes.Status200OK);
         }
-        else if (error.Text.EndsWith(WellKnownErrors.CAStateReadOnly, StringComparison.Ordinal))
+        else if (error.Code == RpcErrorCode.ReadOnlyField)
         {
-            await exchange.RespondBadRequestAsync(WellKnownErrors.CAStateReadOnly);
+            await exchange.RespondWithErrorAsync(
+                StatusCodes.Status400BadRequest,
+                error with
+                {
+                    Text = WellKnownErrors.CAStateReadOnly,
+                }
+            );
         }
         else
         {
@@ -88,7 +94,8 @@ internal sealed class CAConfigurationEndpoints(ApiSettings settings, ApiAgent ag
         var error = (await agent.Server.CallAsync(CAMethods.Rotate, request, exchange.Aborted)).Error;
         if (error is { IsUnknownMethod: true })
         {
-            error = RpcError.Invalid(
+            error = new RpcError(
+                RpcErrorCode.UnknownMethod,
                 "the leader runs Consul or an older Praetor, and cannot generate a root key on request. "
                     + "Set a new PrivateKey with `praetor connect ca set-config`"
             );

@@ -42,12 +42,7 @@ internal sealed class RaftEndpoints(ApiAgent agent)
             result.Error is { } error
                 // Consul's servers have this as a method of gRPC, which does not mark errors that another server
                 // answered.
-                ? exchange.RespondWithErrorAsync(
-                    error with
-                    {
-                        Text = error.Text.Replace(WellKnownErrors.CallPrefix, ""),
-                    }
-                )
+                ? exchange.RespondWithErrorAsync(error with { Text = error.OriginalText })
                 : exchange.RespondWithJsonAsync(
                     true,
                     static (json, isDone) =>

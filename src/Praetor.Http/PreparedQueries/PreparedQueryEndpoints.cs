@@ -207,9 +207,8 @@ internal sealed class PreparedQueryEndpoints(ApiSettings settings, ApiAgent agen
         var limit = 0L;
         if (text.Length > 0 && GoNumber.ParseDecimal(text, out limit) is var fault and not GoNumberFault.None)
         {
-            return exchange.RespondWithTextAsync(
-                StatusCodes.Status500InternalServerError,
-                $"Bad limit: {GoNumber.Describe("Atoi", text, fault)}"
+            return exchange.RespondWithErrorAsync(
+                RpcError.Invalid($"Bad limit: {GoNumber.Describe("Atoi", text, fault)}")
             );
         }
 

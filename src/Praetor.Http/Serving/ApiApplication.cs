@@ -81,14 +81,16 @@ internal sealed partial class ApiApplication(
         }
         catch (BadHttpRequestException bad)
         {
-            // Kestrel's text for a slow body names a setting that users do not have.
-            var isSlow = bad.StatusCode == StatusCodes.Status408RequestTimeout;
-            await RefuseAsync(context, bad.StatusCode, isSlow ? SlowBody : bad.Message);
+            await RefuseAsync(context, bad.StatusCode, ToError(bad));
         }
         catch (Exception unexpected)
         {
             LogRequestFailed(logger, context.Method, unexpected);
-            await RefuseAsync(context, StatusCodes.Status500InternalServerError, "Internal error; see the agent's log");
+            await RefuseAsync(
+                context,
+                StatusCodes.Status500InternalServerError,
+                new RpcError(RpcErrorCode.Internal, "Internal error; see the agent's log")
+            );
         }
 
         settings.Audit?.End(context);
@@ -110,7 +112,21 @@ internal sealed partial class ApiApplication(
     private ApiExchange NewExchange() =>
         new() { IndentAlways = settings.IndentJson, AgentTokens = settings.AgentTokens };
 
-    private static ValueTask RefuseAsync(ApiExchange exchange, int status, string text)
+    private static RpcError ToError(BadHttpRequestException bad) =>
+        bad.StatusCode switch
+        {
+            // Kestrel's text for a slow body names a setting that users do not have.
+            StatusCodes.Status408RequestTimeout => RpcError.Invalid(SlowBody),
+            StatusCodes.Status429TooManyRequests => new(RpcErrorCode.Overloaded, bad.Message),
+            // The memory budget uses 413 for a request that can never fit, and 500 for such a response.
+            StatusCodes.Status413PayloadTooLarge or StatusCodes.Status500InternalServerError => new(
+                RpcErrorCode.TooLarge,
+                bad.Message
+            ),
+            _ => RpcError.Invalid(bad.Message),
+        };
+
+    private static ValueTask RefuseAsync(ApiExchange exchange, int status, RpcError error)
     {
         if (exchange.HasStarted)
         {
@@ -119,7 +135,7 @@ internal sealed partial class ApiApplication(
             return ValueTask.CompletedTask;
         }
 
-        return exchange.RespondWithErrorAsync(status, text);
+        return exchange.RespondWithErrorAsync(status, error);
     }
 
     private ValueTask DispatchAsync(ApiExchange exchange)
@@ -202,6 +218,7 @@ internal sealed partial class ApiApplication(
     {
         if (!exchange.Query.TryParse(exchange.Target.Query))
         {
+            exchange.Headers[ErrorCodes.Header] = RpcErrorCode.Invalid.Name;
             return exchange.RespondAsync(StatusCodes.Status500InternalServerError);
         }
 

@@ -55,9 +55,8 @@ internal sealed class SessionEndpoints(ApiSettings settings, ApiAgent agent)
         var datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter);
         if (datacenter != agent.Datacenter && !agent.IsServer)
         {
-            await exchange.RespondWithTextAsync(
-                StatusCodes.Status500InternalServerError,
-                "cross datacenter lock must be created at server agent"
+            await exchange.RespondWithErrorAsync(
+                RpcError.Invalid("cross datacenter lock must be created at server agent")
             );
             return;
         }

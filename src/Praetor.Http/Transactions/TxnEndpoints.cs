@@ -139,7 +139,7 @@ internal sealed class TxnEndpoints(ApiSettings settings, ApiAgent agent)
     private static int OutcomeOf(ApiExchange exchange, IReadOnlyList<TxnError>? errors)
     {
         exchange.Denial = errors
-            ?.Select(error => RpcError.Of(error.What))
+            ?.Select(error => RpcError.FromRejection(error.What))
             .FirstOrDefault(error => error.Kind == RpcErrorKind.PermissionDenied);
         return errors is { Count: > 0 } ? StatusCodes.Status409Conflict : StatusCodes.Status200OK;
     }

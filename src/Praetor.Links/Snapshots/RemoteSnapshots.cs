@@ -28,7 +28,7 @@ public sealed class RemoteSnapshots(
     // Enough for a new connection with TLS between continents, and for a busy server.
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(5);
 
-    private static readonly RpcError NoServers = new(RpcErrorKind.Unavailable, WellKnownErrors.NoServers);
+    private static readonly RpcError NoServers = new(RpcErrorCode.Unavailable, WellKnownErrors.NoServers);
 
     /// <inheritdoc/>
     public async ValueTask<RpcResult<SavedSnapshot>> SaveAsync(
@@ -54,7 +54,7 @@ public sealed class RemoteSnapshots(
             }
             catch (IOException broken)
             {
-                error = new RpcError(RpcErrorKind.Unavailable, broken.Message);
+                error = new RpcError(RpcErrorCode.NoResponse, broken.Message);
             }
         }
 
@@ -91,7 +91,7 @@ public sealed class RemoteSnapshots(
             catch (IOException broken)
             {
                 return new RpcError(
-                    RpcErrorKind.Unavailable,
+                    RpcErrorCode.NoResponse,
                     $"the snapshot may have been restored, or the restore may still be in progress: {broken.Message}. "
                         + "If that server hangs, kill it before you restore again"
                 );
@@ -114,10 +114,10 @@ public sealed class RemoteSnapshots(
             cancellationToken
         );
         return result.Error is { } error
-            ? error with
-            {
-                Text = $"the snapshot was not sent to server {server.Address}, try again: {error.Text}",
-            }
+            ? new RpcError(
+                RpcErrorCode.ServerUnreachable,
+                $"the snapshot was not sent to server {server.Address}, try again: {error.Text}"
+            )
             : null;
     }
 
@@ -133,7 +133,7 @@ public sealed class RemoteSnapshots(
         }
         catch (IOException unreachable)
         {
-            return new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.ConnectPrefix + unreachable.Message);
+            return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + unreachable.Message);
         }
     }
 }

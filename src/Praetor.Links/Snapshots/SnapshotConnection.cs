@@ -42,14 +42,22 @@ public static class SnapshotConnection
         if (request.Op == SnapshotOp.Restore)
         {
             var refusal = await link.RestoreAsync(request, connection, cancellationToken);
-            await SendAsync(connection, new SnapshotReply { Error = refusal?.Text ?? "" }, cancellationToken);
+            await SendAsync(
+                connection,
+                new SnapshotReply { Error = refusal?.Text ?? "", PraetorErrorCode = refusal?.Code.Name ?? "" },
+                cancellationToken
+            );
             return;
         }
 
         var result = await link.SaveAsync(request, cancellationToken);
         if (!result.TryGet(out var saved, out var error))
         {
-            await SendAsync(connection, new SnapshotReply { Error = error.Text }, cancellationToken);
+            await SendAsync(
+                connection,
+                new SnapshotReply { Error = error.Text, PraetorErrorCode = error.Code.Name },
+                cancellationToken
+            );
             return;
         }
 
@@ -76,7 +84,7 @@ public static class SnapshotConnection
             var reply = await RequestAsync(server, request, null, cancellationToken);
             if (reply.Error.Length > 0)
             {
-                return RpcError.Of(reply.Error);
+                return RpcError.Of(reply.Error, reply.PraetorErrorCode);
             }
 
             saved = new SavedSnapshot(
@@ -107,7 +115,7 @@ public static class SnapshotConnection
         await using (server.Stream)
         {
             var reply = await RequestAsync(server, request, archive, cancellationToken);
-            return reply.Error.Length == 0 ? null : RpcError.Of(reply.Error);
+            return reply.Error.Length == 0 ? null : RpcError.Of(reply.Error, reply.PraetorErrorCode);
         }
     }
 

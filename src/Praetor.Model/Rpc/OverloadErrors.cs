@@ -7,7 +7,7 @@ namespace Praetor.Model.Rpc;
 /// </summary>
 public static class OverloadErrors
 {
-    private const string Prefix = WellKnownErrors.RateLimited + ": ";
+    internal const string Prefix = WellKnownErrors.RateLimited + ": ";
 
     private static readonly RpcError NoSeat = Overloaded(
         "the agent is too busy to start the request within limits.queue_timeout"
@@ -28,13 +28,8 @@ public static class OverloadErrors
     public static RpcError Reject(BudgetClaim claim, long bytes)
     {
         Rejections.Count(RejectionReason.RequestMemory);
-        return bytes > claim.BytesMax ? RpcError.Invalid(WellKnownErrors.ReplyTooLong) : NoMemory;
+        return bytes > claim.BytesMax ? new RpcError(RpcErrorCode.TooLarge, WellKnownErrors.ReplyTooLong) : NoMemory;
     }
 
-    /// <summary>
-    /// Whether the text is that of an error which a retry can cure, without the prefix of a forwarding server.
-    /// </summary>
-    public static bool IsRetryable(string text) => text.StartsWith(Prefix, StringComparison.Ordinal);
-
-    private static RpcError Overloaded(string cause) => new(RpcErrorKind.RateLimited, Prefix + cause);
+    private static RpcError Overloaded(string cause) => new(RpcErrorCode.Overloaded, Prefix + cause);
 }

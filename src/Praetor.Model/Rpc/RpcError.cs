@@ -1,63 +1,81 @@
 namespace Praetor.Model.Rpc;
 
-/// <summary>Why a server refused or failed a request, with Consul's text.</summary>
-/// <param name="Kind">What the caller can do about it.</param>
-/// <param name="Text">The text; clients match on it.</param>
-public sealed record RpcError(RpcErrorKind Kind, string Text)
+/// <summary>Why a request was rejected or has failed.</summary>
+/// <param name="Code">The basis of every decision about the error.</param>
+/// <param name="Text">
+/// Consul's text, which Consul's clients match on. It can contain a client's input, and only
+/// <see cref="ErrorTexts"/> may interpret it.
+/// </param>
+public sealed record RpcError(RpcErrorCode Code, string Text)
 {
     /// <summary>No leader is known: nothing was done, and the request may be sent again.</summary>
-    public static RpcError NoLeader { get; } = new(RpcErrorKind.NoLeader, WellKnownErrors.NoLeader);
+    public static RpcError NoLeader { get; } = new(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
 
     /// <summary>The caller's token does not allow the request.</summary>
     public static RpcError PermissionDenied { get; } =
-        new(RpcErrorKind.PermissionDenied, WellKnownErrors.PermissionDenied);
+        new(RpcErrorCode.PermissionDenied, WellKnownErrors.PermissionDenied);
 
     /// <summary>No prepared query has the ID or name.</summary>
-    public static RpcError QueryNotFound { get; } = new(RpcErrorKind.NotFound, WellKnownErrors.QueryNotFound);
+    public static RpcError QueryNotFound { get; } = new(RpcErrorCode.NotFound, WellKnownErrors.QueryNotFound);
+
+    public static RpcError IntentionNotFound { get; } = new(RpcErrorCode.NotFound, WellKnownErrors.IntentionNotFound);
+
+    public static RpcError TokenNotFound { get; } = new(RpcErrorCode.TokenNotFound, WellKnownErrors.AclNotFound);
+
+    public static RpcError MeshDisabled { get; } = new(RpcErrorCode.FeatureDisabled, WellKnownErrors.MeshDisabled);
+
+    public static RpcError CANotInitialized { get; } = new(RpcErrorCode.NotReady, WellKnownErrors.CANotInitialized);
+
+    public RpcErrorKind Kind => Code.Kind;
 
     /// <summary>Whether the reply does not fit the memory of a server on its way.</summary>
-    public bool IsReplyTooLong => Text.EndsWith(WellKnownErrors.ReplyTooLong, StringComparison.Ordinal);
+    public bool IsReplyTooLong => Code == RpcErrorCode.TooLarge;
 
     /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
-    public bool IsUnknownMethod => Text.Contains("rpc: can't find ", StringComparison.Ordinal);
+    public bool IsUnknownMethod => Code == RpcErrorCode.UnknownMethod;
 
-    /// <summary>The request cannot be carried out as it is.</summary>
-    public static RpcError Invalid(string text) => new(RpcErrorKind.Invalid, text);
+    /// <summary>Whether the request's own ACL token, or the ACL object that the request names, is missing.</summary>
+    public bool IsAclNotFound => Code is RpcErrorCode.TokenNotFound or RpcErrorCode.AclObjectNotFound;
 
-    /// <summary>The error that another server answered with: on the wire there is only its text.</summary>
-    public static RpcError Of(string text)
-    {
-        // A server that forwarded the call puts this before the text, once for each server on the way.
-        var plain = text;
-        while (plain.StartsWith(WellKnownErrors.CallPrefix, StringComparison.Ordinal))
-        {
-            plain = plain[WellKnownErrors.CallPrefix.Length..];
-        }
+    /// <summary>
+    /// Whether the called server itself has failed. An error that the server has only forwarded does not count, because
+    /// any other server would forward the request to the same place.
+    /// </summary>
+    public bool IsFailureOfCalledServer => Code.IsServerFailure && !ErrorTexts.IsForwarded(Text);
 
-        return new RpcError(KindOf(plain), text);
-    }
+    /// <summary>The text for gRPC, where Consul does not mark forwarded errors.</summary>
+    public string OriginalText => ErrorTexts.RemoveCallPrefixes(Text);
 
-    private static RpcErrorKind KindOf(string text) =>
-        text switch
-        {
-            WellKnownErrors.IntentionNotFound => RpcErrorKind.NotFound,
-            WellKnownErrors.NoLeader => RpcErrorKind.NoLeader,
-            WellKnownErrors.NoDatacenterPath or WellKnownErrors.DatacenterUnreachable => RpcErrorKind.Unavailable,
-            WellKnownErrors.QueryNotFound => RpcErrorKind.NotFound,
-            WellKnownErrors.RateLimited or WellKnownErrors.LeaderRateLimited or WellKnownErrors.SigningRateLimited =>
-                RpcErrorKind.RateLimited,
-            _ when OverloadErrors.IsRetryable(text) => RpcErrorKind.RateLimited,
-            _ when text.StartsWith(WellKnownErrors.PermissionDenied, StringComparison.Ordinal) =>
-                RpcErrorKind.PermissionDenied,
-            _ when text.Contains(WellKnownErrors.AclNotFound, StringComparison.Ordinal) =>
-                RpcErrorKind.PermissionDenied,
-            _ => RpcErrorKind.Invalid,
-        };
+    /// <summary>The request cannot be carried out as it is. Nothing was written, and a retry does not help.</summary>
+    public static RpcError Invalid(string text) => new(RpcErrorCode.Invalid, text);
+
+    /// <summary>Returns <see cref="PermissionDenied"/> with a reason after Consul's text.</summary>
+    public static RpcError Denied(string reason) =>
+        new(RpcErrorCode.PermissionDenied, $"{WellKnownErrors.PermissionDenied}: {reason}");
+
+    /// <summary>Returns the error that another server has sent.</summary>
+    /// <param name="text">The text, which determines the code only if the server has sent no known code.</param>
+    /// <param name="codeName">Null or empty if the server runs Consul.</param>
+    public static RpcError Of(string text, string? codeName = null) =>
+        new(ErrorCodes.Find(codeName) ?? ErrorTexts.ClassifyReply(text), text);
+
+    /// <summary>Returns the error for a command, or for an operation of a transaction, that was rejected.</summary>
+    public static RpcError FromRejection(string text) => new(ErrorTexts.ClassifyRejection(text), text);
+
+    /// <summary>Whether sending the call again may help, and cannot apply a write twice.</summary>
+    public bool AllowsResend(RpcMethod method) =>
+        IsFailureOfCalledServer && (method.IsRead || !Code.MayHaveBeenApplied);
+
+    /// <summary>Marks the error as one that another server has returned, as Consul does.</summary>
+    public RpcError ToForwarded() => this with { Text = WellKnownErrors.CallPrefix + Text };
 
     public override string ToString() => Text;
 }
 
-/// <summary>The kinds of errors that callers treat differently.</summary>
+/// <summary>
+/// A group of error codes that are reported in the same way, for example with the same status or log level. The group
+/// does not say whether a call may be sent again. Use <see cref="RpcError.AllowsResend"/> for that decision.
+/// </summary>
 public enum RpcErrorKind
 {
     /// <summary>The request makes no sense, or a rule of the store forbids it.</summary>

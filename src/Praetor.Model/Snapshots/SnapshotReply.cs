@@ -9,4 +9,8 @@ public sealed partial record SnapshotReply : QueryMeta
 {
     /// <summary>Why the request failed; empty if it did not.</summary>
     public string Error { get; init; } = "";
+
+    /// <summary>The name of the error's code. Consul does not send this field, and ignores it.</summary>
+    [WireField(OmitEmpty = true)]
+    public string PraetorErrorCode { get; init; } = "";
 }

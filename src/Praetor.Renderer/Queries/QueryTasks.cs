@@ -70,7 +70,7 @@ internal sealed class QueryTasks(Servers servers, Background background, Channel
             {
                 failures++;
                 log.LogQueryRetried(query, failure.Message, failures, GoDuration.From(backoff.After(failures)));
-                return RpcError.Of(failure.Message);
+                return new RpcError(RpcErrorCode.Unknown, failure.Message);
             }
         }
 

@@ -42,7 +42,7 @@ internal sealed class CallClient(Stream stream)
             // An error is followed by an empty body.
             var body = await _messages.ReadAsync(CallLimits.ReplyBytesMax, cancellationToken);
             _messages.Trim();
-            return error.Length > 0 ? RpcError.Of(error) : await DecodeAsync(method, body, cancellationToken);
+            return error ?? await DecodeAsync(method, body, cancellationToken);
         }
         // A write has been done, so its caller must not be told to repeat it.
         catch (IOException) when (_messages.Refusal is { } refusal && method.IsRead)
@@ -51,17 +51,20 @@ internal sealed class CallClient(Stream stream)
         }
     }
 
-    private string ErrorOf(ReadOnlyMemory<byte> header)
+    private RpcError? ErrorOf(ReadOnlyMemory<byte> header)
     {
         if (header.IsEmpty)
         {
             throw new EndOfStreamException("the server closed the connection");
         }
 
-        var (error, sequence, _) = ReplyHeader.Read(header.Span);
-        return sequence == _sequence
-            ? error
-            : throw new WireFormatException(0, $"received a response to call {sequence} instead of {_sequence}");
+        var (text, sequence, _, codeName) = ReplyHeader.Read(header.Span);
+        if (sequence != _sequence)
+        {
+            throw new WireFormatException(0, $"received a response to call {sequence} instead of {_sequence}");
+        }
+
+        return text.Length > 0 ? RpcError.Of(text, codeName) : null;
     }
 
     private async ValueTask<RpcResult<TReply>> DecodeAsync<TRequest, TReply>(

@@ -35,7 +35,7 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
     /// <exception cref="WireFormatException">The bytes are no header.</exception>
     public static CallHeader Read(ReadOnlySpan<byte> bytes)
     {
-        var (_, sequence, method, traceParent) = HeaderFields.Read(bytes);
+        var (_, sequence, method, traceParent, _) = HeaderFields.Read(bytes);
         method = method[..Math.Min(method.Length, MethodLengthMax)];
         return new CallHeader(sequence, method, traceParent?.Length > TraceParentLengthMax ? null : traceParent);
     }
@@ -45,13 +45,23 @@ internal readonly record struct CallHeader(ulong Sequence, string Method, string
 /// <param name="Error">Why the call failed; empty if it succeeded.</param>
 /// <param name="Sequence">The call's number.</param>
 /// <param name="Method">The call's method.</param>
-internal readonly record struct ReplyHeader(string Error, ulong Sequence, string Method)
+/// <param name="ErrorCode">
+/// The name of the error's code, or null. net/rpc has no such field, and Go's clients skip fields that they do not
+/// know.
+/// </param>
+internal readonly record struct ReplyHeader(string Error, ulong Sequence, string Method, string? ErrorCode = null)
 {
     public void Write(ref MsgPackWriter writer)
     {
-        writer.WriteMapHeader(3);
+        writer.WriteMapHeader(ErrorCode is null ? 3 : 4);
         writer.WriteString(HeaderFields.Error);
         writer.WriteString(Error);
+        if (ErrorCode is not null)
+        {
+            writer.WriteString(HeaderFields.ErrorCode);
+            writer.WriteString(ErrorCode);
+        }
+
         writer.WriteString(HeaderFields.Sequence);
         writer.WriteUInt64(Sequence);
         writer.WriteString(HeaderFields.Method);
@@ -61,8 +71,8 @@ internal readonly record struct ReplyHeader(string Error, ulong Sequence, string
     /// <exception cref="WireFormatException">The bytes are no header.</exception>
     public static ReplyHeader Read(ReadOnlySpan<byte> bytes)
     {
-        var (error, sequence, method, _) = HeaderFields.Read(bytes);
-        return new ReplyHeader(error, sequence, method);
+        var (error, sequence, method, _, errorCode) = HeaderFields.Read(bytes);
+        return new ReplyHeader(error, sequence, method, errorCode);
     }
 }
 
@@ -70,20 +80,27 @@ internal readonly record struct ReplyHeader(string Error, ulong Sequence, string
 internal static class HeaderFields
 {
     public const string Error = "Error";
+    public const string ErrorCode = "PraetorErrorCode";
     public const string Sequence = "Seq";
     public const string Method = "ServiceMethod";
     public const string TraceParent = "TraceParent";
 
-    public static (string Error, ulong Sequence, string Method, string? TraceParent) Read(ReadOnlySpan<byte> bytes)
+    public static (string Error, ulong Sequence, string Method, string? TraceParent, string? ErrorCode) Read(
+        ReadOnlySpan<byte> bytes
+    )
     {
         var reader = new MsgPackReader(bytes);
         var (error, sequence, method, traceParent) = ("", 0UL, "", (string?)null);
+        string? errorCode = null;
         for (var left = reader.EnterMap(); left > 0; left--)
         {
             switch (reader.ReadString())
             {
                 case Error:
                     error = reader.ReadString();
+                    break;
+                case ErrorCode:
+                    errorCode = reader.ReadString();
                     break;
                 case Sequence:
                     sequence = reader.ReadUInt64();
@@ -101,6 +118,6 @@ internal static class HeaderFields
         }
 
         reader.Leave();
-        return (error, sequence, method, traceParent);
+        return (error, sequence, method, traceParent, errorCode);
     }
 }

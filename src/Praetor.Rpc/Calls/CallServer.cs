@@ -64,7 +64,7 @@ internal sealed class CallServer(
         }
         catch (IOException) when (served.Messages.Refusal is { } refusal)
         {
-            await RespondAsync(refusal.Text);
+            await RespondAsync(refusal);
             served.Deadline.Restart(CallLimits.ArrivalTimeMax);
             await served.Messages.DiscardAsync(served.Deadline.Token);
             return false;
@@ -74,7 +74,7 @@ internal sealed class CallServer(
         if (method is null)
         {
             // After an unknown method, Go's server closes the stream too.
-            await RespondAsync(UnknownText(header.Method));
+            await RespondAsync(new RpcError(RpcErrorCode.UnknownMethod, UnknownText(header.Method)));
             return false;
         }
 
@@ -83,15 +83,15 @@ internal sealed class CallServer(
                 ? TraceAsync(parent, method, request, served)
                 : DispatchAsync(method, request, served)
         );
-        await RespondAsync(error?.Text ?? "");
+        await RespondAsync(error);
         return FirstCallArrived is null;
 
-        ValueTask RespondAsync(string errorText)
+        ValueTask RespondAsync(RpcError? failure)
         {
-            onResponse?.Invoke(errorText.Length > 0);
+            onResponse?.Invoke(failure is not null);
             return SendAsync(
                 stream,
-                new ReplyHeader(Cut(errorText), header.Sequence, header.Method),
+                new ReplyHeader(Cut(failure?.Text ?? ""), header.Sequence, header.Method, failure?.Code.Name),
                 served.Reply,
                 served.Deadline
             );

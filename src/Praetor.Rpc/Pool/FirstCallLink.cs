@@ -29,11 +29,11 @@ public sealed class FirstCallLink(ServerDialer dialer, ServerAddress server, Tim
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.Unavailable, $"{server.Address}: i/o deadline reached");
+            return new RpcError(RpcErrorCode.NoResponse, $"{server.Address}: i/o deadline reached");
         }
         catch (Exception broken) when (broken is IOException or WireFormatException)
         {
-            return new RpcError(RpcErrorKind.Unavailable, $"{server.Address}: {broken.Message}");
+            return new RpcError(RpcErrorCode.NoResponse, $"{server.Address}: {broken.Message}");
         }
     }
 }

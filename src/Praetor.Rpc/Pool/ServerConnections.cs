@@ -137,7 +137,7 @@ public sealed partial class ServerConnections(
         using var call = BeginCall(server, request);
         if (call.Connection is not { } connection)
         {
-            return new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+            return new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
         }
 
         ServerSession session;
@@ -147,7 +147,7 @@ public sealed partial class ServerConnections(
         }
         catch (IOException unreachable)
         {
-            return new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.ConnectPrefix + unreachable.Message);
+            return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + unreachable.Message);
         }
 
         using var slow = new CancellationTokenSource(TimeoutOf(request), time);
@@ -158,13 +158,13 @@ public sealed partial class ServerConnections(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.NoLeader, "i/o deadline reached");
+            return new RpcError(RpcErrorCode.Interrupted, "i/o deadline reached");
         }
         catch (Exception broken) when (broken is IOException or WireFormatException)
         {
             var reason = session.ProbableRefusal is { } refusal ? $"{broken.Message}: {refusal}" : broken.Message;
             LogCallFailed(logger, method.Name, server.Address, reason);
-            return new RpcError(RpcErrorKind.NoLeader, reason);
+            return new RpcError(RpcErrorCode.Interrupted, reason);
         }
     }
 
@@ -195,7 +195,7 @@ public sealed partial class ServerConnections(
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new RpcError(RpcErrorKind.NoLeader, "i/o deadline reached");
+            return new RpcError(RpcErrorCode.Interrupted, "i/o deadline reached");
         }
     }
 

@@ -69,14 +69,9 @@ internal sealed class ServerSession : IAsyncDisposable
         {
             var result = await client.CallAsync(method, request, cancellationToken);
             // After these errors the server may read no further request from the stream.
-            var isLast =
-                result.Error is { } error
-                && (
-                    error.Text.StartsWith("rpc: ", StringComparison.Ordinal)
-                    || error.IsReplyTooLong
-                    || OverloadErrors.IsRetryable(error.Text)
-                );
-            isReusable = !isLast;
+            isReusable =
+                result.Error?.Code
+                    is not (RpcErrorCode.UnknownMethod or RpcErrorCode.TooLarge or RpcErrorCode.Overloaded);
             return result;
         }
         finally

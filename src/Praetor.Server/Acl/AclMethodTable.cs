@@ -11,7 +11,7 @@ namespace Praetor.Server.Acl;
 /// </summary>
 internal sealed class AclMethodTable(MethodTable table, ServerSettings settings)
 {
-    private static readonly RpcError Disabled = RpcError.Invalid(WellKnownErrors.AclDisabled);
+    private static readonly RpcError Disabled = new(RpcErrorCode.AclDisabled, WellKnownErrors.AclDisabled);
 
     /// <param name="method">The method.</param>
     /// <param name="servedBy">Which server may run it.</param>

@@ -81,7 +81,7 @@ internal sealed class AgentCommandHandlers(
             || _pending.TryAdd(command, caller.Permissions.AccessorId, isOperator) is not { } result
         )
         {
-            return RpcError.Invalid("Too many orders are waiting for their agents");
+            return new RpcError(RpcErrorCode.NotReady, "Too many orders are waiting for their agents");
         }
 
         try
@@ -92,7 +92,7 @@ internal sealed class AgentCommandHandlers(
             }
 
             var agentError = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
-            return agentError.Length > 0 ? RpcError.Invalid(agentError) : EmptyReply.Empty;
+            return agentError.Length > 0 ? new RpcError(RpcErrorCode.Unknown, agentError) : EmptyReply.Empty;
         }
         finally
         {
@@ -170,7 +170,7 @@ internal sealed class AgentCommandHandlers(
         }
 
         // The web UI recognizes this text, and then shows the command to run on the node.
-        return RpcError.Invalid("An agent of Consul takes no orders");
+        return new RpcError(RpcErrorCode.UnknownMethod, "An agent of Consul takes no orders");
     }
 
     /// <summary>

@@ -89,8 +89,7 @@ internal sealed class IntroTokens
             ? null
             : RpcError.Invalid($"Invalid request field. {field} = `{name[..Math.Min(name.Length, NameLengthMax)]}`");
 
-    private static RpcError Denial(string what) =>
-        RpcError.Of($"{WellKnownErrors.PermissionDenied}: Failed JWT {what}");
+    private static RpcError Denial(string what) => RpcError.Denied($"Failed JWT {what}");
 
     private static bool Holds(string assertion, AutoConfigRequest request, LoginIdentity identity, out string? fault)
     {

@@ -108,7 +108,7 @@ internal sealed partial class CAChanges(
         }
 
         return ChangeAsync(
-            store.Read().Configuration ?? throw new CAException(WellKnownErrors.CANotInitialized),
+            store.Read().Configuration ?? throw new CAException(RpcError.CANotInitialized),
             (state, stored) =>
                 state.Active?.ID == rootId
                     ? ConfigureAsync(
@@ -148,7 +148,7 @@ internal sealed partial class CAChanges(
 
         if (given.State is { Count: > 0 } && !IsSame(stored, stored with { State = given.State }))
         {
-            throw new CAException(WellKnownErrors.CAStateReadOnly);
+            throw new CAException(new RpcError(RpcErrorCode.ReadOnlyField, WellKnownErrors.CAStateReadOnly));
         }
 
         // A provider that was kept may not know what a later one has done to its mount.
@@ -239,7 +239,7 @@ internal sealed partial class CAChanges(
                 }
 
                 // Without one, a snapshot was restored meanwhile.
-                await change(before, before.Configuration ?? throw new CAException(WellKnownErrors.CANotInitialized));
+                await change(before, before.Configuration ?? throw new CAException(RpcError.CANotInitialized));
                 var after = store.ReadNewest();
                 if (
                     after.Active is { } active

@@ -36,7 +36,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
                 cancellationToken
             )
         );
-        return reply.ActiveRootID.Length > 0 ? reply : throw new CAException(WellKnownErrors.CANotInitialized);
+        return reply.ActiveRootID.Length > 0 ? reply : throw new CAException(RpcError.CANotInitialized);
     }
 
     private ValueTask<CAConfiguration> GetAsync(
@@ -46,9 +46,7 @@ internal sealed class CAHandlers(BlockingQuery queries, StateStore store, CAChan
     )
     {
         RequireOperator(caller);
-        return ValueTask.FromResult(
-            store.View().CAConfiguration ?? throw new CAException(WellKnownErrors.CANotInitialized)
-        );
+        return ValueTask.FromResult(store.View().CAConfiguration ?? throw new CAException(RpcError.CANotInitialized));
     }
 
     private async ValueTask<EmptyReply> SetAsync(CARequest request, Caller caller, CancellationToken cancellationToken)

@@ -76,7 +76,7 @@ internal sealed partial class CALeaderTask(
         var result = await (
             settings.IsPrimary ? SettleAndWaitAsync(first, term) : FollowPrimaryAsync(first, index, term)
         );
-        if (result.Error is { } error && error != RpcError.NoLeader && _failures.IsDue(out _))
+        if (result.Error is { } error && error.Code != RpcErrorCode.NoLeader && _failures.IsDue(out _))
         {
             LogFailed(logger, error.Text);
 

@@ -21,7 +21,7 @@ internal sealed class CAMethodTable(MethodTable table, ServerSettings settings)
             (request, caller, cancellationToken) =>
                 CAException.CatchAsync(() =>
                     settings.CA is null
-                        ? throw new CAException(WellKnownErrors.MeshDisabled)
+                        ? throw new CAException(RpcError.MeshDisabled)
                         : run(request, caller, cancellationToken)
                 ),
             resolvesToken

@@ -118,7 +118,7 @@ internal sealed class CAStore(StateStore store, Proposals proposals, ServerSetti
             !ValueOf(await proposals.ProposeConditionalAsync(MessageType.ConnectCA, request, author, cancellationToken))
         )
         {
-            throw new CAException(WellKnownErrors.CAConfigurationChanged);
+            throw new CAException(new RpcError(RpcErrorCode.Conflict, WellKnownErrors.CAConfigurationChanged));
         }
     }
 }

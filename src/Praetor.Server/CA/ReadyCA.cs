@@ -1,6 +1,7 @@
 using Praetor.Foundation.Signing;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 
 namespace Praetor.Server.CA;
@@ -22,9 +23,9 @@ internal sealed record ReadyCA(ICAProvider Provider, CARoot Root, CAProviderConf
         if (state is not { CanSign: true, Active: { } root, Settings: { } settings, Configuration: { } configuration })
         {
             var unusable = state.Configuration is { } stored ? ProviderSettings.Of(stored).Error?.Text : null;
-            throw new CAException(
-                $"{Unready}: {unusable ?? (state.Active is null ? "no root certificate" : "provider is nil")}"
-            );
+            var reason = unusable ?? (state.Active is null ? "no root certificate" : "provider is nil");
+            var code = unusable is null ? RpcErrorCode.NotReady : RpcErrorCode.Invalid;
+            throw new CAException(new RpcError(code, $"{Unready}: {reason}"));
         }
 
         RequireValid("root", root.NotAfter.ToDateTimeOffset(), now);

@@ -13,7 +13,7 @@ internal sealed class SigningLimits(TimeProvider time)
 {
     // As in Consul: a few requests that come together are served, and agents retry the others at random times.
     private static readonly TimeSpan WaitMax = TimeSpan.FromMilliseconds(500);
-    private static readonly RpcError Refusal = new(RpcErrorKind.RateLimited, WellKnownErrors.SigningRateLimited);
+    private static readonly RpcError Refusal = new(RpcErrorCode.RateLimited, WellKnownErrors.SigningRateLimited);
 
     // Guards the field below.
     private readonly Lock _gate = new();

@@ -92,7 +92,7 @@ internal sealed class CatalogWriteHandlers(
 
         // The records stay locked until the log entry is applied, even if the client disconnects.
         var result = await proposals.ProposeAsync(MessageType.Register, request, caller.Author, CancellationToken.None);
-        if (result.Error != StateQuota.Exceeded)
+        if (result.Error?.Code != RpcErrorCode.QuotaExceeded)
         {
             return result;
         }

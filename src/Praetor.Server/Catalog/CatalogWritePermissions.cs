@@ -64,7 +64,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         {
             return view.FindService(request.Node, request.ServiceID) is { } service
                 ? permissions.RequireServiceWrite(service.Service)
-                : RpcError.Invalid($"{WellKnownErrors.UnknownServiceId} '{request.ServiceID}'");
+                : new RpcError(RpcErrorCode.NotRegistered, $"{WellKnownErrors.UnknownServiceId} '{request.ServiceID}'");
         }
 
         if (request.CheckID.Length == 0)
@@ -77,7 +77,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return WriteStored(check);
         }
 
-        return RpcError.Invalid($"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
+        return new RpcError(RpcErrorCode.NotRegistered, $"{WellKnownErrors.UnknownCheckId} '{request.CheckID}'");
     }
 
     /// <summary>The ID of another node renames that node, which deletes all that is registered on it.</summary>

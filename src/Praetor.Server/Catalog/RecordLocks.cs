@@ -49,7 +49,7 @@ internal sealed class RecordLocks(bool isEnabled, Func<string, Authorizer, Cance
             // The caller chooses how long the queue is, so a token must not keep its rights in it.
             hold.Denial =
                 earlier.Count > 0 && !await stillHas(caller.Token, caller.Permissions, CancellationToken.None)
-                    ? RpcError.Of(WellKnownErrors.RateLimited)
+                    ? new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited)
                     : denialOf();
             return hold;
         }

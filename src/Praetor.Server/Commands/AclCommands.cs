@@ -9,9 +9,6 @@ namespace Praetor.Server.Commands;
 /// <summary>What the commands of access control do. A command has a list, and is done whole or not at all.</summary>
 internal static class AclCommands
 {
-    /// <summary>The answer to an entry with one token whose condition did not hold.</summary>
-    public const string TokenConflict = "The token was changed by another request at the same time";
-
     public static WriteOutcome Apply(StateTransaction transaction, MessageType type, ReadOnlySpan<byte> record)
     {
         switch (type)
@@ -61,7 +58,7 @@ internal static class AclCommands
     }
 
     private static WriteOutcome OrConflict(WriteOutcome outcome) =>
-        outcome == WriteOutcome.NotDone ? WriteOutcome.Refused(TokenConflict) : outcome;
+        outcome == WriteOutcome.NotDone ? WriteOutcome.Refused(AclErrors.TokenConflict) : outcome;
 
     private static WriteOutcome Each<T>(IReadOnlyList<T>? items, Action<T> apply) =>
         Each(

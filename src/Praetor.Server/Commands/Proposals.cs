@@ -207,13 +207,13 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
         outcome.Status switch
         {
-            ProposeStatus.Applied when outcome.Response is CommandResult.Refused refused => RpcError.Invalid(
+            ProposeStatus.Applied when outcome.Response is CommandResult.Refused refused => RpcError.FromRejection(
                 refused.Text
             ),
             ProposeStatus.Applied => replyOf(outcome.Response),
             ProposeStatus.NotLeader or ProposeStatus.Busy => RpcError.NoLeader,
-            ProposeStatus.LeadershipLost => NoLeader(WellKnownErrors.LeadershipLost),
-            ProposeStatus.Stopped => NoLeader("raft is already shutdown"),
+            ProposeStatus.LeadershipLost => Interrupted(WellKnownErrors.LeadershipLost),
+            ProposeStatus.Stopped => Interrupted("raft is already shutdown"),
             ProposeStatus.TooLarge => RpcError.Invalid("The command is too large for the log"),
             _ => throw new InvariantException($"Unknown outcome {outcome.Status}."),
         };
@@ -242,5 +242,5 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         return new ProposeOutcome(ProposeStatus.LeadershipLost, default, null);
     }
 
-    private static RpcError NoLeader(string text) => new(RpcErrorKind.NoLeader, text);
+    private static RpcError Interrupted(string text) => new(RpcErrorCode.Interrupted, text);
 }

@@ -40,7 +40,8 @@ internal sealed partial class StateQuota(
     private long _reserved;
 
     public static RpcError Exceeded { get; } =
-        RpcError.Invalid(
+        new(
+            RpcErrorCode.QuotaExceeded,
             "The cluster's state has reached its quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb"
         );
 

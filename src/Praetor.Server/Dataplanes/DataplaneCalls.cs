@@ -29,8 +29,8 @@ internal sealed class DataplaneCalls(
 {
     private const string FindProxy = "DataplaneService/GetEnvoyBootstrapParams";
 
-    private static readonly RpcError ShuttingDown = new(RpcErrorKind.Unavailable, "the server is shutting down");
-    private static readonly RpcError TokenMissing = new(RpcErrorKind.PermissionDenied, WellKnownErrors.TokenRequired);
+    private static readonly RpcError ShuttingDown = new(RpcErrorCode.Unavailable, "the server is shutting down");
+    private static readonly RpcError TokenMissing = new(RpcErrorCode.TokenNotFound, WellKnownErrors.TokenRequired);
 
     public async ValueTask<RpcError?> DenialOfFeaturesAsync(string token, CancellationToken cancellationToken) =>
         await FaultOfCallAsync("DataplaneService/GetSupportedDataplaneFeatures", cancellationToken)
@@ -73,12 +73,12 @@ internal sealed class DataplaneCalls(
         var view = store.View();
         if (view.Node(null, nameOrId).Value is not { } node)
         {
-            return new RpcError(RpcErrorKind.NotFound, "node not found");
+            return new RpcError(RpcErrorCode.NotFound, "node not found");
         }
 
         if (view.ServiceOn(node, id) is not { } service)
         {
-            return new RpcError(RpcErrorKind.NotFound, "Service not found");
+            return new RpcError(RpcErrorCode.NotFound, "Service not found");
         }
 
         if (permissions.Require(AclResource.Service, AclAccess.Read, service.Service) is { } denial)
@@ -119,7 +119,7 @@ internal sealed class DataplaneCalls(
             ended.ThrowIfCancellationRequested();
         }
 
-        return RpcError.Invalid(WellKnownErrors.MeshDisabled);
+        return RpcError.MeshDisabled;
     }
 
     /// <param name="next">Waits for a value that differs from the given one, which is null at first.</param>

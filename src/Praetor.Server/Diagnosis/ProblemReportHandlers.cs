@@ -63,6 +63,6 @@ internal sealed class ProblemReportHandlers(GossipPool lan, TimeProvider time)
             .Select(it => it with { Node = report.Node });
         return _reports.TryReplace(report.Node, [.. problems])
             ? EmptyReply.Empty
-            : RpcError.Invalid("The leader has no room for this report of problems");
+            : new RpcError(RpcErrorCode.NotReady, "The leader has no room for this report of problems");
     }
 }

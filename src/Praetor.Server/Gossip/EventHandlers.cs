@@ -34,7 +34,7 @@ internal sealed class EventHandlers(GossipPool lan, RaftNode raft)
             { } fault
         )
         {
-            return RpcError.Invalid("error broadcasting event: " + fault);
+            return new RpcError(RpcErrorCode.Unknown, "error broadcasting event: " + fault);
         }
 
         var view = raft.View;

@@ -148,7 +148,7 @@ internal sealed class OperatorHandlers(
         ValueTask.FromResult<RpcResult<AutopilotConfig>>(
             DenialOfRead(caller) is { } denial ? denial
             : store.View().AutopilotConfig(null).Value is { } config ? config
-            : RpcError.Invalid("autopilot config not initialized yet")
+            : new RpcError(RpcErrorCode.NotReady, "autopilot config not initialized yet")
         );
 
     private async ValueTask<RpcResult<bool>> SetConfigurationAsync(
@@ -207,14 +207,15 @@ internal sealed class OperatorHandlers(
             GroupStatus.Done => new EmptyReply(),
             GroupStatus.NotLeader => RpcError.NoLeader,
             GroupStatus.LeadershipLost => new RpcError(
-                RpcErrorKind.NoLeader,
+                RpcErrorCode.Interrupted,
                 "leadership lost while committing the configuration"
             ),
-            GroupStatus.Busy => RpcError.Invalid(
+            GroupStatus.Busy => new RpcError(
+                RpcErrorCode.Conflict,
                 "another Raft configuration change or leadership transfer is not finished yet, try again"
             ),
             GroupStatus.Refused => RpcError.Invalid("the Raft configuration would have no voter, or would not change"),
-            GroupStatus.Stopped => new RpcError(RpcErrorKind.NoLeader, "raft is already shutdown"),
+            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown"),
             _ => throw new Foundation.InvariantException($"Unknown status {status}."),
         };
 }

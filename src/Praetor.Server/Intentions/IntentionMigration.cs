@@ -113,7 +113,7 @@ internal sealed class IntentionMigration(
 
         if (!settings.IsMeshEnabled)
         {
-            return RpcError.Invalid(WellKnownErrors.MeshDisabled);
+            return RpcError.MeshDisabled;
         }
 
         if (view.IntentionsAreEntries)
@@ -123,7 +123,10 @@ internal sealed class IntentionMigration(
 
         if (view.HasLegacyIntentions || servers.HasServerWithoutFeatures())
         {
-            return RpcError.Invalid("Intentions are read only while being upgraded to config entries");
+            return new RpcError(
+                RpcErrorCode.NotReady,
+                "Intentions are read only while being upgraded to config entries"
+            );
         }
 
         // A write can reach the first leader before its first round. A second switch changes only indexes.

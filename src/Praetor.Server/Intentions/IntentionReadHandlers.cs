@@ -32,7 +32,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
         $"The intentions are longer than {ReplyBytesMax} bytes; ask for fewer"
     );
 
-    private RpcError? Disabled => settings.IsMeshEnabled ? null : RpcError.Invalid(WellKnownErrors.MeshDisabled);
+    private RpcError? Disabled => settings.IsMeshEnabled ? null : RpcError.MeshDisabled;
 
     public void AddTo(MethodTable table)
     {
@@ -102,7 +102,7 @@ internal sealed class IntentionReadHandlers(BlockingQuery queries, ServerSetting
 
         if (reply.Intentions is null || request.Exact is not null)
         {
-            return RpcError.Of(WellKnownErrors.IntentionNotFound);
+            return RpcError.IntentionNotFound;
         }
 
         return RpcError.PermissionDenied;

@@ -141,14 +141,12 @@ internal sealed partial class MachineHandlers(
     {
         if (view.AclTokenBySecret(request.Token) is not { } token || token.IsExpired(seams.Time.GetUtcNow()))
         {
-            return RpcError.Of($"{WellKnownErrors.PermissionDenied}: the join token has expired or was revoked");
+            return RpcError.Denied("the join token has expired or was revoked");
         }
 
         if (token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer))
         {
-            return RpcError.Of(
-                $"{WellKnownErrors.PermissionDenied}: this is not a join token for {MachineTokens.RoleOf(request.IsServer)}s"
-            );
+            return RpcError.Denied($"this is not a join token for {MachineTokens.RoleOf(request.IsServer)}s");
         }
 
         return null;

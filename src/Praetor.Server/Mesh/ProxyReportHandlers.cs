@@ -78,7 +78,7 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         );
         return _reports.TryReplace(report.Node, proxies.ConvertAll(static it => it.WithoutTraffic())) && hasTrafficRoom
             ? EmptyReply.Empty
-            : RpcError.Invalid("The leader has no room for this report of proxies");
+            : new RpcError(RpcErrorCode.NotReady, "The leader has no room for this report of proxies");
     }
 
     private RpcResult<ReportedProxies> List(ServiceSpecificRequest request, Authorizer permissions) =>

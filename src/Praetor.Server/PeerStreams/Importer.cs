@@ -29,7 +29,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
     private const string PemStart = "-----BEGIN";
 
-    private static readonly RpcError Inactive = new(RpcErrorKind.NoLeader, "the peering is no longer active");
+    private static readonly RpcError Inactive = new(RpcErrorCode.Interrupted, "the peering is no longer active");
 
     private readonly ImportQuota _quota = new(peering.Name, SizeLimits.Peers.StoredBytes);
 

@@ -87,7 +87,10 @@ internal sealed class EstablishHandler(
 
         // Not the error of a missing leader, after which the request would be repeated with a token that is now used.
         return written.Error is { } lost
-            ? RpcError.Invalid($"the token was accepted, but the result was not stored; generate a new token: {lost}")
+            ? new RpcError(
+                RpcErrorCode.Internal,
+                $"the token was accepted, but the result was not stored; generate a new token: {lost}"
+            )
             : written;
     }
 

@@ -37,7 +37,7 @@ internal sealed partial class PeeringRemoval(
     private static readonly Backoff Retries = new(TimeSpan.FromMilliseconds(50), TimeSpan.FromSeconds(5));
 
     private static readonly RpcError StreamIsOpen = new(
-        RpcErrorKind.Unavailable,
+        RpcErrorCode.Unavailable,
         "the peering stream has not closed yet"
     );
 

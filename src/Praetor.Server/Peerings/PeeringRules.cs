@@ -19,7 +19,7 @@ internal static class PeeringRules
         "-0123456789abcdefghijklmnopqrstuvwxyz"
     );
 
-    public static RpcError Disabled { get; } = RpcError.Invalid(WellKnownErrors.PeeringDisabled);
+    public static RpcError Disabled { get; } = new(RpcErrorCode.FeatureDisabled, WellKnownErrors.PeeringDisabled);
 
     /// <summary>Null if peering is turned on, and the caller has the right.</summary>
     public static RpcError? FaultOfCall(ServerSettings settings, Caller caller, AclAccess access) =>

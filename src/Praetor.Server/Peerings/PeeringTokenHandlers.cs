@@ -25,7 +25,7 @@ internal sealed partial class PeeringTokenHandlers(
 {
     // The same for a peering that does not exist: a caller without the secret learns nothing.
     private static readonly RpcError WrongSecret = new(
-        RpcErrorKind.PermissionDenied,
+        RpcErrorCode.PeeringTokenRejected,
         WellKnownErrors.WrongEstablishmentSecret
     );
 
@@ -81,32 +81,33 @@ internal sealed partial class PeeringTokenHandlers(
             : unreachable;
     }
 
-    private RpcError? FaultOf(PeeringTokenRequest request, StateView view)
-    {
-        var fault = FaultOfCluster(request, view);
-        return PeeringRules.FaultOf(request.PeerName, request.Meta) ?? (fault is null ? null : RpcError.Invalid(fault));
-    }
+    private RpcError? FaultOf(PeeringTokenRequest request, StateView view) =>
+        PeeringRules.FaultOf(request.PeerName, request.Meta) ?? FaultOfCluster(request, view);
 
-    private string? FaultOfCluster(PeeringTokenRequest request, StateView view)
+    private RpcError? FaultOfCluster(PeeringTokenRequest request, StateView view)
     {
         if (!settings.IsMeshEnabled)
         {
-            return "connect.enabled must be set to true in the server's configuration when generating peering tokens";
+            return RpcError.Invalid(
+                "connect.enabled must be set to true in the server's configuration when generating peering tokens"
+            );
         }
 
         if (!settings.HasGrpcTls)
         {
-            return "TLS for gRPC must be enabled when generating peering tokens";
+            return RpcError.Invalid("TLS for gRPC must be enabled when generating peering tokens");
         }
 
         if (view.CARoots(null).ActiveRootID.Length == 0)
         {
-            return WellKnownErrors.CANotInitialized;
+            return RpcError.CANotInitialized;
         }
 
         if (view.PeeringByName(null, request.PeerName).Value is { IsDialer: true })
         {
-            return $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering";
+            return RpcError.Invalid(
+                $"cannot create peering with name: {GoQuote.Quote(request.PeerName)}; there is already an established peering"
+            );
         }
 
         return null;
@@ -164,7 +165,7 @@ internal sealed partial class PeeringTokenHandlers(
         return result.Error switch
         {
             null => new ExchangedSecret { StreamSecret = secret },
-            { Kind: RpcErrorKind.Invalid } => WrongSecret,
+            { Code: RpcErrorCode.Invalid } => WrongSecret,
             var error => error,
         };
     }

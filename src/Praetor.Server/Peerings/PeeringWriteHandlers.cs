@@ -89,7 +89,10 @@ internal static class PeeringProposals
         var write = new PeeringWriteRequest { Peering = peering, SecretsRequest = secrets };
         var result = await proposals.ProposeMessageAsync(MessageType.PeeringWrite, write, cancellationToken);
         return result.Error is { Kind: RpcErrorKind.Invalid } refused
-            ? RpcError.Invalid($"failed to write peering: {refused.Text}")
+            ? refused with
+            {
+                Text = $"failed to write peering: {refused.Text}",
+            }
             : result;
     }
 }

@@ -48,7 +48,7 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
 
         return await TryAsync(dialer, gateways)
             ?? await TryAsync(dialer, PeerAddresses.OfPeer(peering))
-            ?? RpcError.Invalid(MultiError.Format([.. _failures.Values]));
+            ?? new RpcError(RpcErrorCode.NoResponse, MultiError.Format([.. _failures.Values]));
     }
 
     /// <summary>Null if no address has given an answer that counts.</summary>
@@ -94,11 +94,11 @@ internal sealed class SecretExchange(IPeerDialer? dialer, Peering peering, strin
 
         if (status.Code == CallCode.PermissionDenied)
         {
-            return new RpcError(RpcErrorKind.PermissionDenied, $"a new peering token must be generated: {reason}");
+            return new RpcError(RpcErrorCode.PeeringTokenRejected, $"a new peering token must be generated: {reason}");
         }
 
         return new RpcError(
-            RpcErrorKind.Unavailable,
+            RpcErrorCode.NoResponse,
             given is null ? reason : "the secret in the response is not a UUID"
         );
     }

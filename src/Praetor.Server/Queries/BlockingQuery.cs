@@ -89,7 +89,7 @@ internal sealed partial class BlockingQuery(
             {
                 using var watch = new WatchSet();
                 var result = await ServeAsync(options, caller, query, watch, cancellationToken);
-                if (result.Error == RpcError.NoLeader)
+                if (result.Error?.Code == RpcErrorCode.NoLeader)
                 {
                     return End(QueryEnd.Failed, result);
                 }

@@ -70,7 +70,7 @@ internal static class FilteredQuery
             },
             cancellationToken
         );
-        return filter.IsExhausted && result.Error != RpcError.NoLeader
+        return filter.IsExhausted && result.Error?.Code != RpcErrorCode.NoLeader
             ? RpcError.Invalid(RecordFilter.TooMuchWork)
             : result;
     }

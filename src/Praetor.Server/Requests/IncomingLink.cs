@@ -33,7 +33,7 @@ internal sealed class IncomingLink(
         CancellationToken cancellationToken
     )
     {
-        if (limiter.FaultOf(method.Name, request is QueryOptions) is { } refusal)
+        if (limiter.FaultOf(method) is { } refusal)
         {
             return ValueTask.FromResult<RpcResult<TReply>>(refusal);
         }

@@ -33,8 +33,8 @@ internal sealed class RequestForwarding(
     // query, would wait ten seconds for each server.
     private static readonly TimeSpan PingTimeout = TimeSpan.FromSeconds(1);
 
-    private static readonly RpcError NoPath = new(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath);
-    private static readonly RpcError Unreachable = new(RpcErrorKind.Unavailable, WellKnownErrors.DatacenterUnreachable);
+    private static readonly RpcError NoPath = new(RpcErrorCode.UnknownDatacenter, WellKnownErrors.NoDatacenterPath);
+    private static readonly RpcError Unreachable = new(RpcErrorCode.Unavailable, WellKnownErrors.DatacenterUnreachable);
 
     private int _turn;
 
@@ -56,11 +56,9 @@ internal sealed class RequestForwarding(
         return result.Error switch
         {
             null => result,
-            // It was not sent, or the server that got it no longer leads and did nothing.
-            { Kind: RpcErrorKind.Unavailable } or { Text: WellKnownErrors.NoLeader } => RpcError.NoLeader,
-            // The connection broke. A read can be repeated, a write may have been done.
-            { Kind: RpcErrorKind.NoLeader } when request is QueryOptions => RpcError.NoLeader,
-            var error => method.IsGrpc ? error : Forwarded(error),
+            // No other server can replace a leader that is busy, so the client gets the leader's rate limit error.
+            { Kind: not RpcErrorKind.RateLimited } error when error.AllowsResend(method) => RpcError.NoLeader,
+            var error => method.IsGrpc ? error : error.ToForwarded(),
         };
 
         // A follower that has lost only the server port learns of no new leader, and gossip finds no fault.
@@ -103,9 +101,9 @@ internal sealed class RequestForwarding(
             foreach (var it in servers)
             {
                 var result = await CallAsync(it.Server.Address, method, request, WatchOf(name, it), cancellationToken);
-                if (!IsForNextServer(request, result.Error))
+                if (!IsForNextServer(method, result.Error))
                 {
-                    return result.Error is { } error ? Forwarded(error) : result;
+                    return result.Error is { } error ? error.ToForwarded() : result;
                 }
             }
 
@@ -113,10 +111,9 @@ internal sealed class RequestForwarding(
         }
     }
 
-    // It was not sent, or it is a read whose connection broke.
-    private static bool IsForNextServer<TRequest>(TRequest request, RpcError? error) =>
-        error is { Kind: RpcErrorKind.Unavailable }
-        || (request is QueryOptions && error is { Kind: RpcErrorKind.NoLeader, Text: not WellKnownErrors.NoLeader });
+    // A server that has responded speaks for its datacenter, and has already waited for a leader.
+    private static bool IsForNextServer(RpcMethod method, RpcError? error) =>
+        error is { Code: RpcErrorCode.ServerUnreachable or RpcErrorCode.Interrupted } && error.AllowsResend(method);
 
     private Func<string?> WatchOf(string name, KnownServer chosen) =>
         () => HasFailedSince(name, chosen) ? WatchedCalls.Lost(chosen.Server.Address) : null;
@@ -249,7 +246,4 @@ internal sealed class RequestForwarding(
             return await remote.CallAsync(server, method, again, cancellationToken);
         }
     }
-
-    /// <summary>As Consul's servers mark an error that another server answered.</summary>
-    private static RpcError Forwarded(RpcError error) => error with { Text = WellKnownErrors.CallPrefix + error.Text };
 }

@@ -36,12 +36,15 @@ internal sealed partial class RequestLimiter(
     }
 
     /// <summary>The error for a request above its limit; null if it may pass. Counts the request.</summary>
+    public RpcError? FaultOf(RpcMethod method) =>
+        method.Priority == CallPriority.Probe ? null : FaultOf(method.Name, method.IsRead);
+
+    /// <summary>Applies the limits to a call that has no <see cref="RpcMethod"/>. The name is only reported.</summary>
     public RpcError? FaultOf(string method, bool isRead) => _rates is { } rates ? FaultOf(rates, method, isRead) : null;
 
     private RpcError? FaultOf(Rates rates, string method, bool isRead)
     {
-        // Servers and agents find out with these whether a server works.
-        if (method.StartsWith("Status.", StringComparison.Ordinal) || (isRead ? rates.Reads : rates.Writes).TryTake())
+        if ((isRead ? rates.Reads : rates.Writes).TryTake())
         {
             return null;
         }
@@ -50,8 +53,9 @@ internal sealed partial class RequestLimiter(
         Report(method, isRead ? "global/read" : "global/write", isEnforced);
         return !isEnforced ? null
             // No other server can do it.
-            : !isRead && raft.View.IsLeader ? new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.LeaderRateLimited)
-            : new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+            : !isRead && raft.View.IsLeader
+                ? new RpcError(RpcErrorCode.LeaderRateLimited, WellKnownErrors.LeaderRateLimited)
+            : new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
     }
 
     private void Report(string method, string limit, bool isEnforced)

@@ -40,7 +40,9 @@ internal sealed class RequestPath(
     {
         if (methods.Find(method) is not { } entry)
         {
-            return ValueTask.FromResult<RpcResult<TReply>>(RpcError.Invalid($"rpc: can't find method {method.Name}"));
+            return ValueTask.FromResult<RpcResult<TReply>>(
+                new RpcError(RpcErrorCode.UnknownMethod, $"rpc: can't find method {method.Name}")
+            );
         }
 
         // 1. The datacenter.
@@ -153,7 +155,7 @@ internal sealed class RequestPath(
         return result;
     }
 
-    // Other errors of this kind mean that the write may have been done: those are not repeated.
+    // A forwarded error comes from a server that has already held the request.
     private static bool IsLeaderless<TReply>(RpcResult<TReply> result) =>
-        result.Error is { Kind: RpcErrorKind.NoLeader, Text: WellKnownErrors.NoLeader };
+        result.Error is { Code: RpcErrorCode.NoLeader, IsFailureOfCalledServer: true };
 }

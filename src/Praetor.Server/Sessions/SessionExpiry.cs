@@ -111,7 +111,7 @@ internal sealed partial class SessionExpiry(
 
         // After a lost leadership, which has another error, the next leader may still commit the entry: renewals stay
         // refused.
-        if (result.Error is null || result.Error == RpcError.NoLeader)
+        if (result.Error is null or { Code: RpcErrorCode.NoLeader })
         {
             renewals.EndExpiry(id);
         }

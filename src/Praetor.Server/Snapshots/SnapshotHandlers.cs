@@ -88,7 +88,7 @@ internal sealed class SnapshotHandlers(
         }
         catch (StorageException failure)
         {
-            return new RpcError(RpcErrorKind.Internal, $"failed to create Raft snapshot: {failure.Message}");
+            return new RpcError(RpcErrorCode.Internal, $"failed to create Raft snapshot: {failure.Message}");
         }
     }
 
@@ -122,7 +122,8 @@ internal sealed class SnapshotHandlers(
             if (!FitsQuota(upload))
             {
                 Rejections.Count(RejectionReason.StateQuota);
-                return RpcError.Invalid(
+                return new RpcError(
+                    RpcErrorCode.QuotaExceeded,
                     $"The snapshot was not restored, because its state exceeds the quota of {quota.BytesMax >> 20} MiB. "
                         + "Give the servers more memory, or raise limits.state_max_size_mb and reload the servers"
                 );
@@ -141,7 +142,7 @@ internal sealed class SnapshotHandlers(
         }
         catch (StorageException failure)
         {
-            return new RpcError(RpcErrorKind.Internal, $"Raft error when restoring snapshot: {failure.Message}");
+            return new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {failure.Message}");
         }
     }
 
@@ -151,7 +152,7 @@ internal sealed class SnapshotHandlers(
     /// </summary>
     private RpcError NothingToSave() =>
         new(
-            RpcErrorKind.Internal,
+            RpcErrorCode.Internal,
             "failed to create Raft snapshot: nothing new to snapshot: this server has not applied any log entry since it started"
                 + (
                     raft.KnowsLeader
@@ -226,8 +227,11 @@ internal sealed class SnapshotHandlers(
             return null;
         }
 
-        return status is GroupStatus.NotLeader or GroupStatus.Stopped
-            ? RpcError.NoLeader
-            : new RpcError(RpcErrorKind.Internal, $"Raft error when restoring snapshot: {status}");
+        return status switch
+        {
+            GroupStatus.NotLeader => RpcError.NoLeader,
+            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, WellKnownErrors.NoLeader),
+            _ => new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {status}"),
+        };
     }
 }

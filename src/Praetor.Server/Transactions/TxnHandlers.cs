@@ -80,7 +80,7 @@ internal sealed class TxnHandlers(
         };
 
     private RpcError? DenialOf(IReadOnlyList<TxnOp> operations, Authorizer permissions) =>
-        Prepare(operations, permissions).Errors is [var first, ..] ? RpcError.Of(first.What) : null;
+        Prepare(operations, permissions).Errors is [var first, ..] ? RpcError.FromRejection(first.What) : null;
 
     private async ValueTask<RpcResult<TxnResponse>> ProposeAsync(
         TxnRequest request,

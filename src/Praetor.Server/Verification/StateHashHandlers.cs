@@ -51,7 +51,10 @@ internal sealed class StateHashHandlers(
             // Consul's servers have no such hash.
             if (directory.Find(server) is { Server.IsPraetor: false } other)
             {
-                return RpcError.Invalid($"{other.Server.Name} runs Consul, which cannot hash its state");
+                return new RpcError(
+                    RpcErrorCode.UnknownMethod,
+                    $"{other.Server.Name} runs Consul, which cannot hash its state"
+                );
             }
         }
 
@@ -80,7 +83,10 @@ internal sealed class StateHashHandlers(
 
         return await hashes.WaitAsync(request.Index, cancellationToken) is { } hash
             ? hash
-            : RpcError.Invalid("this server has restored a snapshot that is newer than the requested index");
+            : new RpcError(
+                RpcErrorCode.NotReady,
+                "this server has restored a snapshot that is newer than the requested index"
+            );
     }
 
     private async Task<ServerState> RequestAsync(

@@ -33,10 +33,7 @@ internal static class StreamEnds
 
     public static RpcException Unresolved(RpcError error) =>
         error.Kind == RpcErrorKind.PermissionDenied
-            ? Of(
-                StatusCode.Unauthenticated,
-                $"unauthenticated: {error.Text.Replace(WellKnownErrors.CallPrefix, "", StringComparison.Ordinal)}"
-            )
+            ? Of(StatusCode.Unauthenticated, $"unauthenticated: {error.OriginalText}")
             : Of(StatusCode.Unavailable, error.Text);
 
     public static RpcException Refused(string reason) => Of(StatusCode.InvalidArgument, reason);

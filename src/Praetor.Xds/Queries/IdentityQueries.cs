@@ -34,7 +34,7 @@ internal sealed record RootsQuery : Query<TrustRoots>
             cancellationToken
         );
         return result.TryGet(out var queryResult, out _) && queryResult.Value is TrustRoots { Pem.Length: 0 }
-            ? RpcError.Invalid(WellKnownErrors.CANotInitialized)
+            ? RpcError.CANotInitialized
             : result;
     }
 }

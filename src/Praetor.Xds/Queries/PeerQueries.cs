@@ -22,10 +22,7 @@ internal abstract record PeerListQuery<T> : Query<IReadOnlyList<T>>
     )
     {
         var result = await CallAsync(context, cancellationToken);
-        if (
-            result.TryGet(out _, out var error)
-            || !error.Text.Contains(WellKnownErrors.PeeringDisabled, StringComparison.Ordinal)
-        )
+        if (result.TryGet(out _, out var error) || error.Code != RpcErrorCode.FeatureDisabled)
         {
             return result;
         }

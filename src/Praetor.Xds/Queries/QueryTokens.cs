@@ -12,7 +12,7 @@ internal sealed class QueryTokens(RenderGraph graph, GraphNode query, FetchQuery
     // If all available tokens have been denied, this many of them are tried again before a pause.
     private const int TokensRetriedMax = 3;
 
-    private static readonly RpcError NoToken = new(RpcErrorKind.Unavailable, "no proxy's token may read it");
+    private static readonly RpcError NoToken = new(RpcErrorCode.Unavailable, "no proxy's token may read it");
 
     private int _attempt;
     private Scope? _lastScope;

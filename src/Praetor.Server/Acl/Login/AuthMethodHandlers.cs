@@ -143,7 +143,7 @@ internal sealed class AuthMethodHandlers(
         }
         catch (AuthMethodException invalid)
         {
-            return RpcError.Invalid($"{Invalid}: {invalid.Message}");
+            return invalid.In(Invalid).ToError();
         }
 
         var entry = new AclAuthMethodSetEntry { AuthMethods = [method] };

@@ -36,8 +36,8 @@ internal sealed partial class LoginHandlers(
     );
 
     // For OIDC only: the other logins keep Consul's exact text.
-    private static readonly RpcError NoBinding = RpcError.Of(
-        $"{WellKnownErrors.PermissionDenied}: no binding rule of the auth method grants this user any permission"
+    private static readonly RpcError NoBinding = RpcError.Denied(
+        "no binding rule of the auth method grants this user any permission"
     );
 
     public void AddTo(LoginMethodTable table)
@@ -103,7 +103,7 @@ internal sealed partial class LoginHandlers(
         var description = Describe("token created via OIDC login", meta);
         if (!(await IssueAsync(method, identity, description, cancellationToken)).TryGet(out var token, out error))
         {
-            return error == RpcError.PermissionDenied ? NoBinding : error;
+            return error.Code == RpcErrorCode.PermissionDenied ? NoBinding : error;
         }
 
         LogOidcLogin(logger, method.Name, subject, token.AccessorID);
@@ -113,7 +113,10 @@ internal sealed partial class LoginHandlers(
     private RpcResult<AclAuthMethod> Find(string name) =>
         store.View().AclAuthMethod(name) is { } method
             ? method
-            : RpcError.Of($"{WellKnownErrors.AclNotFound}: auth method {GoQuote.Quote(name)} not found");
+            : new RpcError(
+                RpcErrorCode.AclObjectNotFound,
+                $"{AclErrors.MissingPrefix}auth method {GoQuote.Quote(name)} not found"
+            );
 
     private OidcValidator OidcOf(AclAuthMethod method) =>
         validators.Of(method) as OidcValidator
@@ -143,7 +146,7 @@ internal sealed partial class LoginHandlers(
         var view = store.View();
         if (view.AclAuthMethod(method.Name)?.ModifyIndex != method.ModifyIndex)
         {
-            return RpcError.Invalid("the auth method was changed during the login; try again");
+            return new RpcError(RpcErrorCode.Conflict, "the auth method was changed during the login; try again");
         }
 
         if (Bindings.PermissionsOf(identity, method, view, settings.Datacenter) is not { } permissions)

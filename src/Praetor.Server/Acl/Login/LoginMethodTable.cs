@@ -29,11 +29,11 @@ internal sealed class LoginMethodTable(AclMethodTable table, ServerSettings sett
             {
                 return settings.HasLocalTokens
                     ? await run(request, caller, cancellationToken)
-                    : RpcError.Invalid(WellKnownErrors.LoginNeedsReplication);
+                    : new RpcError(RpcErrorCode.FeatureDisabled, WellKnownErrors.LoginNeedsReplication);
             }
             catch (AuthMethodException refused)
             {
-                return RpcError.Invalid(refused.Message);
+                return refused.ToError();
             }
         }
     }

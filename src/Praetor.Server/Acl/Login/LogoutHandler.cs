@@ -26,11 +26,11 @@ internal sealed class LogoutHandler(TokenWriter writer, StateStore store, RaftNo
     {
         if (store.View().AclTokenBySecret(request.Token) is not { } token || token.IsExpired(time.GetUtcNow()))
         {
-            return RpcError.Of(WellKnownErrors.AclNotFound);
+            return RpcError.TokenNotFound;
         }
 
         return token.AuthMethod.Length == 0
-            ? RpcError.Of($"{WellKnownErrors.PermissionDenied}: token wasn't created via login")
+            ? RpcError.Denied("token wasn't created via login")
             : await writer.DeleteAsync(token.AccessorID, caller.Author, cancellationToken) ?? RpcResult.Of(true);
     }
 }

@@ -48,7 +48,10 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         var response = await SendAsync(request, cancellationToken);
         return response.IsSuccess
             ? ForeignJson.Read(response.Body)
-            : throw new AuthMethodException($"{PlaceOf(request)} returned status {response.Status}");
+            : throw new AuthMethodException($"{PlaceOf(request)} returned status {response.Status}")
+            {
+                IsTemporary = response.IsTemporaryFailure,
+            };
     }
 
     /// <exception cref="AuthMethodException">There is no answer.</exception>
@@ -62,7 +65,10 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: no response within {ResponseTimeMax.TotalSeconds} s");
+            throw new AuthMethodException($"{PlaceOf(request)}: no response within {ResponseTimeMax.TotalSeconds} s")
+            {
+                IsTemporary = true,
+            };
         }
     }
 
@@ -75,7 +81,7 @@ internal sealed class ProviderClient(LoginSeams seams, string caCertificates)
         }
         catch (IOException failure)
         {
-            throw new AuthMethodException($"{PlaceOf(request)}: {failure.Message}");
+            throw new AuthMethodException($"{PlaceOf(request)}: {failure.Message}") { IsTemporary = true };
         }
         finally
         {

@@ -57,7 +57,7 @@ internal sealed partial class BootstrapHandler(
             { } fault
         )
         {
-            return RpcError.Invalid(fault);
+            return RpcError.FromRejection(fault);
         }
 
         var entry = new AclBootstrapEntry { Token = token, ResetIndex = view.AclBootstrapIndex };

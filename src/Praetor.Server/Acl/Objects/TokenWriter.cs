@@ -100,7 +100,10 @@ internal sealed class TokenWriter(
                 static (token, view, _) =>
                     view.AclTokenByAccessor(token.AccessorID) is null
                         ? token.Hashed()
-                        : RpcError.Invalid("another request has just created the token of this node; try again"),
+                        : new RpcError(
+                            RpcErrorCode.Conflict,
+                            "another request has just created the token of this node; try again"
+                        ),
                 new AclTokenSetEntry { CompareAndSet = true },
                 CommandAuthor.None,
                 cancellationToken
@@ -175,17 +178,15 @@ internal sealed class TokenWriter(
                 author,
                 cancellationToken
             );
-            if (error?.Text != AclCommands.TokenConflict || attempt == AttemptsMax)
+            if (error?.Code != RpcErrorCode.Conflict || attempt == AttemptsMax)
             {
-                return error is null ? Stored(token)
-                    : error.Text == WellKnownErrors.PermissionDenied ? RpcError.PermissionDenied
-                    : error;
+                return error is null ? Stored(token) : error;
             }
         }
     }
 
     private RpcError? FaultOfLocality(AclToken token) =>
-        !settings.HasLocalTokens ? RpcError.Invalid("Local tokens are disabled")
+        !settings.HasLocalTokens ? new RpcError(RpcErrorCode.FeatureDisabled, "Local tokens are disabled")
         : !settings.IsPrimary && !token.Local ? RpcError.Invalid("Cannot upsert global tokens within this datacenter")
         : null;
 

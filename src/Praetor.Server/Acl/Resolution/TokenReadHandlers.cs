@@ -209,7 +209,7 @@ internal sealed class TokenReadHandlers(
         var view = store.View();
         if (view.AclTokenBySecret(SecretOf(request)) is not { } token || token.IsExpired(time.GetUtcNow()))
         {
-            return new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
+            return RpcError.TokenNotFound;
         }
 
         return (ids ?? []).Except(linked(token, view), NameCase.Comparer).Any() ? RpcError.PermissionDenied : null;

@@ -5,6 +5,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Server.CA.Vault;
 
@@ -53,7 +54,10 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         var errors = string.Join("; ", JsonOf(response)["errors"].Items.Select(static it => it.Text.Trim()));
         var text = string.Concat(errors.Take(ErrorLengthMax).Select(static it => char.IsControl(it) ? ' ' : it));
         throw new CAException(
-            string.Create(CultureInfo.InvariantCulture, $"{PlaceOf(call)} with status {response.Status}: {text}")
+            new RpcError(
+                response.IsTemporaryFailure ? RpcErrorCode.NotReady : RpcErrorCode.Invalid,
+                string.Create(CultureInfo.InvariantCulture, $"{PlaceOf(call)} with status {response.Status}: {text}")
+            )
         );
     }
 
@@ -81,7 +85,7 @@ internal sealed class VaultApi(VaultConfig config, ServerSeams seams)
         }
         catch (IOException failure)
         {
-            throw new CAException($"{PlaceOf(call)}: {failure.Message}");
+            throw new CAException(new RpcError(RpcErrorCode.NotReady, $"{PlaceOf(call)}: {failure.Message}"));
         }
         finally
         {

@@ -144,7 +144,7 @@ internal sealed class VaultProvider : ICAProvider
         );
         if (!response.TryGet(out var signed, out var error))
         {
-            throw new CAException($"error issuing cert: {error.Text}");
+            throw new CAException(error with { Text = $"error issuing cert: {error.Text}" });
         }
 
         var pem = CertificateIn(signed);

@@ -2,6 +2,7 @@ using Praetor.Acl.Jwt;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Network;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Server.CA.Vault;
 
@@ -95,11 +96,11 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
             {
                 var result = await CAException.CatchAsync(() => LogInAsync(method, cancellationToken));
                 _login = last = result.TryGet(out var token, out var error)
-                    ? new Login(token, "", seams.Time.GetTimestamp())
-                    : new Login(null, error.Text, seams.Time.GetTimestamp());
+                    ? new Login(token, null, seams.Time.GetTimestamp())
+                    : new Login(null, error, seams.Time.GetTimestamp());
             }
 
-            return last.Token ?? throw new CAException(last.Failure);
+            return last.Token ?? throw new CAException(last.Failure!); // A login without a token has failed.
         }
         finally
         {
@@ -119,5 +120,5 @@ internal sealed class VaultSession(VaultConfig config, ServerSeams seams)
     /// <summary>
     /// The latest login attempt, with its timestamp and either its token or the reason why it failed.
     /// </summary>
-    private sealed record Login(string? Token, string Failure, long At);
+    private sealed record Login(string? Token, RpcError? Failure, long At);
 }

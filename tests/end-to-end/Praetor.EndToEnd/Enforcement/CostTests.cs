@@ -68,7 +68,11 @@ public sealed class CostTests(CostedAgents agents) : IClassFixture<CostedAgents>
             // The large queries exceed the memory for anonymous clients, so the last of them wait and are then
             // rejected.
             var refusals = await HoldAsync(holder, keyLength: 700_000, rounds: 2, callsEach: 10);
-            Assert.True(OverloadErrors.IsRetryable(Assert.Single(refusals.Distinct())));
+            Assert.StartsWith(
+                WellKnownErrors.RateLimited + ": ",
+                Assert.Single(refusals.Distinct()),
+                StringComparison.Ordinal
+            );
             Assert.Empty(await HoldAsync(holder, keyLength: 1, rounds: 1, callsEach: 5000));
             Assert.Equal(
                 200,

@@ -30,7 +30,10 @@ internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<
 
         if (world.Find(server.Address) is not { } called || !IsConnected(called))
         {
-            return new RpcError(RpcErrorKind.Unavailable, $"dial tcp {server.Address}: connect: connection refused");
+            return new RpcError(
+                RpcErrorCode.ServerUnreachable,
+                $"dial tcp {server.Address}: connect: connection refused"
+            );
         }
 
         var result = replacement switch
@@ -46,7 +49,7 @@ internal sealed class SimulatedCalls(ServerWorld world, IPEndPoint caller, Func<
         }
 
         await Task.Delay(BrokenAfter, world.Time, cancellationToken);
-        return new RpcError(RpcErrorKind.NoLeader, "rpc error making call: EOF");
+        return new RpcError(RpcErrorCode.Interrupted, "EOF");
     }
 
     private bool IsConnected(SimulatedServer called) =>

@@ -31,7 +31,7 @@ public sealed class AntiEntropyConvergenceTests
                 {
                     simulation.Catalog.FailureShare = random.Next(3) == 0 ? 0.5 : 0;
                     simulation.Catalog.FailsWith =
-                        random.Next(2) == 0 ? RpcErrorKind.NoLeader : RpcErrorKind.Unavailable;
+                        random.Next(2) == 0 ? RpcErrorCode.NoLeader : RpcErrorCode.Unavailable;
                     Edit(simulation, random);
                     await simulation.WaitAsync(TimeSpan.FromMilliseconds(random.Next(1, 5_000)));
                 }

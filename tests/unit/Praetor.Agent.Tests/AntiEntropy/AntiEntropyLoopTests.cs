@@ -156,7 +156,7 @@ public sealed class AntiEntropyLoopTests
     public void A_leader_that_appears_late_is_found_soon()
     {
         _simulation.Catalog.FailureShare = 1;
-        _simulation.Catalog.FailsWith = RpcErrorKind.NoLeader;
+        _simulation.Catalog.FailsWith = RpcErrorCode.NoLeader;
         _simulation.Run(
             async () =>
             {
@@ -313,7 +313,7 @@ public sealed class AntiEntropyLoopTests
     public void A_service_that_the_catalog_cannot_store_is_tried_again_later_and_delays_no_other()
     {
         _simulation.Catalog.Refused.Add("a");
-        _simulation.Catalog.RefusesWith = RpcErrorKind.Invalid;
+        _simulation.Catalog.RefusesWith = RpcErrorCode.Invalid;
         _simulation.Run(
             async () =>
             {
@@ -446,9 +446,9 @@ public sealed class AntiEntropyLoopTests
     /// sessions.
     /// </summary>
     [Theory]
-    [InlineData(RpcErrorKind.Invalid)]
-    [InlineData(RpcErrorKind.PermissionDenied)]
-    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorKind refusal)
+    [InlineData(RpcErrorCode.Invalid)]
+    [InlineData(RpcErrorCode.PermissionDenied)]
+    public void A_second_machine_of_the_same_name_changes_nothing_until_it_gets_the_name(RpcErrorCode refusal)
     {
         var catalog = _simulation.Catalog;
         catalog.Node = new Node { ID = "00000000-0000-4000-8000-000000000002", Name = "n" };

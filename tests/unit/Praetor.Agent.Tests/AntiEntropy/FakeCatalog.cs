@@ -21,7 +21,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     public double FailureShare { get; set; }
 
     /// <summary>What calls fail with.</summary>
-    public RpcErrorKind FailsWith { get; set; } = RpcErrorKind.Unavailable;
+    public RpcErrorCode FailsWith { get; set; } = RpcErrorCode.Unavailable;
 
     /// <summary>How long a call waits for a leader before it fails; zero while there is a leader.</summary>
     public TimeSpan HoldsFor { get; set; }
@@ -39,7 +39,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     public bool IsNameReserved { get; set; }
 
     /// <summary>What refusals are.</summary>
-    public RpcErrorKind RefusesWith { get; set; } = RpcErrorKind.PermissionDenied;
+    public RpcErrorCode RefusesWith { get; set; } = RpcErrorCode.PermissionDenied;
 
     /// <summary>All that was asked, by method.</summary>
     public List<object> Requests { get; } = [];
@@ -94,7 +94,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         {
             case RegisterRequest write when DeletedTokens.Contains(write.Token):
             case DeregisterRequest removal when DeletedTokens.Contains(removal.Token):
-                return new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.AclNotFound);
+                return RpcError.TokenNotFound;
             case RegisterRequest register:
                 return Register(register);
             case DeregisterRequest deregister:
@@ -156,7 +156,7 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
         {
             if (check.ServiceID.Length > 0 && !Services.ContainsKey(check.ServiceID))
             {
-                return new RpcError(RpcErrorKind.Invalid, "failed inserting check: Missing service registration");
+                return new RpcError(RpcErrorCode.Invalid, "failed inserting check: Missing service registration");
             }
 
             Checks[check.CheckID] = check;

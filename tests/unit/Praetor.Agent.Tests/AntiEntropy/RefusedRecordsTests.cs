@@ -15,7 +15,7 @@ public sealed class RefusedRecordsTests
     {
         var simulation = new AntiEntropySimulation(seed: 3);
         var catalog = simulation.Catalog;
-        catalog.RefusesWith = RpcErrorKind.Invalid;
+        catalog.RefusesWith = RpcErrorCode.Invalid;
         catalog.Refused.UnionWith(Enumerable.Range(0, 300).Select(static n => $"a{n}"));
         catalog.Refused.ToList().ForEach(Register);
         simulation.Run(

@@ -165,7 +165,7 @@ public sealed class EnrollmentTests : IServerLink
         var isFirst = AutoConfigMethods.Has(method);
         if (_isAway || (!isFirst && (_refusesShown || Shown.Terms.NotAfter < _world.GetUtcNow())))
         {
-            return new RpcError(RpcErrorKind.Unavailable, "connection refused");
+            return new RpcError(RpcErrorCode.ServerUnreachable, "connection refused");
         }
 
         if (request is CASignRequest sign && sign.Token != _knownToken)

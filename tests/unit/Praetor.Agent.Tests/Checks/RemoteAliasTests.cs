@@ -178,7 +178,7 @@ public sealed class RemoteAliasTests : IServerLink
             }
         }
 
-        return _fails ? new RpcError(RpcErrorKind.NoLeader, "No cluster leader")
+        return _fails ? new RpcError(RpcErrorCode.NoLeader, "No cluster leader")
             : typeof(TReply) == typeof(IndexedHealthChecks)
                 ? (TReply)(object)new IndexedHealthChecks { Index = _index, HealthChecks = [.. _checks] }
             : (TReply)

@@ -97,12 +97,12 @@ public sealed class CoordinateSyncTests : IServerLink
         });
 
     [Theory]
-    [InlineData(RpcErrorKind.PermissionDenied, LogLevel.Warning)]
-    [InlineData(RpcErrorKind.NoLeader, LogLevel.Error)]
-    public void Failed_update_is_logged_and_the_next_is_sent_at_the_usual_time(RpcErrorKind kind, LogLevel level)
+    [InlineData(RpcErrorCode.PermissionDenied, LogLevel.Warning)]
+    [InlineData(RpcErrorCode.NoLeader, LogLevel.Error)]
+    public void Failed_update_is_logged_and_the_next_is_sent_at_the_usual_time(RpcErrorCode code, LogLevel level)
     {
         using var log = new LogRecorder();
-        _fault = new RpcError(kind, "no");
+        _fault = new RpcError(code, "no");
         Run(() => PassAsync(minutes: 10), log);
         Assert.InRange(_sent.Count, 600 / 30, 600 / 15);
         Assert.Equal(_sent.Count, log.Lines.Count(line => line.Level == level));

@@ -128,7 +128,7 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
         {
             var waiting = IndexAsync(await IndexAsync());
             (_signingKey, _rootIds) = (_issuer.NewKey("ec", 256), ["restored"]);
-            _refusal = new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited);
+            _refusal = new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
             await Task.Delay(TimeSpan.FromSeconds(60), _world);
             _refusal = null;
 

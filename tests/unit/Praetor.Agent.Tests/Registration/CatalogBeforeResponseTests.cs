@@ -79,7 +79,7 @@ public sealed class CatalogBeforeResponseTests
     public void Without_a_leader_the_answer_comes_after_the_hold_time_and_the_change_later() =>
         Live(async registrar =>
         {
-            _catalog.FailsWith = RpcErrorKind.NoLeader;
+            _catalog.FailsWith = RpcErrorCode.NoLeader;
             _catalog.HoldsFor = TimeSpan.FromMinutes(10);
             var before = _world.Now;
             Assert.Null(await registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));

@@ -3,11 +3,14 @@ using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Agent.Servers;
 using Praetor.Foundation.Text;
 using Praetor.Links;
+using Praetor.Model.Acl;
+using Praetor.Model.Events;
 using Praetor.Model.Kv;
 using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.TestKit.Logging;
 using Praetor.TestKit.Pools;
+using Praetor.TestKit.Servers;
 using Xunit;
 
 namespace Praetor.Agent.Tests.Servers;
@@ -15,6 +18,31 @@ namespace Praetor.Agent.Tests.Servers;
 /// <summary>How a client agent calls its servers.</summary>
 public sealed class RemoteServerLinkTests
 {
+    public static TheoryData<RpcErrorCode> Codes => [.. Enum.GetValues<RpcErrorCode>()];
+
+    [Theory]
+    [MemberData(nameof(Codes))]
+    public void Error_code_decides_whether_a_read_and_a_write_are_sent_again(RpcErrorCode code)
+    {
+        var expected = ResendTable.Rows[code].ByClientAgent;
+        // The text alone would allow every call to be sent again.
+        var error = new RpcError(code, WellKnownErrors.NoLeader);
+
+        Assert.Equal(expected != Resent.Nothing, IsSentAgain(KvMethods.Get, new(), error));
+        Assert.Equal(expected == Resent.ReadsAndWrites, IsSentAgain(KvMethods.Apply, new(), error));
+        Assert.False(IsSentAgain(KvMethods.Get, new(), error.ToForwarded()));
+    }
+
+    /// <summary>Bug: both methods counted as reads, because their requests have the fields of a query.</summary>
+    [Fact]
+    public void User_event_and_acl_bootstrap_are_not_sent_again_after_a_broken_connection()
+    {
+        var broken = new RpcError(RpcErrorCode.Interrupted, "EOF");
+
+        Assert.False(IsSentAgain(EventMethods.Fire, new(), broken));
+        Assert.False(IsSentAgain(AclMethods.BootstrapTokens, new(), broken));
+    }
+
     /// <summary>Bug: an agent that every server refused wrote the same warning five times a second.</summary>
     [Fact]
     public void Servers_that_refuse_every_call_cost_one_log_line_in_ten_seconds()
@@ -24,7 +52,7 @@ public sealed class RemoteServerLinkTests
         {
             var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
             using var log = new LogRecorder();
-            var servers = new RefusingServers(new RpcError(RpcErrorKind.NoLeader, "refused"));
+            var servers = new RefusingServers(new RpcError(RpcErrorCode.Interrupted, "refused"));
             using var link = new RemoteServerLink(
                 server.Pool,
                 servers,
@@ -56,7 +84,9 @@ public sealed class RemoteServerLinkTests
         {
             var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
             using var log = new LogRecorder();
-            var servers = new RefusingServers(new RpcError(RpcErrorKind.RateLimited, WellKnownErrors.RateLimited));
+            var servers = new RefusingServers(
+                new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited)
+            );
             using var link = new RemoteServerLink(
                 server.Pool,
                 servers,
@@ -96,7 +126,7 @@ public sealed class RemoteServerLinkTests
         {
             using var link = new RemoteServerLink(
                 pools.Start(1).Pool,
-                new RefusingServers(new RpcError(RpcErrorKind.NoLeader, "refused")),
+                new RefusingServers(new RpcError(RpcErrorCode.Interrupted, "refused")),
                 TimeSpan.FromSeconds(7),
                 new Random(1),
                 pools.World,
@@ -206,6 +236,34 @@ public sealed class RemoteServerLinkTests
             ["port"] = "8300",
             ["id"] = "0d9a5a5c-0000-0000-0000-000000000001",
         };
+
+    private static bool IsSentAgain<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        RpcError error
+    )
+    {
+        var servers = new RefusingServers(error);
+        new PoolWorld(seed: 7).Run(async pools =>
+        {
+            var server = pools.Start(1, options => options with { Member = options.Member with { Tags = Tags() } });
+            using var link = new RemoteServerLink(
+                server.Pool,
+                servers,
+                TimeSpan.FromSeconds(7),
+                new Random(1),
+                pools.World,
+                meters: null,
+                NullLogger<RemoteServerLink>.Instance
+            );
+            link.MembersChanged();
+
+            var result = await link.CallAsync(method, request, CancellationToken.None);
+
+            Assert.Equal(error.Code, result.Error?.Code);
+        });
+        return servers.Calls > 1;
+    }
 
     private sealed class RespondingServers(object reply) : IRemoteServers
     {

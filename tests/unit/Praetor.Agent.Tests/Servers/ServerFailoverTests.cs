@@ -211,7 +211,7 @@ public sealed class ServerFailoverTests
             if (Breaks-- > 0)
             {
                 await Task.Delay(TimeSpan.FromSeconds(10), time, cancellationToken);
-                return new RpcError(RpcErrorKind.NoLeader, "EOF");
+                return new RpcError(RpcErrorCode.Interrupted, "EOF");
             }
 
             return RpcResult.Of((TReply)(request is KeyRequest ? new IndexedDirEntries() : (object)true));

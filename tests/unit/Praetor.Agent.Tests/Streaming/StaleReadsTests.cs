@@ -85,7 +85,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             async link =>
             {
                 await ReadOftenAsync(link, Web);
-                _refusal = new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
+                _refusal = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
 
                 Assert.Equal(responds, (await ReadOftenAsync(link, Web)).Backend == StreamedHealth.Streaming);
             },
@@ -105,7 +105,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
         Run(async link =>
         {
             await ReadOftenAsync(link, Web);
-            _refusal = new RpcError(RpcErrorKind.Unavailable, "did not respond in time");
+            _refusal = new RpcError(RpcErrorCode.NoResponse, "did not respond in time");
 
             // The server was 3 s behind its leader, and the reads take 4.5 s.
             var reply = await ReadOftenAsync(link, Web);

@@ -534,7 +534,7 @@ public sealed class ResponderTests
     [Fact]
     public void Error_of_a_server_is_answered_with_SERVFAIL()
     {
-        _catalog.Error = new RpcError(RpcErrorKind.NoLeader, WellKnownErrors.NoLeader);
+        _catalog.Error = new RpcError(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
 
         Assert.Equal(
             (2, 0),

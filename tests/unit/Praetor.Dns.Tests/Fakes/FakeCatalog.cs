@@ -88,8 +88,11 @@ public sealed class FakeCatalog : IServerLink
         object reply = request switch
         {
             ServiceSpecificRequest { Datacenter: not "dc1" } or NodeSpecificRequest { Datacenter: not "dc1" } =>
-                new RpcError(RpcErrorKind.Unavailable, WellKnownErrors.NoDatacenterPath),
-            AddressOwnerRequest when IsConsul => RpcError.Invalid("rpc: can't find method Praetor.AddressOwner"),
+                new RpcError(RpcErrorCode.UnknownDatacenter, WellKnownErrors.NoDatacenterPath),
+            AddressOwnerRequest when IsConsul => new RpcError(
+                RpcErrorCode.UnknownMethod,
+                "rpc: can't find method Praetor.AddressOwner"
+            ),
             AddressOwnerRequest owned => new AddressOwner
             {
                 Node = _nodes.Find(node => node.Address == owned.Address),

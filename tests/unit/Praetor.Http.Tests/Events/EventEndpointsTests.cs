@@ -48,7 +48,7 @@ public sealed class EventEndpointsTests
     {
         await using var agent = await ScriptedAgent.StartAsync(
             "",
-            static _ => new RpcError(RpcErrorKind.PermissionDenied, WellKnownErrors.PermissionDenied)
+            static _ => new RpcError(RpcErrorCode.PermissionDenied, WellKnownErrors.PermissionDenied)
         );
         using var response = await agent.Client.PutAsync("/v1/event/fire/x", null);
 

@@ -31,11 +31,11 @@ public sealed class RequestLogTests
     }
 
     [Theory]
-    [InlineData(RpcErrorKind.PermissionDenied)]
-    [InlineData(RpcErrorKind.NotFound)]
-    public async Task Denial_and_missing_object_are_no_errors(RpcErrorKind kind)
+    [InlineData(RpcErrorCode.PermissionDenied)]
+    [InlineData(RpcErrorCode.NotFound)]
+    public async Task Denial_and_missing_object_are_no_errors(RpcErrorCode code)
     {
-        var lines = await LinesAsync(new RpcError(kind, "no"), "/v1/kv/a");
+        var lines = await LinesAsync(new RpcError(code, "no"), "/v1/kv/a");
 
         Assert.Equal(LogLevel.Debug, Assert.Single(lines).Level);
     }

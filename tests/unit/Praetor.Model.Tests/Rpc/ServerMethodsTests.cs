@@ -31,6 +31,19 @@ public sealed class ServerMethodsTests
     }
 
     [Fact]
+    public void Only_probes_and_three_other_methods_are_exempt_from_limits()
+    {
+        Assert.Equal(["Praetor.AgentReport", "Praetor.ReadIndex", "Session.Renew"], FindNames(CallPriority.Vital));
+        Assert.Equal(
+            ["Status.Leader", "Status.Peers", "Status.Ping", "Status.RaftStats"],
+            FindNames(CallPriority.Probe)
+        );
+
+        static IEnumerable<string> FindNames(CallPriority priority) =>
+            ServerMethods.All.Where(it => it.Priority == priority).Select(it => it.Name).Order(StringComparer.Ordinal);
+    }
+
+    [Fact]
     public void Request_exposes_its_datacenter_and_token()
     {
         IServerRequest write = new KvsRequest { Datacenter = "dc2", Token = "secret" };
@@ -58,7 +71,7 @@ public sealed class ServerMethodsTests
         IReadOnlyList<string> peers = ["a"];
         Assert.Same(peers, RpcResult.Of(peers).Value);
         RpcResult<bool> good = false;
-        RpcResult<bool> bad = new RpcError(RpcErrorKind.NoLeader, WellKnownErrors.NoLeader);
+        RpcResult<bool> bad = new RpcError(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
         Assert.False(good.Value);
         Assert.Null(good.Error);
         Assert.True(good.TryGet(out _, out _));
@@ -71,7 +84,7 @@ public sealed class ServerMethodsTests
     [Fact]
     public void Reading_the_value_of_a_failed_or_default_result_breaks_an_invariant()
     {
-        RpcResult<string> bad = new RpcError(RpcErrorKind.Internal, "x");
+        RpcResult<string> bad = new RpcError(RpcErrorCode.Internal, "x");
         Assert.Throws<InvariantException>(() => bad.Value);
         Assert.Throws<InvariantException>(() => default(RpcResult<string>).Value);
         Assert.Throws<InvariantException>(() => default(RpcResult<string>).TryGet(out _, out _));

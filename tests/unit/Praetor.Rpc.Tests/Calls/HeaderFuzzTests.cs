@@ -18,7 +18,8 @@ public sealed class HeaderFuzzTests
             [
                 Written(static (ref MsgPackWriter writer) => new CallHeader(7, "KVS.Get").Write(ref writer)),
                 Written(
-                    static (ref MsgPackWriter writer) => new ReplyHeader("no leader", 7, "KVS.Get").Write(ref writer)
+                    static (ref MsgPackWriter writer) =>
+                        new ReplyHeader("no leader", 7, "KVS.Get", "no-leader").Write(ref writer)
                 ),
             ],
             static bytes =>

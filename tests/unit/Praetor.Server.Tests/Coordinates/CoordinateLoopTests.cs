@@ -52,7 +52,7 @@ public sealed class CoordinateLoopTests
     public void Batch_that_fails_is_dropped_and_the_next_period_runs_as_usual() =>
         Run(async () =>
         {
-            _fault = new RpcError(RpcErrorKind.NoLeader, WellKnownErrors.NoLeader);
+            _fault = new RpcError(RpcErrorCode.NoLeader, WellKnownErrors.NoLeader);
             Add("a", "b", "c");
             await PassAsync(10);
             Assert.Equal(["5: a b"], _written);

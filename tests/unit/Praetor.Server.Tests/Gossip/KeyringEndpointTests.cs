@@ -174,7 +174,7 @@ public sealed class KeyringEndpointTests
             Asked = request as KeyringRequest;
             if (!isReachable)
             {
-                return ValueTask.FromResult<RpcResult<TReply>>(new RpcError(RpcErrorKind.Unavailable, "refused"));
+                return ValueTask.FromResult<RpcResult<TReply>>(new RpcError(RpcErrorCode.ServerUnreachable, "refused"));
             }
 
             var keys = new SortedList<string, int> { [Second] = 1 };

@@ -116,6 +116,14 @@ public sealed class LoginHandlersTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Login_fails_with_a_temporary_code_while_the_provider_cannot_be_reached()
+    {
+        _server.Web.Answer = static _ => throw new IOException("Connection refused");
+
+        Assert.Equal(RpcErrorCode.NotReady, (await LoginAsync("ann")).Error?.Code);
+    }
+
+    [Fact]
     public async Task A_login_fails_if_its_auth_method_changes_while_the_provider_is_asked()
     {
         using var other = new TokenSigner();

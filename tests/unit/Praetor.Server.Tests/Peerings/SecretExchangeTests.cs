@@ -28,7 +28,7 @@ public sealed class SecretExchangeTests : IPeerDialer
     {
         var error = Run([], ["refusing", "slow"]).Error;
 
-        Assert.Equal(new(RpcErrorKind.PermissionDenied, "a new peering token must be generated: used"), error);
+        Assert.Equal(new(RpcErrorCode.PeeringTokenRejected, "a new peering token must be generated: used"), error);
         Assert.Equal(["refusing"], _dialed);
     }
 

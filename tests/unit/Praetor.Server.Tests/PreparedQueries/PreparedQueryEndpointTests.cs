@@ -158,7 +158,7 @@ public sealed class PreparedQueryEndpointTests
                 Nodes = [CheckServiceNode.Empty],
             };
             return ValueTask.FromResult<RpcResult<TReply>>(
-                remote.Datacenter == "dc3" ? (TReply)reply : new RpcError(RpcErrorKind.Unavailable, "refused")
+                remote.Datacenter == "dc3" ? (TReply)reply : new RpcError(RpcErrorCode.ServerUnreachable, "refused")
             );
         }
     }

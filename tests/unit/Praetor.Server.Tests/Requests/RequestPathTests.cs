@@ -4,6 +4,7 @@ using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Servers;
 using Praetor.TestKit.Simulation;
 using Xunit;
 
@@ -97,9 +98,38 @@ public sealed class RequestPathTests
     }
 
     [Fact]
+    public async Task Error_code_decides_whether_a_follower_forwards_a_read_and_a_write_again()
+    {
+        await using var group = new ServerGroup();
+        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        // A read replica cannot take over the leadership during the test.
+        var follower = await group.StartAsync(new GroupServerOptions("b", 8402) { IsReadReplica = true });
+        await group.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);
+        var set = new KvsRequest
+        {
+            Op = KvOp.Set,
+            Entry = new DirEntry { Key = "a" },
+        };
+
+        foreach (var (code, (_, expected)) in ResendTable.Rows)
+        {
+            // The text alone would allow every call to be sent again.
+            var error = new RpcError(code, WellKnownErrors.NoLeader);
+            group.FailOnce(KvMethods.Get, error);
+            var read = await follower.Link.CallAsync(KvMethods.Get, new KeyRequest { Key = "a" }, default);
+            group.FailOnce(KvMethods.Apply, error);
+            var write = await follower.Link.CallAsync(KvMethods.Apply, set, default);
+
+            Assert.Equal(expected != Resent.Nothing ? null : code, read.Error?.Code);
+            Assert.Equal(expected == Resent.ReadsAndWrites ? null : code, write.Error?.Code);
+        }
+    }
+
+    [Fact]
     public async Task Forwarded_write_whose_connection_broke_is_not_done_twice()
     {
-        await using var group = new ServerGroup { BreaksOnce = KvMethods.Apply.Name };
+        await using var group = new ServerGroup();
+        group.FailOnce(KvMethods.Apply, new RpcError(RpcErrorCode.Interrupted, "EOF"));
         var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
         var follower = await group.StartAsync(new GroupServerOptions("b", 8402));
         await group.UntilAsync("the second follows", () => follower.Raft.Leader?.Id == leader.Options.Id);

@@ -34,13 +34,10 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
     private readonly Task _gossip;
     private uint _incarnation;
 
-    private int _breaks;
+    private volatile Failure? _nextFailure;
     private int _hungRequests;
 
     public ServerGroup() => _gossip = GossipAsync();
-
-    /// <summary>The method for whose first call the connection breaks after it was carried out.</summary>
-    public string BreaksOnce { get; init; } = "";
 
     /// <summary>Whether the servers of other groups have access control on.</summary>
     public bool IsGuardedElsewhere { get; init; }
@@ -68,6 +65,9 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
 
     /// <summary>The server that leads and that a majority has confirmed.</summary>
     public GroupServer? Leader => Servers.FirstOrDefault(static it => it.Raft.IsReadyLeader);
+
+    /// <summary>Makes the next call of a method between servers return an error after it was carried out.</summary>
+    public void FailOnce(RpcMethod method, RpcError error) => _nextFailure = new Failure(method, error);
 
     /// <summary>Starts a server and has all others learn of it.</summary>
     public async Task<GroupServer> StartAsync(GroupServerOptions options)
@@ -222,13 +222,20 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
                 }
             }
 
-            return new RpcError(RpcErrorKind.Unavailable, $"dial tcp {server.Address}: connect: connection refused");
+            return new RpcError(
+                RpcErrorCode.ServerUnreachable,
+                $"dial tcp {server.Address}: connect: connection refused"
+            );
         }
 
         var result = await called.Link.CallAsync(method, request, cancellationToken);
-        return method.Name == BreaksOnce && Interlocked.Exchange(ref _breaks, 1) == 0
-            ? new RpcError(RpcErrorKind.NoLeader, "EOF")
-            : result;
+        if (_nextFailure is not { } failure || failure.Method != method)
+        {
+            return result;
+        }
+
+        _nextFailure = null;
+        return failure.Error;
     }
 
     public async ValueTask DisposeAsync()
@@ -280,4 +287,6 @@ internal sealed class ServerGroup : IAsyncDisposable, IRaftDialer, IRemoteServer
             server.Network.Deliver(packet);
         }
     }
+
+    private sealed record Failure(RpcMethod Method, RpcError Error);
 }

@@ -15,7 +15,7 @@ internal sealed class UnreachableServers : IRemoteServers, IRemoteSubscriptions,
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
-    ) => ValueTask.FromResult<RpcResult<TReply>>(new RpcError(RpcErrorKind.Unavailable, "connection refused"));
+    ) => ValueTask.FromResult<RpcResult<TReply>>(new RpcError(RpcErrorCode.ServerUnreachable, "connection refused"));
 
     public async IAsyncEnumerable<SubscriptionEvent> SubscribeAsync(
         ServerAddress server,

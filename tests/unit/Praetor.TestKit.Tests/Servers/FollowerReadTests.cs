@@ -77,7 +77,9 @@ public sealed class FollowerReadTests
     public void Follower_forwards_reads_for_a_while_if_it_is_behind_or_its_leader_lacks_the_method(bool isBehind) =>
         Run(async () =>
         {
-            _readIndex = isBehind ? ulong.MaxValue : RpcError.Invalid($"rpc: can't find method {ReadIndex}");
+            _readIndex = isBehind
+                ? ulong.MaxValue
+                : new RpcError(RpcErrorCode.UnknownMethod, $"rpc: can't find method {ReadIndex}");
             await PutAsync("newer");
             Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));
             Assert.Equal("newer", ValueOf((await GetAsync(Read)).Value));

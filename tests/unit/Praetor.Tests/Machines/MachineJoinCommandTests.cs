@@ -10,7 +10,7 @@ namespace Praetor.Tests.Machines;
 /// <summary>When <c>join</c> retries, in simulated time.</summary>
 public sealed class MachineJoinCommandTests
 {
-    private static readonly RpcError Closed = new(RpcErrorKind.Unavailable, "the server closed the connection");
+    private static readonly RpcError Closed = new(RpcErrorCode.NoResponse, "the server closed the connection");
 
     private readonly SimWorld _world = new(seed: 1);
     private readonly List<string> _lines = [];

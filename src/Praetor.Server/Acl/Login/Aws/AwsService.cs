@@ -59,7 +59,10 @@ internal sealed class AwsService(string name, Uri endpoint, AwsIamConfig config,
         if (!response.IsSuccess)
         {
             var code = document?.Child("ErrorResponse")?.Child("Error")?.Text("Code");
-            throw new AuthMethodException($"received error code {response.Status} from {name}: {code}");
+            throw new AuthMethodException($"received error code {response.Status} from {name}: {code}")
+            {
+                IsTemporary = response.IsTemporaryFailure,
+            };
         }
 
         return document?.ResultOf(action) ?? throw new AuthMethodException($"body of {action} is invalid");
