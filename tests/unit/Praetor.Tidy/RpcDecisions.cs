@@ -3,7 +3,7 @@ using Xunit;
 
 namespace Praetor.Tidy;
 
-/// <summary>Decisions use an error's code and a method's declaration, and never their texts (decision 0014).</summary>
+/// <summary>Decisions use an error's code and a method's declaration, and never their texts (decision 0015).</summary>
 public sealed partial class RpcDecisions
 {
     private static readonly string[] MayReadErrorTexts =

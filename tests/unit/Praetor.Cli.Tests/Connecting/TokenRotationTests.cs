@@ -50,15 +50,15 @@ public sealed class TokenRotationTests : IDisposable
     public async Task Reloading_a_hanging_token_file_times_out()
     {
         var clock = new TimerClock();
-        var content = new TaskCompletionSource<string>();
+        using var responds = new ManualResetEventSlim();
         var reads = 0;
-        var source = new TokenSource("", () => reads++ == 0 ? "old" : content.Task.Result, clock);
+        var source = new TokenSource("", () => reads++ > 0 && responds.Wait(Timeout.Infinite) ? "new" : "old", clock);
 
         var replacing = source.TryReplaceAsync("old", Stopping);
         clock.Advance(TimeSpan.FromSeconds(10));
 
         Assert.False(await replacing);
-        content.SetResult("new");
+        responds.Set();
         Assert.True(await source.TryReplaceAsync("old", Stopping));
     }
 
