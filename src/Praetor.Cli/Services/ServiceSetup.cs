@@ -81,6 +81,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
                 $"The ACL token is still valid. To delete it, run `praetor acl token delete -accessor-id {found.Accessor}` on a server."
             );
         }
+        else if (found.Accessor.Length > 0)
+        {
+            report(
+                $"No ACL token was deleted, because none is labelled for {id} on {found.Node}. A token that was created for another node name or ID is still valid. To find it, run `praetor acl token list`."
+            );
+        }
     }
 
     private async Task<string> AddAsync(NewService service, Rollback rollback, CancellationToken cancellationToken)

@@ -71,6 +71,20 @@ public sealed class ServiceSetupTests : IDisposable
         AssertNothingIsLeft();
     }
 
+    /// <summary>Bug: the removal did not say that a token with another label stayed valid.</summary>
+    [Fact]
+    public async Task Removal_says_that_it_has_found_no_token()
+    {
+        var management = _agent.ClientTokenFields;
+        _agent.ClientTokenFields = WebIdentity;
+        List<string> lines = [await AddAsync()];
+        _agent.ClientTokenFields = management;
+
+        await Setup.RemoveAsync(lines.Add, TestContext.Current.CancellationToken);
+
+        Assert.StartsWith("No ACL token was deleted", lines[^1], StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData(WebIdentity + """, "Policies": [{"Name": "global-management"}]""")]
     [InlineData(WebIdentity + """, "Roles": [{"Name": "admin"}]""")]
