@@ -24,11 +24,17 @@ public sealed record ExposedCheck(string ProxyId, string Host, ExposePath Path)
             return type;
         }
 
-        var target = HostPort.Join(Host.Length > 0 ? Host : uri.IdnHost, Path.ListenerPort);
+        // A client that may not register this check can still register the proxy. That client must not choose the
+        // port or the path, either with URL syntax in the address or with a redirect from its own host.
+        var isHost =
+            Host.Length > 0 && Host.All(static it => char.IsAsciiLetterOrDigit(it) || it is '.' or '-' or '_' or ':');
+        var host = isHost ? Host : uri.IdnHost;
+        var target = HostPort.Join(host, Path.ListenerPort);
         return type.Http.Length > 0
             ? type with
             {
                 Http = $"http://{target}{uri.PathAndQuery}",
+                DisableRedirects = type.DisableRedirects || host != uri.IdnHost,
             }
             : type with
             {

@@ -2,7 +2,6 @@ using Praetor.Acl.Authorizer;
 using Praetor.Agent.AntiEntropy;
 using Praetor.Agent.Checks;
 using Praetor.Agent.Local;
-using Praetor.Agent.Proxies;
 using Praetor.Foundation.Text;
 using Praetor.Model.Proxies;
 using Praetor.Model.Rpc;
@@ -34,10 +33,10 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
             return invalid;
         }
 
-        var directsProbes =
-            DirectsProbes(definition)
-            || (definition.Connect?.SidecarService is { } sidecar && DirectsProbes(Completed(definition, sidecar)));
-        return Denied(DenialOf(definition) ?? (directsProbes ? DenialOfProbes() : null));
+        var hasProbe =
+            HasProbe(definition)
+            || (definition.Connect?.SidecarService is { } sidecar && HasProbe(Completed(definition, sidecar)));
+        return Denied(DenialOf(definition) ?? (hasProbe ? DenialOfProbes() : null));
     }
 
     public RpcError? RegisterSidecar(ServiceDefinition owner, ServiceDefinition sidecar) =>
@@ -75,22 +74,9 @@ public readonly struct RegistrationPermissions(Authorizer permissions, LocalView
     private static ServiceDefinition Completed(ServiceDefinition owner, ServiceDefinition sidecar) =>
         Sidecars.DefinitionOf(owner, sidecar, port: 1);
 
-    private bool DirectsProbes(ServiceDefinition definition) =>
-        ServiceDefinitions.ChecksOf(definition).Any(IsProbe) || RedirectsChecks(definition);
+    private static bool HasProbe(ServiceDefinition definition) => ServiceDefinitions.ChecksOf(definition).Any(IsProbe);
 
     private static bool IsProbe(CheckType type) => CheckKinds.Of(type) is not (CheckKind.Ttl or CheckKind.Alias);
-
-    /// <summary>
-    /// With <c>Expose.Checks</c>, the agent sends the checks of a proxy's destination to the proxy's address. The
-    /// service's token can also set that field later in a config entry, so an existing check counts without the field.
-    /// </summary>
-    private bool RedirectsChecks(ServiceDefinition definition) =>
-        definition is { Address: not "", Proxy: { DestinationServiceID: not "" } proxy }
-        && (
-            proxy.Expose.Checks
-            || view.ChecksOf(proxy.DestinationServiceID)
-                .Any(static it => it.Type is { } type && ExposedChecks.TargetOf(type) is not null)
-        );
 
     private RpcError? DenialOfProbes()
     {

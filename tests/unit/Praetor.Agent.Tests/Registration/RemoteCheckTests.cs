@@ -18,25 +18,12 @@ public sealed class RemoteCheckTests
 {
     private const string Ttl = "'Check':{'TTL':'1m'}";
 
-    private static readonly LocalView View = LocalView
-        .Empty.With(
-            new ServiceEntry
-            {
-                Service = new NodeService { ID = "probed", Service = "blog" },
-            }
-        )
-        .With(
-            new CheckEntry
-            {
-                Check = new HealthCheck
-                {
-                    CheckID = "http",
-                    ServiceID = "probed",
-                    ServiceName = "blog",
-                },
-                Type = new CheckType { Http = "http://127.0.0.1:80/" },
-            }
-        );
+    private static readonly LocalView View = LocalView.Empty.With(
+        new ServiceEntry
+        {
+            Service = new NodeService { ID = "probed", Service = "blog" },
+        }
+    );
 
     [Theory]
     [InlineData("'HTTP':'http://127.0.0.1/','Interval':'1s'", true)]
@@ -63,27 +50,6 @@ public sealed class RemoteCheckTests
     [Fact]
     public void Default_check_of_a_sidecar_needs_node_write() =>
         AssertService(needsNodeWrite: true, Ttl + ",'Connect':{'SidecarService':{}}");
-
-    [Theory]
-    [InlineData("probed", "10.0.0.9", "false", true)]
-    [InlineData("new", "10.0.0.9", "true", true)]
-    [InlineData("new", "10.0.0.9", "false", false)]
-    [InlineData("probed", "", "true", false)]
-    public void Proxy_that_moves_checks_to_its_address_needs_node_write(
-        string id,
-        string address,
-        string exposes,
-        bool needsNodeWrite
-    )
-    {
-        var proxy = $$"""
-            {{Ttl}},'Address':'{{address}}','Port':1,
-            'Proxy':{'DestinationServiceName':'blog','DestinationServiceID':'{{id}}','Expose':{'Checks':{{exposes}} } }
-            """;
-
-        AssertService(needsNodeWrite, $"'Kind':'connect-proxy',{proxy}");
-        AssertService(needsNodeWrite, $$"""'Connect':{'SidecarService':{ {{proxy}} } }""");
-    }
 
     private static void AssertService(bool needsNodeWrite, string fields) =>
         AssertPermissions(needsNodeWrite, it => it.Register(Json<ServiceDefinition>($"'Name':'blog',{fields}")));

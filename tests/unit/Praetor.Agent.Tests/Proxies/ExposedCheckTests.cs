@@ -1,0 +1,29 @@
+using Praetor.Agent.Proxies;
+using Praetor.Model.Services;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Proxies;
+
+public sealed class ExposedCheckTests
+{
+    /// <summary>Bug: with a proxy's address, a service's token on another host chose the whole URL of a check.</summary>
+    [Theory]
+    [InlineData("", "localhost", true)]
+    [InlineData("localhost", "localhost", true)]
+    [InlineData("10.0.0.9", "10.0.0.9", false)]
+    [InlineData("fd00::9", "[fd00::9]", false)]
+    [InlineData("proxy.test", "proxy.test", false)]
+    [InlineData("x@127.0.0.1:8200/secret#", "localhost", true)]
+    [InlineData("169.254.169.254/latest?x=", "localhost", true)]
+    [InlineData("::1%x]:8200/secret#", "localhost", true)]
+    [InlineData("::1%@127.0.0.1:8200#", "localhost", true)]
+    public void Address_of_a_proxy_chooses_only_the_host(string address, string host, bool followsRedirects)
+    {
+        var exposed = new ExposedCheck("proxy", address, new() { ListenerPort = 21500 });
+
+        var type = exposed.Redirect(new CheckType { Http = "http://localhost:80/health" });
+
+        Assert.Equal($"http://{host}:21500/health", type.Http);
+        Assert.Equal(followsRedirects, !type.DisableRedirects);
+    }
+}
