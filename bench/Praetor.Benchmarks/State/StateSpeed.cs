@@ -32,7 +32,11 @@ internal static class StateSpeed
         }
 
         snapshot = store.View();
-        Measure($"health of a service, {Instances} instances", 200_000, _ => snapshot.CheckServiceNodes(null, "web"));
+        Measure(
+            $"health of a service, {Instances} instances",
+            200_000,
+            _ => snapshot.CheckServiceNodes(null, "web", peer: "")
+        );
         Measure(
             "encode a snapshot, records",
             Keys,

@@ -179,7 +179,7 @@ internal sealed class AgentCommandHandlers(
     /// </summary>
     private bool NamesInstanceOfOtherService(AgentCommand command) =>
         command.Action != AgentCommandActions.Register
-        && store.View().FindService(command.Node, command.ServiceID) is { } instance
+        && store.View().FindService(command.Node, command.ServiceID, peer: "") is { } instance
         && instance.Service != command.ServiceName;
 
     // 2.

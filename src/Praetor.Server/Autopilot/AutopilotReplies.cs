@@ -62,7 +62,7 @@ internal static class AutopilotReplies
                 Address = it.Server.Address,
                 NodeStatus = StatusText(it.Member?.Status ?? MemberStatus.None),
                 Version = it.Member?.Version ?? "",
-                Meta = it.Member is { } member ? state.NodeNamed(member.Name)?.Meta : null,
+                Meta = it.Member is { } member ? state.FindNodeByName(member.Name, peer: "")?.Meta : null,
                 RaftVersion = RaftVersion,
                 IsLeader = it.Server.Id == health.Leader,
                 NodeType = it.Member?.Server.IsReadReplica == true ? "read-replica" : "voter",

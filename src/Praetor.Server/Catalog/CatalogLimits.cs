@@ -59,9 +59,9 @@ internal static class CatalogLimits
             var bytesEach = services
                 .Where(it => NameCase.Same(it.Node, node) && NameCase.Same(it.Service.ID, id))
                 .Select(static it => it.Service)
-                .Append(view.FindService(node, id))
+                .Append(view.FindService(node, id, peer: ""))
                 .Max(it => CatalogSizes.BytesPerCheck(node, it));
-            var added = ofOwner.Count(it => !NameCase.Same(view.FindCheck(node, it.CheckID)?.ServiceID, id));
+            var added = ofOwner.Count(it => !NameCase.Same(view.FindCheck(node, it.CheckID, peer: "")?.ServiceID, id));
             if (CatalogSizes.FaultOfChecks(node, bytesEach * (view.CheckCount(node, id) + added), id) is { } fault)
             {
                 return fault;

@@ -237,7 +237,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var (index, services) = view.NodeServices(watch, request.Node, request.PeerName);
+                var (index, services) = view.NodeServicesByNameOrId(watch, request.Node, request.PeerName);
                 var readable =
                     services?.Node is { } node && permissions.CanRead(node)
                         ? Where(services.Services, permissions.CanRead)
@@ -269,7 +269,7 @@ internal sealed class CatalogReadHandlers(
             caller,
             (view, watch, permissions, filter) =>
             {
-                var (index, list) = view.NodeServiceList(watch, request.Node, request.PeerName);
+                var (index, list) = view.NodeServiceListByNameOrId(watch, request.Node, request.PeerName);
                 if (list?.Node is not { } node || !permissions.CanRead(node))
                 {
                     return new IndexedNodeServiceList { Index = index, ResultsFilteredByAcls = list is not null };
@@ -333,7 +333,7 @@ internal sealed class CatalogReadHandlers(
                 }
 
                 var services = permissions.Readable(
-                    view.ServiceNodesAt(null, request.Address).Value,
+                    view.ServiceNodesAt(null, request.Address, peer: "").Value,
                     CatalogPermissions.CanRead
                 );
                 return new AddressOwner { Service = services is [var first, ..] ? first.ServiceName : "" };

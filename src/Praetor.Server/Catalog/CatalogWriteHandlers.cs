@@ -109,7 +109,7 @@ internal sealed class CatalogWriteHandlers(
     }
 
     private bool ChangesHealth(HealthCheck check) =>
-        store.View().FindCheck(check.Node, check.CheckID) is { } stored && stored.Status != check.Status;
+        store.View().FindCheck(check.Node, check.CheckID, peer: "") is { } stored && stored.Status != check.Status;
 
     private async ValueTask<RpcResult<EmptyReply>> DeregisterAsync(
         DeregisterRequest request,
@@ -179,5 +179,5 @@ internal sealed class CatalogWriteHandlers(
         return null;
     }
 
-    private bool IsKnown(string node, string service) => store.View().FindService(node, service) is not null;
+    private bool IsKnown(string node, string service) => store.View().FindService(node, service, peer: "") is not null;
 }

@@ -46,7 +46,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
 
     /// <summary>Whether a registration creates its node or changes it.</summary>
     public bool ChangesNode(RegisterRequest request) =>
-        view.NodeNamed(request.Node) is not { } present
+        view.FindNodeByName(request.Node, peer: "") is not { } present
         || (!request.SkipNodeUpdate && !present.SameContent(RegisteredNode.Of(request)));
 
     /// <summary>
@@ -62,7 +62,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
 
         if (request.ServiceID.Length > 0)
         {
-            return view.FindService(request.Node, request.ServiceID) is { } service
+            return view.FindService(request.Node, request.ServiceID, peer: "") is { } service
                 ? permissions.RequireServiceWrite(service.Service)
                 : new RpcError(RpcErrorCode.NotRegistered, $"{WellKnownErrors.UnknownServiceId} '{request.ServiceID}'");
         }
@@ -72,7 +72,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return denial;
         }
 
-        if (view.FindCheck(request.Node, request.CheckID) is { } check)
+        if (view.FindCheck(request.Node, request.CheckID, peer: "") is { } check)
         {
             return WriteStored(check);
         }
@@ -101,7 +101,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
         }
 
         if (
-            view.FindService(node, service.ID) is { } replaced
+            view.FindService(node, service.ID, peer: "") is { } replaced
             && permissions.RequireServiceWrite(replaced.Service) is { } ofReplaced
         )
         {
@@ -131,7 +131,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return ofService;
         }
 
-        return view.FindCheck(check.Node, check.CheckID) is { } replaced ? WriteStored(replaced) : null;
+        return view.FindCheck(check.Node, check.CheckID, peer: "") is { } replaced ? WriteStored(replaced) : null;
     }
 
     /// <summary>
@@ -152,7 +152,7 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             ServiceConfigRequest.For(service.Service, service.Proxy)
         );
         var stored =
-            view.FindService(node, service.ID) is { } present
+            view.FindService(node, service.ID, peer: "") is { } present
             && present.Service == service.Service
             && present.ProxiedName == service.ProxiedName
                 ? present.Proxy
@@ -179,7 +179,8 @@ internal readonly struct CatalogWritePermissions(Authorizer permissions, StateVi
             return WriteNode(check.Node);
         }
 
-        var service = registered?.ID == check.ServiceID ? registered : view.FindService(check.Node, check.ServiceID);
+        var service =
+            registered?.ID == check.ServiceID ? registered : view.FindService(check.Node, check.ServiceID, peer: "");
         return permissions.RequireServiceWrite(service?.Service ?? check.ServiceName);
     }
 }

@@ -99,7 +99,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
                 var own =
                     !isOwn ? new(0, [])
                     : request.UseServiceKind ? view.InstancesOfKind(watch, request.ServiceKind)
-                    : view.AllInstances(watch);
+                    : view.AllInstances(watch, peer: "");
                 var isWhole = isOwn && !request.NodesOnly;
                 var imported =
                     isWhole ? OfAllPeers(view, watch, peer => view.AllInstances(watch, peer))
@@ -171,7 +171,7 @@ internal sealed class DumpHandlers(BlockingQuery queries)
         var isFiltered = readableLinks.Count < links.Count;
         foreach (var link in readableLinks)
         {
-            var instances = view.CheckServiceNodes(watch, link.Service.Name);
+            var instances = view.CheckServiceNodes(watch, link.Service.Name, peer: "");
             index = Math.Max(index, instances.Index);
             var readable = permissions.Readable(instances.Value, CatalogPermissions.CanRead);
             isFiltered |= readable.Count < instances.Value.Count;

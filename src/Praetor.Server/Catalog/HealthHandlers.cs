@@ -50,7 +50,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             caller,
             request.Source,
             request.NodeMetaFilters,
-            (view, watch, meta) => view.ServiceChecks(watch, request.ServiceName, meta, request.PeerName),
+            (view, watch, meta) => view.ServiceChecks(watch, request.ServiceName, request.PeerName, meta),
             cancellationToken
         );
 
@@ -64,7 +64,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
             caller,
             request.Source,
             request.NodeMetaFilters,
-            (view, watch, meta) => view.ChecksInState(watch, request.State, meta, request.PeerName),
+            (view, watch, meta) => view.ChecksInState(watch, request.State, request.PeerName, meta),
             cancellationToken
         );
 
@@ -230,7 +230,7 @@ internal sealed class HealthHandlers(BlockingQuery queries, ServerSettings setti
     ) =>
         from name in (request.Services ?? []).Distinct(NameCase.Comparer)
         where name.Length > 0 && permissions.CanRead(AclResource.Service, name, "")
-        let found = view.CheckServiceNodes(null, name)
+        let found = view.CheckServiceNodes(null, name, peer: "")
         let readable = permissions.Readable(found.Value, CatalogPermissions.CanRead).Count
         // An anonymous client is not told that there is more.
         where readable > 0 && (readable == found.Value.Count || permissions.IsAnonymous)

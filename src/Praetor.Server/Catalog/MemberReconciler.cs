@@ -259,7 +259,7 @@ internal sealed partial class MemberReconciler(
         var names = Names(members);
         return store
             .View()
-            .ChecksInState(null, HealthStatus.Any)
+            .ChecksInState(null, HealthStatus.Any, peer: "")
             .Value.Where(check => check.CheckID == MemberRegistration.SerfHealth && !names.Contains(check.Node))
             .Select(static check => check.Node);
     }

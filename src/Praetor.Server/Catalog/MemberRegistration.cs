@@ -32,7 +32,11 @@ internal static class MemberRegistration
     public static Node? ExternalNode(StateView snapshot, string name, SerfMember? member)
     {
         var id = member?.Tags.GetValueOrDefault("id") ?? "";
-        Node?[] concerned = [snapshot.NodeNamed(name), snapshot.FindNode(new Node { Name = name, ID = id })];
+        Node?[] concerned =
+        [
+            snapshot.FindNodeByName(name, peer: ""),
+            snapshot.FindNode(new Node { Name = name, ID = id }),
+        ];
         return concerned.FirstOrDefault(node =>
             node is not null
             && !(id.Length > 0 && NameCase.Same(node.ID, id) && NameCase.Same(node.Name, name))
@@ -44,18 +48,19 @@ internal static class MemberRegistration
     public static RegisterRequest? Alive(StateView snapshot, SerfMember member, string datacenter)
     {
         var wanted = Registration(member, datacenter, HealthStatus.Passing, "Agent alive and reachable");
-        var known = snapshot.NodeNamed(member.Name) is null ? null : snapshot.NodeServices(null, member.Name).Value;
-        var isNodeThere =
-            known?.Node is { } node
-            && (wanted.ID.Length == 0 || node.ID == wanted.ID)
-            && node.Address == wanted.Address;
+        var node = snapshot.FindNodeByName(member.Name, peer: "");
+        if (node is not null && ((wanted.ID.Length > 0 && node.ID != wanted.ID) || node.Address != wanted.Address))
+        {
+            return wanted with { SkipNodeUpdate = false };
+        }
+
         var isThere =
-            isNodeThere
-            && HasService(known!, wanted.Service) // There is a node.
+            node is not null
+            && HasService(snapshot, node, wanted.Service)
             && SerfHealthOf(snapshot, member.Name) == HealthStatus.Passing;
         // The agent itself writes its node's metadata and further addresses, perhaps at this moment: they stay, unless
         // the catalog has the node with another ID or address. A node that does not exist is created all the same.
-        return isThere ? null : wanted with { SkipNodeUpdate = isNodeThere || known?.Node is null };
+        return isThere ? null : wanted with { SkipNodeUpdate = true };
     }
 
     /// <summary>
@@ -66,7 +71,7 @@ internal static class MemberRegistration
     /// </summary>
     public static RegisterRequest? Replaced(StateView snapshot, SerfMember member, string datacenter) =>
         member.Tags.GetValueOrDefault("id", "") is { Length: > 0 } id
-        && snapshot.NodeNamed(member.Name) is { ID.Length: > 0 } node
+        && snapshot.FindNodeByName(member.Name, peer: "") is { ID.Length: > 0 } node
         && !NameCase.Same(node.ID, id)
         && SerfHealthOf(snapshot, node.Name) is not (null or HealthStatus.Critical)
             ? Critical(member, datacenter) with
@@ -82,7 +87,7 @@ internal static class MemberRegistration
     {
         var id = member.Tags.GetValueOrDefault("id", "");
         if (
-            snapshot.NodeNamed(member.Name) is not { } node
+            snapshot.FindNodeByName(member.Name, peer: "") is not { } node
             || (id.Length > 0 && node.ID.Length > 0 && node.ID != id)
             || SerfHealthOf(snapshot, member.Name) == HealthStatus.Critical
         )
@@ -95,7 +100,9 @@ internal static class MemberRegistration
 
     /// <summary>Removes the node of a member that left or was reaped.</summary>
     public static DeregisterRequest? Gone(StateView snapshot, string member, string datacenter) =>
-        snapshot.NodeNamed(member) is null ? null : new DeregisterRequest { Datacenter = datacenter, Node = member };
+        snapshot.FindNodeByName(member, peer: "") is null
+            ? null
+            : new DeregisterRequest { Datacenter = datacenter, Node = member };
 
     private static RegisterRequest Critical(SerfMember member, string datacenter) =>
         Registration(member, datacenter, HealthStatus.Critical, "Agent not live or unreachable") with
@@ -161,16 +168,14 @@ internal static class MemberRegistration
         };
     }
 
-    private static bool HasService(NodeServices known, NodeService? wanted) =>
-        wanted is null
-        || (
-            known.Services is { } instances
-            && instances.TryGetValue(wanted.ID, out var instance)
-            && instance.SameContent(wanted)
-        );
+    private static bool HasService(StateView snapshot, Node node, NodeService? wanted) =>
+        wanted is null || (snapshot.ServiceOn(node, wanted.ID) is { } instance && instance.SameContent(wanted));
 
     private static string? SerfHealthOf(StateView snapshot, string node) =>
-        snapshot.NodeChecks(null, node).Value.FirstOrDefault(static check => check.CheckID == SerfHealth)?.Status;
+        snapshot
+            .NodeChecks(null, node, peer: "")
+            .Value.FirstOrDefault(static check => check.CheckID == SerfHealth)
+            ?.Status;
 
     private static string Number(byte value) => value.ToString(CultureInfo.InvariantCulture);
 }

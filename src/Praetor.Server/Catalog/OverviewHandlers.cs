@@ -41,12 +41,12 @@ internal sealed class OverviewHandlers(StateStore store, TimeProvider time)
     /// <summary>A node and an instance each count with their own checks only.</summary>
     private static CatalogOverview Count(StateView view)
     {
-        var nodes = view.NodeDumps(null).Value;
+        var nodes = view.NodeDumps(null, peer: "").Value;
         return new CatalogOverview
         {
             Nodes = ByName(nodes.Select(static node => ("", Worst(node.Checks, serviceId: "")))),
             Services = ByName(
-                view.AllInstances(null)
+                view.AllInstances(null, peer: "")
                     .Value.Select(static it => (it.Service?.Service ?? "", Worst(it.Checks, it.Service?.ID)))
             ),
             Checks = ByName(

@@ -22,7 +22,7 @@ internal static class StoredNamePermissions
                 return denial;
             }
 
-            return view.NodeNamed(node) is { } stored
+            return view.FindNodeByName(node, peer: "") is { } stored
                 ? permissions.Require(resource, AclAccess.Write, stored.Name)
                 : null;
         }

@@ -54,13 +54,13 @@ internal sealed class SummaryHandler(BlockingQuery queries)
     {
         var (index, services) = view.InstancesByService(watch);
         var readable = services.Select(it => permissions.Readable(it, CanRead)).ToList();
-        var nodes = view.Nodes(null).Value;
+        var nodes = view.Nodes(null, peer: "").Value;
         var readableNodes = permissions.Readable(nodes, CatalogPermissions.CanRead);
         var catalog = new ReadableCatalog(
             readable.Where(static it => it.Count > 0),
             readableNodes,
             permissions.Readable(view.FailingChecks(), CatalogPermissions.CanRead),
-            node => DumpHandlers.Readable(view.NodeDump(null, node.Name).Value[0], permissions)
+            node => DumpHandlers.Readable(view.NodeDump(null, node.Name, peer: "").Value[0], permissions)
         );
         var isFiltered =
             readableNodes.Count < nodes.Count

@@ -67,10 +67,10 @@ internal static class QuotaRules
     /// A Consul agent stops its sync at the first rejection, and would then send no results of checks either.
     /// </summary>
     private static bool IsForAgentOrKnownChecks(RegisterRequest request, StateView state) =>
-        state.FindCheck(request.Node, MemberRegistration.SerfHealth) is not null
+        state.FindCheck(request.Node, MemberRegistration.SerfHealth, peer: "") is not null
         || (
             request.Checks is { Count: > 0 } checks
-            && checks.All(it => state.FindCheck(request.Node, it.CheckID) is not null)
+            && checks.All(it => state.FindCheck(request.Node, it.CheckID, peer: "") is not null)
         );
 
     private static MessageType TypeOf(ReadOnlySpan<byte> command) =>

@@ -71,7 +71,7 @@ internal sealed class DataplaneCalls(
     private RpcResult<CatalogProxy> Find(string nameOrId, string id, Authorizer permissions)
     {
         var view = store.View();
-        if (view.Node(null, nameOrId).Value is not { } node)
+        if (view.FindNodeByNameOrId(null, nameOrId, peer: "").Value is not { } node)
         {
             return new RpcError(RpcErrorCode.NotFound, "node not found");
         }

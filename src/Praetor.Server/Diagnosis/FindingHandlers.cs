@@ -71,7 +71,8 @@ internal sealed class FindingHandlers(
     private static IEnumerable<Finding> Worst(IEnumerable<Finding> findings) =>
         FindingKinds.Ranked(findings).Take(FindingsMax);
 
-    private static bool IsRegistered(StateView view, string node, string id) => view.FindService(node, id) is not null;
+    private static bool IsRegistered(StateView view, string node, string id) =>
+        view.FindService(node, id, peer: "") is not null;
 
     private List<JournalEvent> CatalogEvents() =>
         [.. journal.View.Queues[(int)EventGroup.Catalog].Events.OfType<JournalEvent>()];
@@ -98,7 +99,7 @@ internal sealed class FindingHandlers(
     private IEnumerable<Finding> LossesFor(Authorizer permissions, StateView view, List<JournalEvent> events)
     {
         var services = LostServices
-            .In(events, service => view.CheckServiceNodes(null, service).Value.Count > 0)
+            .In(events, service => view.CheckServiceNodes(null, service, peer: "").Value.Count > 0)
             .Where(it => permissions.CanReadService(it.Service) && permissions.CanReadNode(it.Node));
 
         // This permission also shows the names of all Raft peers.
@@ -109,7 +110,7 @@ internal sealed class FindingHandlers(
 
     private CurrentServers ServersIn(StateView view)
     {
-        var servers = view.CheckServiceNodes(null, CatalogFindings.ServersService).Value;
+        var servers = view.CheckServiceNodes(null, CatalogFindings.ServersService, peer: "").Value;
         var alive = servers
             .Where(static it =>
                 it.Checks?.Any(static check =>

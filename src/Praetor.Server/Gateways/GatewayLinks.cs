@@ -47,7 +47,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
             )
         )
         {
-            var found = view.CheckServiceNodes(watch, gateway.Name);
+            var found = view.CheckServiceNodes(watch, gateway.Name, peer: "");
             index = Math.Max(index, found.Index);
             instances.AddRange(found.Value);
         }
@@ -105,7 +105,7 @@ internal sealed class GatewayLinks(StateView view, WatchSet? watch)
         : "";
 
     private IEnumerable<NodeService> InstancesOf(string service) =>
-        view.CheckServiceNodes(null, service)
+        view.CheckServiceNodes(null, service, peer: "")
             .Value.Select(static it => it.Service)
             .OfType<NodeService>()
             .Where(static it => it.Kind == ServiceKinds.Typical);

@@ -129,5 +129,5 @@ internal sealed class JournalQuery(JournalRequest request, JournalView journal, 
         newestFirst
             .Where(static it => it.Status is not ("" or HealthStatus.Passing))
             .DistinctBy(static it => (it.Node, it.Name))
-            .Where(it => state.FindCheck(it.Node, it.Name.ToString())?.Status == it.Status);
+            .Where(it => state.FindCheck(it.Node, it.Name.ToString(), peer: "")?.Status == it.Status);
 }

@@ -166,7 +166,7 @@ internal sealed partial class MachineHandlers(
 
         if (
             view.AclTokenByAccessor(MachineTokens.AccessorOfMachine(node)) is not null
-            || view.NodeNamed(node) is not null
+            || view.FindNodeByName(node, peer: "") is not null
             || seams.Lan.View.Members.Any(it => NameCase.Same(it.Name, node))
         )
         {

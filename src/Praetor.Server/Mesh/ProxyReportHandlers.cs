@@ -69,12 +69,14 @@ internal sealed class ProxyReportHandlers(GossipPool lan, StateStore store, Raft
         // Only servers configure the proxies of other nodes. Any member can call itself a server in gossip, but cannot
         // become a voter.
         var view = store.View();
-        var id = view.NodeNamed(report.Node)?.ID;
+        var id = view.FindNodeByName(report.Node, peer: "")?.ID;
         var isServer = raft.View.Configuration.Servers.Any(it => it.Id.Value == id && it.Suffrage == Suffrage.Voter);
         var proxies = (report.Proxies ?? []).Where(it => isServer || it.Node == report.Node).ToList();
         var hasTrafficRoom = _traffic.TryReplace(
             report.Node,
-            proxies.FindAll(it => it.Traffic is not null && TrafficSums.MayReport(it, view.FindService(it.Node, it.ID)))
+            proxies.FindAll(it =>
+                it.Traffic is not null && TrafficSums.MayReport(it, view.FindService(it.Node, it.ID, peer: ""))
+            )
         );
         return _reports.TryReplace(report.Node, proxies.ConvertAll(static it => it.WithoutTraffic())) && hasTrafficRoom
             ? EmptyReply.Empty

@@ -154,9 +154,9 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
 
             var decision = side.Decisions[name] = SummaryOf(decidingOf(name));
             side.Sources[name] = SourceOf(isDeclared, decision);
-            var proxies = Read(view.CheckConnectServiceNodes(watch, name))
+            var proxies = Read(view.CheckConnectServiceNodes(watch, name, peer: ""))
                 .Where(static it => it.Service?.Kind == ServiceKinds.ConnectProxy);
-            List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name)), .. proxies];
+            List<CheckServiceNode> instances = [.. Read(view.CheckServiceNodes(watch, name, peer: "")), .. proxies];
             side.IsFiltered |= instances.RemoveAll(it => !permissions.CanRead(it)) > 0;
             side.Instances.AddRange(instances);
         }
@@ -197,7 +197,7 @@ internal sealed class Topology(StateView view, WatchSet? watch, string service, 
         };
 
     private bool IsOnlyRouted(string name) =>
-        view.CheckServiceNodes(null, name).Value.Count == 0
+        view.CheckServiceNodes(null, name, peer: "").Value.Count == 0
         && RoutingEntries.Kinds.Any(kind => _entries.Find(kind, name) is not null);
 
     private string ProtocolOf(string kind)

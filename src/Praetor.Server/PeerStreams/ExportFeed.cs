@@ -14,10 +14,10 @@ namespace Praetor.Server.PeerStreams;
 /// becomes due, and is read when its turn comes. So a peer that reads slowly gets the newest content and builds no
 /// queue. Owned by the loop that writes the stream.
 /// </summary>
-/// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="datacenter">This server's.</param>
+/// <param name="peer">This cluster's name for the peer.</param>
 /// <param name="post">Has the owner's loop run an action; called from any thread.</param>
-internal sealed class ExportFeed(string peer, string datacenter, Action<Action> post) : IDisposable
+internal sealed class ExportFeed(string datacenter, string peer, Action<Action> post) : IDisposable
 {
     private readonly Subject _list = new(ResourceUrls.Names, "exported-service-list");
     private readonly Subject _roots = new(ResourceUrls.Roots, "roots");
@@ -118,7 +118,7 @@ internal sealed class ExportFeed(string peer, string datacenter, Action<Action> 
 
     private NamesResource Replan(StateView view, WatchSet watch)
     {
-        var (before, plan) = (_plan, _plan = new ExportPlan(view, watch, peer, datacenter));
+        var (before, plan) = (_plan, _plan = new ExportPlan(view, watch, datacenter, peer));
         var list = new NamesResource(plan.Names);
         var isSent = !AreSame(_list.Sent, list);
         foreach (var subject in _services.Values)

@@ -24,9 +24,9 @@ internal sealed class ExportPlan
     /// <param name="watch">
     /// Notes what the plan depends on, which the instances of the exported services are not.
     /// </param>
-    /// <param name="peer">This cluster's name for the peer.</param>
     /// <param name="datacenter">This server's.</param>
-    public ExportPlan(StateView view, WatchSet? watch, string peer, string datacenter)
+    /// <param name="peer">This cluster's name for the peer.</param>
+    public ExportPlan(StateView view, WatchSet? watch, string datacenter, string peer)
     {
         var exports = new Exports(view, watch, datacenter);
         var (names, meshNames) = exports.To(peer);
@@ -83,7 +83,7 @@ internal sealed class ExportPlan
 
         if (Listed.Contains(id))
         {
-            return ExportedInstances.Of(view.CheckServiceNodes(watch, id).Value);
+            return ExportedInstances.Of(view.CheckServiceNodes(watch, id, peer: "").Value);
         }
 
         return null;

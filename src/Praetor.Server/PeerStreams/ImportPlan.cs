@@ -14,7 +14,7 @@ internal sealed class ImportPlan
     private readonly StateView _view;
     private readonly string _peer;
 
-    public ImportPlan(StateView view, string peer, string name, IReadOnlyList<ImportedInstance> wanted)
+    public ImportPlan(StateView view, string name, string peer, IReadOnlyList<ImportedInstance> wanted)
     {
         (_view, _peer) = (view, peer);
         var stale = new SortedDictionary<string, CheckServiceNode>(StringComparer.Ordinal);
@@ -91,7 +91,7 @@ internal sealed class ImportPlan
         }
     }
 
-    private bool IsStored(Node node) => node.SameContent(_view.FindNode(node with { ID = "" }));
+    private bool IsStored(Node node) => node.SameContent(_view.FindNodeByName(node.Name, node.PeerName));
 
     /// <summary>
     /// A node goes with its last instance, in one entry: a new leader would not know of a node that was left empty.

@@ -82,7 +82,8 @@ internal sealed class ImportQuota(
     /// names.
     /// </summary>
     private long GrowthOn(StateView view, Node node) =>
-        view.FindNode(node with { ID = "" }) is { } stored && WeightOf(node) - WeightOf(stored) is > 0 and var growth
+        view.FindNodeByName(node.Name, node.PeerName) is { } stored
+        && WeightOf(node) - WeightOf(stored) is > 0 and var growth
             ? growth * view.ServiceCountOn(node.Name, peer)
             : 0;
 

@@ -83,7 +83,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
         var view = parts.Store.View();
         var hasConsulServer = parts.Servers.ConsulServer(inAnyDatacenter: false) is not null;
         var wanted = ImportRules.Rewritten(peering.Name, instances, hasConsulServer);
-        var plan = new ImportPlan(view, peering.Name, name, wanted);
+        var plan = new ImportPlan(view, name, peering.Name, wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);
         var comparing = (int)parts.Time.GetElapsedTime(began).TotalMilliseconds * CostOfMillisecond;
         await PaceAsync(plan.Visits + comparing, cancellationToken);

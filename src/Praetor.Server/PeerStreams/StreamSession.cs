@@ -77,8 +77,8 @@ internal sealed partial class StreamSession
         using var lost = _term.Register(() => End(StreamOutcome.NotLeader));
         using var heartbeats = _parts.Time.CreateTimer(_ => Beat(), null, HeartbeatInterval, HeartbeatInterval);
         using var feed = new ExportFeed(
-            _peering.Name,
             _parts.Settings.Datacenter,
+            _peering.Name,
             change => Post(new(null, _ => change()))
         );
         if (!_peering.IsDialer)

@@ -46,7 +46,7 @@ internal static class PeerAddresses
     /// </summary>
     public static IReadOnlyList<(string Node, string Address)> OfServers(StateView view, WatchSet? watch) =>
         [
-            .. from it in view.CheckServiceNodes(watch, "consul").Value
+            .. from it in view.CheckServiceNodes(watch, "consul", peer: "").Value
             let meta = it.Service?.Meta
             let port = PortOf(meta?.GetValueOrDefault("grpc_tls_port") ?? meta?.GetValueOrDefault("grpc_port"))
             where port > 0

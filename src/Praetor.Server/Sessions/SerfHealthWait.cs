@@ -23,7 +23,7 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
     public async ValueTask WaitAsync(Session session, CancellationToken cancellationToken)
     {
         if (
-            store.View().FindCheck(session.Node, MemberRegistration.SerfHealth) is not null
+            store.View().FindCheck(session.Node, MemberRegistration.SerfHealth, peer: "") is not null
             || !(session.NodeChecks ?? []).Concat(session.Checks ?? []).Contains(MemberRegistration.SerfHealth)
             || lan.View.Find(session.Node) is not { Status: MemberStatus.Alive }
         )
@@ -45,5 +45,8 @@ internal sealed class SerfHealthWait(GossipPool lan, StateStore store, TimeProvi
     }
 
     private bool IsRegistered(string node, WatchSet watch) =>
-        store.View().NodeChecks(watch, node).Value.Any(static check => check.CheckID == MemberRegistration.SerfHealth);
+        store
+            .View()
+            .NodeChecks(watch, node, peer: "")
+            .Value.Any(static check => check.CheckID == MemberRegistration.SerfHealth);
 }

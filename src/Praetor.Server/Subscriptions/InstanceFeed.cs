@@ -8,7 +8,7 @@ namespace Praetor.Server.Subscriptions;
 /// <summary>What a feed is about. Names of services and peers are the same in upper and lower case.</summary>
 internal readonly record struct FeedSubject
 {
-    public FeedSubject(bool isConnect, string peer, string service)
+    public FeedSubject(bool isConnect, string service, string peer)
     {
         IsConnect = isConnect;
         Peer = NameCase.Lower(peer);

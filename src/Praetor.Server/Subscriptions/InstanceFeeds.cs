@@ -221,7 +221,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     {
         var feeds =
             gateway
-                .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, "", name)))
+                .Services?.Select(name => _feeds.GetValueOrDefault(new FeedSubject(isConnect: true, name, peer: "")))
                 .OfType<InstanceFeed>()
             ?? _feeds.Values.Where(static feed => feed.Subject is { IsConnect: true, Peer: "" });
         var count = 0;
@@ -255,7 +255,7 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     private InstanceFeed? FeedOf(CheckServiceNode instance, string? name, bool isConnect) =>
         name is null
             ? null
-            : _feeds.GetValueOrDefault(new FeedSubject(isConnect, instance.Service?.PeerName ?? "", name));
+            : _feeds.GetValueOrDefault(new FeedSubject(isConnect, name, instance.Service?.PeerName ?? ""));
 
     private bool IsRecent(FeedSnapshot snapshot) => time.GetElapsedTime(snapshot.MadeAt) < SnapshotAgeMax;
 }

@@ -78,8 +78,8 @@ internal sealed partial class ServiceSubscriptions(
 
         var subject = new FeedSubject(
             request.Topic == SubscriptionTopic.ServiceHealthConnect,
-            request.PeerName,
-            request.Key
+            request.Key,
+            request.PeerName
         );
         var cursor = feeds.Enter(subject);
         try

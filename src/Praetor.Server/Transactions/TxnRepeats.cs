@@ -158,7 +158,7 @@ internal sealed class TxnRepeats(IReadOnlyList<TxnOp> operations, StateView view
     /// <summary>A written check takes the name and the tags of its service.</summary>
     private IEnumerable<TxnResult> ServicesOfWrittenChecks(List<RecordUse> uses) =>
         uses.Select(static it => it.Verb is TxnVerb.Set or TxnVerb.Cas ? it.Sent.Check : null)
-            .Select(check => check is null ? null : view.FindService(check.Node, check.ServiceID))
+            .Select(check => check is null ? null : view.FindService(check.Node, check.ServiceID, peer: ""))
             .Distinct<NodeService?>(ReferenceEqualityComparer.Instance)
             .Where(service => service is not null && permissions.CanRead(service))
             .Select(static service => new TxnResult { Service = service });

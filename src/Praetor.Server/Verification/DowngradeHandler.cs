@@ -47,7 +47,7 @@ internal static class DowngradeHandler
                 .Select(static name =>
                     (ConfigEntryKinds.ServiceSplitter, name, "nested header changes, which crash Consul")
                 ),
-            .. view.NodeDumps(null).Value.SelectMany(NewerIn),
+            .. view.NodeDumps(null, peer: "").Value.SelectMany(NewerIn),
             .. view.PreparedQueries(null)
                 .Value.Where(static it => it.Service.SamenessGroup.Length > 0)
                 .Select(static it => ("query", it.ID, "SamenessGroup")),

@@ -12,7 +12,7 @@ public sealed partial class StateTransaction
     public WriteOutcome EnsureRegistration(RegisterRequest request)
     {
         var node = RegisteredNode.Of(request);
-        var present = NodeByName(request.PeerName, request.Node);
+        var present = NodeByName(request.Node, request.PeerName);
         var outcome =
             present is null || (!request.SkipNodeUpdate && !IsUnchanged(present, node))
                 ? EnsureNode(node).Within("failed inserting node")

@@ -20,7 +20,7 @@ public sealed partial class StateTransaction
         }
 
         var peer = check.PeerName;
-        var node = NodeByName(peer, check.Node);
+        var node = NodeByName(check.Node, peer);
         if (node is null)
         {
             return WriteOutcome.Refused(MissingNode);
@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
         }
 
         Schema.Checks.Put(_store, written);
-        IndexTable.SetScoped(_store, peer, IndexTable.Checks, Index);
+        IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
         MoveServicesOfCheck(written);
         if (present is not null && !NameCase.Same(present.ServiceID, written.ServiceID))
         {
@@ -81,7 +81,7 @@ public sealed partial class StateTransaction
     /// <param name="node">The name of its node.</param>
     /// <param name="id">Its ID on the node.</param>
     /// <param name="peer">The peer it was imported from; empty for our own.</param>
-    public void DeleteCheck(string node, string id, string peer = "")
+    public void DeleteCheck(string node, string id, string peer)
     {
         if (RemoveCheck(node, id, peer) is { } check)
         {
@@ -112,11 +112,11 @@ public sealed partial class StateTransaction
             return null;
         }
 
-        IndexTable.SetScoped(_store, peer, IndexTable.Checks, Index);
+        IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
         if (check.ServiceID.Length == 0)
         {
             // As recorded: also when the node has no services.
-            IndexTable.SetScoped(_store, peer, IndexTable.Services, Index);
+            IndexTable.SetScoped(_store, IndexTable.Services, peer, Index);
         }
 
         if (peer.Length == 0)
@@ -127,9 +127,9 @@ public sealed partial class StateTransaction
         return check;
     }
 
-    private List<HealthCheck> ChecksOfNode(string peer, string node) =>
+    private List<HealthCheck> ChecksOfNode(string node, string peer) =>
         StateView.ListOf(Schema.Checks.Prefix(_store, Keys.Of(peer, node)));
 
-    private List<HealthCheck> ChecksOfService(string peer, string node, string service) =>
+    private List<HealthCheck> ChecksOfService(string node, string service, string peer) =>
         StateView.ListOf(Schema.ChecksByService.Prefix(_store, Keys.Of(peer, node, service)));
 }

@@ -26,10 +26,10 @@ public sealed partial class StateTransaction
     {
         if (check.ServiceID.Length == 0)
         {
-            MoveServicesOfNode(check.PeerName, check.Node);
+            MoveServicesOfNode(check.Node, check.PeerName);
         }
         else if (
-            JoinLater(check.PeerName, check.Node, check.ServiceID)
+            JoinLater(check.Node, check.ServiceID, check.PeerName)
             && Schema.Services.Find(_store, Keys.Of(check.PeerName, check.Node, check.ServiceID)) is { } record
         )
         {
@@ -41,30 +41,30 @@ public sealed partial class StateTransaction
     private void MoveService(ServiceRecord record)
     {
         MoveIndexes(record.Service);
-        JoinLater(record.Service.PeerName, record.Node, record.Service.ID);
+        JoinLater(record.Node, record.Service.ID, record.Service.PeerName);
     }
 
     /// <summary>
     /// A node or its own checks changed. Once is enough for an entry: a service that is written later moves its own
     /// indexes.
     /// </summary>
-    private void MoveServicesOfNode(string peer, string node)
+    private void MoveServicesOfNode(string node, string peer)
     {
-        if (JoinLater(peer, node, service: null))
+        if (JoinLater(node, service: null, peer))
         {
-            Instances.ForgetNodeChecks(_store, peer, node);
-            ServicesOfNode(peer, node).ForEach(record => MoveIndexes(record.Service));
+            Instances.ForgetNodeChecks(_store, node, peer);
+            ServicesOfNode(node, peer).ForEach(record => MoveIndexes(record.Service));
         }
     }
 
     private void MoveIndexes(NodeService service)
     {
-        IndexTable.Set(_store, IndexTable.OfService(service.PeerName, service.Service), Index);
-        MoveKind(service.PeerName, service.Kind);
+        IndexTable.Set(_store, IndexTable.OfService(service.Service, service.PeerName), Index);
+        MoveKind(service.Kind, service.PeerName);
     }
 
     /// <returns>False if it was noted before.</returns>
-    private bool JoinLater(string peer, string node, string? service) =>
+    private bool JoinLater(string node, string? service, string peer) =>
         (_unjoined ??= new(UnjoinedOrder)).Add(
             new Unjoined(NameCase.Lower(peer), NameCase.Lower(node), service is null ? null : NameCase.Lower(service))
         );
@@ -81,7 +81,7 @@ public sealed partial class StateTransaction
             var (peer, node, id) = unjoined;
             if (id is null)
             {
-                Instances.JoinAll(_store, peer, node);
+                Instances.JoinAll(_store, node, peer);
             }
             else if (
                 !_unjoined.Contains(unjoined with { Service = null })

@@ -15,7 +15,7 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome EnsureNode(Node node)
     {
-        var present = node.ID.Length == 0 ? null : NodeById(node.PeerName, node.ID);
+        var present = node.ID.Length == 0 ? null : NodeById(node.ID, node.PeerName);
         if (present is null || !NameCase.Same(present.Name, node.Name))
         {
             if (node.ID.Length > 0 && NameTakenBy(node, maySucceedNameless: present is null) is { } owner)
@@ -34,16 +34,16 @@ public sealed partial class StateTransaction
         }
 
         // After a rename the indexes go on from the node that was; otherwise from what the name holds.
-        var previous = present ?? NodeByName(node.PeerName, node.Name);
+        var previous = present ?? NodeByName(node.Name, node.PeerName);
         if (previous is not null && IsUnchanged(previous, node))
         {
             return WriteOutcome.Done;
         }
 
         Schema.Nodes.Put(_store, node with { CreateIndex = previous?.CreateIndex ?? Index, ModifyIndex = Index });
-        IndexTable.SetScoped(_store, node.PeerName, IndexTable.Nodes, Index);
-        IndexTable.Set(_store, IndexTable.OfNode(node.PeerName, node.Name), Index);
-        MoveServicesOfNode(node.PeerName, node.Name);
+        IndexTable.SetScoped(_store, IndexTable.Nodes, node.PeerName, Index);
+        IndexTable.Set(_store, IndexTable.OfNode(node.Name, node.PeerName), Index);
+        MoveServicesOfNode(node.Name, node.PeerName);
         return WriteOutcome.Done;
     }
 
@@ -51,25 +51,25 @@ public sealed partial class StateTransaction
     /// Writes a node if the node of that name, whatever its ID, last changed at the given index; 0 if there is none.
     /// </summary>
     public WriteOutcome EnsureNodeIfUnchanged(Node node, ulong modifyIndex) =>
-        IsAt(NodeByName(node.PeerName, node.Name)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
+        IsAt(NodeByName(node.Name, node.PeerName)?.ModifyIndex, modifyIndex) ? EnsureNode(node) : WriteOutcome.NotDone;
 
     /// <summary>Deletes a node, if it exists, with its services, checks, coordinates and sessions.</summary>
     /// <param name="name">Its name.</param>
     /// <param name="peer">The peer it was imported from; empty for our own.</param>
-    public void DeleteNode(string name, string peer = "")
+    public void DeleteNode(string name, string peer)
     {
-        var node = NodeByName(peer, name);
+        var node = NodeByName(name, peer);
         if (node is null)
         {
             return;
         }
 
-        foreach (var service in ServicesOfNode(peer, name))
+        foreach (var service in ServicesOfNode(name, peer))
         {
             DeleteService(name, service.Service.ID, peer);
         }
 
-        foreach (var check in ChecksOfNode(peer, name))
+        foreach (var check in ChecksOfNode(name, peer))
         {
             RemoveCheck(name, check.CheckID, peer);
         }
@@ -84,10 +84,10 @@ public sealed partial class StateTransaction
             EndSessionsOfNode(name);
         }
 
-        Instances.ForgetNodeChecks(_store, peer, name);
+        Instances.ForgetNodeChecks(_store, name, peer);
         Schema.Nodes.Remove(_store, Keys.Of(peer, name));
-        IndexTable.SetScoped(_store, peer, IndexTable.Nodes, Index);
-        IndexTable.Remove(_store, IndexTable.OfNode(peer, name));
+        IndexTable.SetScoped(_store, IndexTable.Nodes, peer, Index);
+        IndexTable.Remove(_store, IndexTable.OfNode(name, peer));
         IndexTable.Set(_store, IndexTable.NodeExtinction(peer), Index);
     }
 
@@ -96,7 +96,7 @@ public sealed partial class StateTransaction
     /// </summary>
     public WriteOutcome DeleteNodeIfUnchanged(Node node)
     {
-        if (NodeByName(node.PeerName, node.Name)?.ModifyIndex != node.ModifyIndex)
+        if (NodeByName(node.Name, node.PeerName)?.ModifyIndex != node.ModifyIndex)
         {
             return WriteOutcome.NotDone;
         }
@@ -105,9 +105,9 @@ public sealed partial class StateTransaction
         return WriteOutcome.Done;
     }
 
-    private Node? NodeByName(string peer, string name) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
+    private Node? NodeByName(string name, string peer) => Schema.Nodes.Find(_store, Keys.Of(peer, name));
 
-    private Node? NodeById(string peer, string id) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
+    private Node? NodeById(string id, string peer) => Schema.NodesById.Find(_store, Keys.Of(peer, id));
 
     /// <summary>
     /// A name in another case is no change: the stored spelling stays until something else changes too.
@@ -124,7 +124,7 @@ public sealed partial class StateTransaction
     /// </summary>
     private Node? NameTakenBy(Node node, bool maySucceedNameless)
     {
-        var owner = NodeByName(node.PeerName, node.Name);
+        var owner = NodeByName(node.Name, node.PeerName);
         if (owner is null || NameCase.Same(owner.ID, node.ID) || (owner.ID.Length == 0 && maySucceedNameless))
         {
             return null;

@@ -19,7 +19,7 @@ public sealed partial class StateTransaction
             return WriteOutcome.Refused($"Invalid Service Meta for node {node} and serviceID {service.ID}: {fault}");
         }
 
-        var owner = NodeByName(service.PeerName, node);
+        var owner = NodeByName(node, service.PeerName);
         if (owner is null)
         {
             return WriteOutcome.Refused(MissingNode);
@@ -48,7 +48,7 @@ public sealed partial class StateTransaction
 
         var isNewName = !KindNames.Has(_store, written);
         var record = new ServiceRecord(owner.Name, written);
-        var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(written.PeerName, proxied);
+        var isNewInMesh = record.ProxiedName is { } proxied && !IsInMesh(proxied, written.PeerName);
         var isRenamed = present is not null && !NameCase.Same(present.Service.Service, written.Service);
         Schema.Services.Put(_store, record);
         KindNames.Replace(_store, present?.Service, written);
@@ -60,7 +60,7 @@ public sealed partial class StateTransaction
             Schema.Instances.Remove(_store, InstanceKey(present));
         }
 
-        ServicesChanged(service.PeerName, node);
+        ServicesChanged(node, service.PeerName);
         if (isNewName)
         {
             KindNamesChanged(written);
@@ -68,7 +68,7 @@ public sealed partial class StateTransaction
 
         if (isNewInMesh)
         {
-            MoveKindNames(written.PeerName, IndexTable.KindConnectEnabled);
+            MoveKindNames(IndexTable.KindConnectEnabled, written.PeerName);
         }
 
         if (present is not null && isRenamed)
@@ -90,7 +90,7 @@ public sealed partial class StateTransaction
     /// <param name="node">The name of its node.</param>
     /// <param name="id">Its ID on the node.</param>
     /// <param name="peer">The peer it was imported from; empty for our own.</param>
-    public void DeleteService(string node, string id, string peer = "")
+    public void DeleteService(string node, string id, string peer)
     {
         var key = Keys.Of(peer, node, id);
         var record = Schema.Services.Find(_store, key);
@@ -99,21 +99,21 @@ public sealed partial class StateTransaction
             return;
         }
 
-        foreach (var check in ChecksOfService(peer, node, id))
+        foreach (var check in ChecksOfService(node, id, peer))
         {
             RemoveCheck(node, check.CheckID, peer);
         }
 
         // As recorded: also when it had no checks.
-        IndexTable.SetScoped(_store, peer, IndexTable.Checks, Index);
+        IndexTable.SetScoped(_store, IndexTable.Checks, peer, Index);
         Schema.Services.Remove(_store, key);
         KindNames.Replace(_store, record.Service, null);
         Schema.Instances.Remove(_store, InstanceKey(record));
-        ServicesChanged(peer, node);
+        ServicesChanged(node, peer);
         LeaveName(record);
         if (!IsUnderWildcardGateway(record.Service))
         {
-            ReleaseVirtualIP(peer, record.Service.Service);
+            ReleaseVirtualIP(record.Service.Service, peer);
         }
     }
 
@@ -130,32 +130,32 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Moves the indexes of both tables: Consul answers queries for nodes with their services.</summary>
-    private void ServicesChanged(string peer, string node)
+    private void ServicesChanged(string node, string peer)
     {
-        IndexTable.SetScoped(_store, peer, IndexTable.Services, Index);
-        IndexTable.SetScoped(_store, peer, IndexTable.Nodes, Index);
-        IndexTable.Set(_store, IndexTable.OfNode(peer, node), Index);
+        IndexTable.SetScoped(_store, IndexTable.Services, peer, Index);
+        IndexTable.SetScoped(_store, IndexTable.Nodes, peer, Index);
+        IndexTable.Set(_store, IndexTable.OfNode(node, peer), Index);
     }
 
     private static byte[] InstanceKey(ServiceRecord record) =>
         Keys.Of(record.Service.PeerName, record.Service.Service, record.Node, record.Service.ID);
 
-    private List<ServiceRecord> ServicesOfNode(string peer, string node) =>
+    private List<ServiceRecord> ServicesOfNode(string node, string peer) =>
         StateView.ListOf(Schema.Services.Prefix(_store, Keys.Of(peer, node)));
 
     /// <summary>Moves the indexes of a name that an instance no longer has, which may have been its last.</summary>
     private void LeaveName(ServiceRecord record)
     {
         var (peer, name) = (record.Service.PeerName, record.Service.Service);
-        MoveKind(peer, record.Service.Kind);
+        MoveKind(record.Service.Kind, peer);
         if (!KindNames.Has(_store, record.Service))
         {
             KindNamesChanged(record.Service);
         }
 
-        if (record.ProxiedName is { } proxied && !IsInMesh(peer, proxied))
+        if (record.ProxiedName is { } proxied && !IsInMesh(proxied, peer))
         {
-            MoveKindNames(peer, IndexTable.KindConnectEnabled);
+            MoveKindNames(IndexTable.KindConnectEnabled, peer);
         }
 
         if (HasUpstreams(record.Service))
@@ -165,18 +165,18 @@ public sealed partial class StateTransaction
 
         if (Schema.Instances.Any(_store, Keys.Of(peer, name)))
         {
-            IndexTable.Set(_store, IndexTable.OfService(peer, name), Index);
+            IndexTable.Set(_store, IndexTable.OfService(name, peer), Index);
             return;
         }
 
-        IndexTable.Remove(_store, IndexTable.OfService(peer, name));
+        IndexTable.Remove(_store, IndexTable.OfService(name, peer));
         IndexTable.Set(_store, IndexTable.ServiceExtinction(peer), Index);
     }
 
     /// <summary>The first service of a kind got its name, or the last one lost it.</summary>
     private void KindNamesChanged(NodeService service)
     {
-        MoveKindNames(service.PeerName, service.Kind);
+        MoveKindNames(service.Kind, service.PeerName);
         if (service.Kind == ServiceKinds.Typical && service.PeerName.Length == 0)
         {
             WildcardGatewaysChanged();
@@ -184,7 +184,7 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>Names by kind are those of local services only.</summary>
-    private void MoveKindNames(string peer, string kind)
+    private void MoveKindNames(string kind, string peer)
     {
         if (peer.Length == 0)
         {
@@ -192,7 +192,7 @@ public sealed partial class StateTransaction
         }
     }
 
-    private bool IsInMesh(string peer, string name) => Schema.ServicesByProxied.Any(_store, Keys.Of(peer, name));
+    private bool IsInMesh(string name, string peer) => Schema.ServicesByProxied.Any(_store, Keys.Of(peer, name));
 
     /// <summary>
     /// Whether a service calls others through the mesh. Upstreams that only hold defaults for all others do not count.
@@ -203,6 +203,6 @@ public sealed partial class StateTransaction
             upstream.DestinationType != "prepared_query" && upstream.DestinationName != Wildcard
         );
 
-    private void MoveKind(string peer, string kind) =>
-        IndexTable.SetScoped(_store, peer, IndexTable.OfKind(kind), Index);
+    private void MoveKind(string kind, string peer) =>
+        IndexTable.SetScoped(_store, IndexTable.OfKind(kind), peer, Index);
 }

@@ -13,35 +13,35 @@ public sealed partial class StateView
     /// <summary>All nodes, by name.</summary>
     /// <param name="watch">Notes what the answer depends on.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
-    public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer = "")
+    public Indexed<IReadOnlyList<Node>> Nodes(WatchSet? watch, string peer)
     {
-        WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Nodes));
+        WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
         var nodes = ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer)));
-        return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)), nodes);
+        return new(IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)), nodes);
     }
 
-    /// <summary>The local node with this name, regardless of case; null if there is none.</summary>
-    public Node? NodeNamed(string name) => Schema.Nodes.Find(_view, Keys.Of("", name));
+    /// <summary>The node with this name, regardless of case; null if there is none.</summary>
+    public Node? FindNodeByName(string name, string peer) => Schema.Nodes.Find(_view, Keys.Of(peer, name));
 
     /// <summary>
     /// The node that a client means: by its name, or else by its ID or a unique prefix of the ID. Null if there is none.
-    /// Use <see cref="NodeNamed"/> for a node name, because a name such as <c>c1</c> can be a prefix of an ID.
+    /// Use <see cref="FindNodeByName"/> for a node name, because a name such as <c>c1</c> can be a prefix of an ID.
     /// </summary>
-    public Indexed<Node?> Node(WatchSet? watch, string nameOrId, string peer = "")
+    public Indexed<Node?> FindNodeByNameOrId(WatchSet? watch, string nameOrId, string peer)
     {
-        var node = FindNode(watch, nameOrId, peer);
+        var node = MatchNameOrId(watch, nameOrId, peer);
         return new(NodeIndex(watch, node, nameOrId, peer), node);
     }
 
     /// <summary>The first of our own nodes with the address, by name; null if there is none.</summary>
     public Node? NodeWithAddress(string address)
     {
-        var nodes = Schema.NodesByAddress.Prefix(_view, Schema.AddressKey("", address));
+        var nodes = Schema.NodesByAddress.Prefix(_view, Schema.AddressKey(address, peer: ""));
         return nodes.MoveNext() ? nodes.Current : null;
     }
 
     /// <summary>The virtual address of a service; empty if it has none.</summary>
-    public string VirtualIPOf(string service, string peer = "") =>
+    public string VirtualIPOf(string service, string peer) =>
         Schema.VirtualIPs.Find(_view, Keys.Of(peer, service)) is { } found ? VirtualAddress.TextOf(found.IP) : "";
 
     /// <summary>The names of all services, each with the tags that any of its instances has.</summary>
@@ -50,16 +50,16 @@ public sealed partial class StateView
     /// <param name="isWanted">Which instances count; null for all.</param>
     public Indexed<IReadOnlyDictionary<string, IReadOnlyList<string>>> Services(
         WatchSet? watch,
-        string peer = "",
+        string peer,
         Func<ServiceNode, bool>? isWanted = null
     )
     {
-        WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Services));
-        var index = IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Services));
+        WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer));
+        var index = IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer));
         if (isWanted is not null)
         {
-            WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Nodes));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Nodes)));
+            WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer));
+            index = Math.Max(index, IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Nodes, peer)));
         }
 
         var tags = new SortedList<string, SortedSet<string>>(StringComparer.Ordinal);
@@ -86,10 +86,10 @@ public sealed partial class StateView
     }
 
     /// <summary>The instances of a service with the addresses of their nodes, by node and ID.</summary>
-    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, string service, string peer = "")
+    public Indexed<IReadOnlyList<ServiceNode>> ServiceNodes(WatchSet? watch, string service, string peer)
     {
         var instances = ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer, service)));
-        var index = ServiceIndex(watch, peer, service, instances.Count > 0, withChecks: false);
+        var index = ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: false);
         return new(index, instances.ConvertAll(ServiceNodeOf));
     }
 
@@ -103,15 +103,15 @@ public sealed partial class StateView
     public Indexed<IReadOnlyList<ServiceNode>> ServiceNodesAt(
         WatchSet? watch,
         string address,
-        string peer = "",
+        string peer,
         bool includesTagged = false
     )
     {
-        WatchIndex(watch, IndexTable.Scoped(peer, IndexTable.Services));
+        WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer));
         var instances = new SortedList<string, ServiceNode>(StringComparer.Ordinal);
         var candidates = includesTagged
             ? Schema.Services.Prefix(_view, Keys.Of(peer))
-            : Schema.ServicesByAddress.Prefix(_view, Schema.AddressKey(peer, address));
+            : Schema.ServicesByAddress.Prefix(_view, Schema.AddressKey(address, peer));
         foreach (var record in candidates)
         {
             if (
@@ -125,23 +125,23 @@ public sealed partial class StateView
             }
         }
 
-        return new(IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Services)), [.. instances.Values]);
+        return new(IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer)), [.. instances.Values]);
     }
 
     /// <summary>
     /// The instances that take mesh traffic for a service: its proxies, itself if it is native, and its terminating
     /// gateways.
     /// </summary>
-    public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer = "")
+    public Indexed<IReadOnlyList<ServiceNode>> ConnectServiceNodes(WatchSet? watch, string service, string peer)
     {
         var (index, instances) = ConnectInstances(watch, service, peer, withChecks: false);
         return new(index, instances.ConvertAll(ServiceNodeOf));
     }
 
     /// <summary>A node with its services, by ID; null if the node does not exist.</summary>
-    public Indexed<NodeServices?> NodeServices(WatchSet? watch, string nameOrId, string peer = "")
+    public Indexed<NodeServices?> NodeServicesByNameOrId(WatchSet? watch, string nameOrId, string peer)
     {
-        var (index, list) = NodeServiceList(watch, nameOrId, peer);
+        var (index, list) = NodeServiceListByNameOrId(watch, nameOrId, peer);
         if (list is null)
         {
             return new(index, null);
@@ -161,9 +161,9 @@ public sealed partial class StateView
         Schema.Services.Find(_view, Keys.Of("", node.Name, id))?.Service;
 
     /// <summary>A node with the list of its services, by ID; null if the node does not exist.</summary>
-    public Indexed<NodeServiceList?> NodeServiceList(WatchSet? watch, string nameOrId, string peer = "")
+    public Indexed<NodeServiceList?> NodeServiceListByNameOrId(WatchSet? watch, string nameOrId, string peer)
     {
-        var node = FindNode(watch, nameOrId, peer);
+        var node = MatchNameOrId(watch, nameOrId, peer);
         var index = NodeIndex(watch, node, nameOrId, peer);
         if (node is null)
         {
@@ -221,9 +221,9 @@ public sealed partial class StateView
         Schema.Nodes.Find(_view, Keys.Of(record.Service.PeerName, record.Node));
 
     /// <summary>By name, or else by ID or the one ID that begins so.</summary>
-    private Node? FindNode(WatchSet? watch, string nameOrId, string peer)
+    private Node? MatchNameOrId(WatchSet? watch, string nameOrId, string peer)
     {
-        var byName = Schema.Nodes.Find(_view, Keys.Of(peer, nameOrId));
+        var byName = FindNodeByName(nameOrId, peer);
         if (byName is not null || nameOrId.Length < IdPrefixMin)
         {
             return byName;
@@ -242,7 +242,7 @@ public sealed partial class StateView
     /// </summary>
     private ulong NodeIndex(WatchSet? watch, Node? node, string name, string peer)
     {
-        var own = IndexTable.OfNode(peer, node?.Name ?? name);
+        var own = IndexTable.OfNode(node?.Name ?? name, peer);
         WatchIndex(watch, own);
         if (node is not null)
         {

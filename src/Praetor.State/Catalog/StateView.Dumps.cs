@@ -7,13 +7,13 @@ namespace Praetor.State;
 public sealed partial class StateView
 {
     /// <summary>All nodes with their services and checks, by name.</summary>
-    public Indexed<IReadOnlyList<NodeDump>> NodeDumps(WatchSet? watch, string peer = "") =>
+    public Indexed<IReadOnlyList<NodeDump>> NodeDumps(WatchSet? watch, string peer) =>
         new(CatalogIndex(watch, peer), ListOf(Schema.Nodes.Prefix(_view, Keys.Of(peer))).ConvertAll(DumpOf));
 
     /// <summary>
     /// One node with its services and checks, or none. The index is the catalog's, but only this node wakes a query.
     /// </summary>
-    public Indexed<IReadOnlyList<NodeDump>> NodeDump(WatchSet? watch, string name, string peer = "")
+    public Indexed<IReadOnlyList<NodeDump>> NodeDump(WatchSet? watch, string name, string peer)
     {
         var key = Keys.Of(peer, name);
         watch?.AddKey(this, Schema.Nodes.Tree, key);
@@ -23,7 +23,7 @@ public sealed partial class StateView
     }
 
     /// <summary>The instances of all services, by service, node and ID.</summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> AllInstances(WatchSet? watch, string peer = "") =>
+    public Indexed<IReadOnlyList<CheckServiceNode>> AllInstances(WatchSet? watch, string peer) =>
         new(CatalogIndex(watch, peer), ListOf(Schema.Instances.Prefix(_view, Keys.Of(peer))));
 
     /// <summary>
@@ -72,9 +72,9 @@ public sealed partial class StateView
     {
         string[] tables =
         [
-            IndexTable.Scoped(peer, IndexTable.Nodes),
-            IndexTable.Scoped(peer, IndexTable.Services),
-            IndexTable.Scoped(peer, IndexTable.Checks),
+            IndexTable.Scoped(IndexTable.Nodes, peer),
+            IndexTable.Scoped(IndexTable.Services, peer),
+            IndexTable.Scoped(IndexTable.Checks, peer),
         ];
         foreach (var table in tables)
         {

@@ -12,7 +12,7 @@ public sealed partial class StateView
     );
 
     /// <summary>The checks of a node and of its services, by ID.</summary>
-    public Indexed<IReadOnlyList<HealthCheck>> NodeChecks(WatchSet? watch, string node, string peer = "")
+    public Indexed<IReadOnlyList<HealthCheck>> NodeChecks(WatchSet? watch, string node, string peer)
     {
         watch?.AddPrefix(this, Schema.Checks.Tree, Keys.Of(peer, node));
         return new(ChecksIndex(peer), ListOf(Schema.Checks.Prefix(_view, Keys.Of(peer, node))));
@@ -21,13 +21,13 @@ public sealed partial class StateView
     /// <summary>The checks of all instances of a service, by node and ID.</summary>
     /// <param name="watch">Notes what the answer depends on.</param>
     /// <param name="service">The service's name.</param>
-    /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
+    /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
     public Indexed<IReadOnlyList<HealthCheck>> ServiceChecks(
         WatchSet? watch,
         string service,
-        IReadOnlyDictionary<string, string>? nodeMeta = null,
-        string peer = ""
+        string peer,
+        IReadOnlyDictionary<string, string>? nodeMeta = null
     )
     {
         var key = Keys.Of(peer, service);
@@ -39,20 +39,20 @@ public sealed partial class StateView
         }
 
         // As recorded: with this condition the index is the service's, which nodes and checks move, too.
-        var index = ServiceIndex(watch, peer, service, Schema.Instances.Any(_view, key), withChecks: true);
+        var index = ServiceIndex(watch, service, peer, Schema.Instances.Any(_view, key), withChecks: true);
         return new(index, OnNodesWith(nodeMeta, checks, peer));
     }
 
     /// <summary>The checks of a status, or all of them for <see cref="HealthStatus.Any"/>, by node and ID.</summary>
     /// <param name="watch">Notes what the answer depends on.</param>
     /// <param name="status">The status.</param>
-    /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
     /// <param name="peer">The peer they were imported from; empty for our own.</param>
+    /// <param name="nodeMeta">Pairs that the metadata of a check's node must contain; null for no condition.</param>
     public Indexed<IReadOnlyList<HealthCheck>> ChecksInState(
         WatchSet? watch,
         string status,
-        IReadOnlyDictionary<string, string>? nodeMeta = null,
-        string peer = ""
+        string peer,
+        IReadOnlyDictionary<string, string>? nodeMeta = null
     )
     {
         List<HealthCheck> checks;
@@ -72,7 +72,7 @@ public sealed partial class StateView
             return new(ChecksIndex(peer), checks);
         }
 
-        var nodes = IndexTable.Scoped(peer, IndexTable.Nodes);
+        var nodes = IndexTable.Scoped(IndexTable.Nodes, peer);
         WatchIndex(watch, nodes);
         return new(Math.Max(ChecksIndex(peer), IndexTable.Max(_view, nodes)), OnNodesWith(nodeMeta, checks, peer));
     }
@@ -82,24 +82,24 @@ public sealed partial class StateView
     /// of them, is the same object in every answer until a part of it changes, so that what is made of it can be kept
     /// with it.
     /// </summary>
-    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer = "")
+    public Indexed<IReadOnlyList<CheckServiceNode>> CheckServiceNodes(WatchSet? watch, string service, string peer)
     {
         var instances = InstanceLists.Of(_view, Keys.In(stackalloc byte[KeyWriter.StackSize], peer, service));
-        return new(ServiceIndex(watch, peer, service, instances.Count > 0, withChecks: true), instances);
+        return new(ServiceIndex(watch, service, peer, instances.Count > 0, withChecks: true), instances);
     }
 
     /// <summary>The same for the instances that take mesh traffic for a service.</summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> CheckConnectServiceNodes(
         WatchSet? watch,
         string service,
-        string peer = ""
+        string peer
     )
     {
         var (index, instances) = ConnectInstances(watch, service, peer, withChecks: true);
         return new(index, instances);
     }
 
-    private ulong ChecksIndex(string peer) => IndexTable.Max(_view, IndexTable.Scoped(peer, IndexTable.Checks));
+    private ulong ChecksIndex(string peer) => IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Checks, peer));
 
     private List<HealthCheck> OnNodesWith(
         IReadOnlyDictionary<string, string> nodeMeta,
@@ -153,16 +153,16 @@ public sealed partial class StateView
         var index = 0UL;
         foreach (var name in names)
         {
-            WatchIndex(watch, IndexTable.OfService(peer, name));
-            index = Math.Max(index, IndexTable.Max(_view, IndexTable.OfService(peer, name)));
+            WatchIndex(watch, IndexTable.OfService(name, peer));
+            index = Math.Max(index, IndexTable.Max(_view, IndexTable.OfService(name, peer)));
         }
 
         return (index, instances);
     }
 
-    private ulong ServiceIndex(WatchSet? watch, string peer, string service, bool exists, bool withChecks)
+    private ulong ServiceIndex(WatchSet? watch, string service, string peer, bool exists, bool withChecks)
     {
-        var own = IndexTable.OfService(peer, service);
+        var own = IndexTable.OfService(service, peer);
         WatchIndex(watch, own);
         return exists ? IndexTable.Max(_view, own) : MissingServiceIndex(watch, peer, withChecks);
     }
@@ -181,8 +181,8 @@ public sealed partial class StateView
 
         var index = IndexTable.Max(
             _view,
-            IndexTable.Scoped(peer, IndexTable.Nodes),
-            IndexTable.Scoped(peer, IndexTable.Services)
+            IndexTable.Scoped(IndexTable.Nodes, peer),
+            IndexTable.Scoped(IndexTable.Services, peer)
         );
         return withChecks ? Math.Max(index, ChecksIndex(peer)) : index;
     }

@@ -18,7 +18,11 @@ public sealed partial class StateView
 
     /// <summary>The index of <see cref="Usage"/>, without counting.</summary>
     public ulong UsageIndex =>
-        IndexTable.Max(_view, IndexTable.Scoped("", IndexTable.Nodes), IndexTable.Scoped("", IndexTable.Services));
+        IndexTable.Max(
+            _view,
+            IndexTable.Scoped(IndexTable.Nodes, peer: ""),
+            IndexTable.Scoped(IndexTable.Services, peer: "")
+        );
 
     /// <summary>How many instances of proxies and gateways there are. It reads one record for each name.</summary>
     public int CountProxies() =>
@@ -41,8 +45,8 @@ public sealed partial class StateView
     /// <summary>How many nodes, services and instances there are, without those imported from peers.</summary>
     public Indexed<ServiceUsage> Usage(WatchSet? watch)
     {
-        WatchIndex(watch, IndexTable.Scoped("", IndexTable.Nodes));
-        WatchIndex(watch, IndexTable.Scoped("", IndexTable.Services));
+        WatchIndex(watch, IndexTable.Scoped(IndexTable.Nodes, peer: ""));
+        WatchIndex(watch, IndexTable.Scoped(IndexTable.Services, peer: ""));
         var connect = new SortedList<string, int>(StringComparer.Ordinal)
         {
             [ServiceKinds.ApiGateway] = 0,
@@ -81,7 +85,7 @@ public sealed partial class StateView
             ServiceInstances = instances,
             ConnectServiceInstances = connect,
             BillableServiceInstances = billable,
-            Nodes = Nodes(null).Value.Count,
+            Nodes = Nodes(null, peer: "").Value.Count,
         };
         return new(UsageIndex, usage);
     }

@@ -45,7 +45,7 @@ public sealed partial class StateTransaction
         }
 
         var listed = NamesListedBy(gateway);
-        listed.ForEach(name => EnsureVirtualIP("", name));
+        listed.ForEach(name => EnsureVirtualIP(name, peer: ""));
         var instances = InstancesOf(gateway);
         foreach (var (node, service) in instances)
         {
@@ -63,9 +63,9 @@ public sealed partial class StateTransaction
         var isServed = instances.Exists(static it => it.Service.Kind == ServiceKinds.TerminatingGateway);
         foreach (var name in NamesListedBy(before).Except(listed, StringComparer.Ordinal))
         {
-            if (!isServed && !IsInMesh("", name))
+            if (!isServed && !IsInMesh(name, peer: ""))
             {
-                ReleaseVirtualIP("", name);
+                ReleaseVirtualIP(name, peer: "");
             }
         }
     }

@@ -97,7 +97,7 @@ public sealed partial class StateTransaction
         var addresses = new SortedDictionary<string, ServiceAddress>(StringComparer.Ordinal);
         foreach (var (tag, owner) in owners)
         {
-            if (EnsureVirtualIP(service.PeerName, owner) is { } address)
+            if (EnsureVirtualIP(owner, service.PeerName) is { } address)
             {
                 addresses[tag] = new ServiceAddress { Address = address, Port = port };
             }
@@ -142,18 +142,18 @@ public sealed partial class StateTransaction
 
         if (isDeleted)
         {
-            ReleaseVirtualIP("", entry.Name);
+            ReleaseVirtualIP(entry.Name, peer: "");
         }
         else if (IsFeatureEnabled(FeatureFlags.VirtualIPs))
         {
-            EnsureVirtualIP("", entry.Name);
+            EnsureVirtualIP(entry.Name, peer: "");
         }
     }
 
     /// <summary>
     /// The virtual address of a service, which it gets now if it has none; null if the range is used up.
     /// </summary>
-    private string? EnsureVirtualIP(string peer, string service)
+    private string? EnsureVirtualIP(string service, string peer)
     {
         if (Schema.VirtualIPs.Find(_store, Keys.Of(peer, service)) is { } present)
         {
@@ -183,7 +183,7 @@ public sealed partial class StateTransaction
     /// Takes the address back, unless the name has an instance, an entry, or a terminating gateway. A proxy does not
     /// keep it.
     /// </summary>
-    private void ReleaseVirtualIP(string peer, string service)
+    private void ReleaseVirtualIP(string service, string peer)
     {
         var key = Keys.Of(peer, service);
         if (

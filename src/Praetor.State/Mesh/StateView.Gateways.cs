@@ -39,7 +39,7 @@ public sealed partial class StateView
 
     /// <summary>The instances of a terminating gateway. An instance of another kind with its name is none.</summary>
     public IEnumerable<CheckServiceNode> InstancesOfGateway(ConfigEntry gateway) =>
-        CheckServiceNodes(null, gateway.Name)
+        CheckServiceNodes(null, gateway.Name, peer: "")
             .Value.Where(static it => it.Service?.Kind == ServiceKinds.TerminatingGateway);
 
     /// <summary>The instances of the terminating gateways that serve one of our own services.</summary>
@@ -50,13 +50,13 @@ public sealed partial class StateView
         if (gateways.Any(HasWildcard))
         {
             ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service);
-            index = Math.Max(index, Math.Max(entriesIndex, CheckServiceNodes(watch, service).Index));
+            index = Math.Max(index, Math.Max(entriesIndex, CheckServiceNodes(watch, service, peer: "").Index));
         }
 
         var instances = new List<CheckServiceNode>();
         foreach (var gateway in gateways.Where(it => IsLinked(it, service)))
         {
-            index = Math.Max(index, CheckServiceNodes(watch, gateway.Name).Index);
+            index = Math.Max(index, CheckServiceNodes(watch, gateway.Name, peer: "").Index);
             instances.AddRange(InstancesOfGateway(gateway));
         }
 

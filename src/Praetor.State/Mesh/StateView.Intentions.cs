@@ -125,7 +125,7 @@ public sealed partial class StateView
     private bool IsOutsideCatalog(WatchSet? watch, string service) =>
         ConfigEntry(watch, ConfigEntryKinds.ServiceDefaults, service).Value?.As<ServiceDefaults>().Destination
             is not null
-        && ServiceNodes(null, service).Value.Count == 0;
+        && ServiceNodes(null, service, peer: "").Value.Count == 0;
 
     /// <summary>
     /// The intentions with a wanted source at some destinations, or with null at all. Only these are made and hashed.

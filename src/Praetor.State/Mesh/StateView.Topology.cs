@@ -33,13 +33,14 @@ public sealed partial class StateView
     /// </summary>
     public Indexed<IReadOnlyList<CheckServiceNode>> InstancesOfKind(WatchSet? watch, string kind)
     {
-        var changes = IndexTable.Scoped("", IndexTable.OfKind(kind));
+        var changes = IndexTable.Scoped(IndexTable.OfKind(kind), peer: "");
         WatchIndex(watch, changes);
 
         // An instance that gets another kind moves only the indexes of that kind, of its name and of all services.
-        var instances = NamesOfKind(null, kind).Value.SelectMany(name => CheckServiceNodes(watch, name).Value);
+        var instances = NamesOfKind(null, kind)
+            .Value.SelectMany(name => CheckServiceNodes(watch, name, peer: "").Value);
         return new(
-            IndexTable.Max(_view, changes, IndexTable.Scoped("", IndexTable.Services)),
+            IndexTable.Max(_view, changes, IndexTable.Scoped(IndexTable.Services, peer: "")),
             [.. instances.Where(it => it.Service?.Kind == kind)]
         );
     }
@@ -102,7 +103,7 @@ public sealed partial class StateView
     {
         watch?.AddPrefix(this, Schema.ServicesByProxied.Tree, Keys.Of(""));
         return new(
-            IndexTable.Max(_view, IndexTable.Scoped("", IndexTable.Services)),
+            IndexTable.Max(_view, IndexTable.Scoped(IndexTable.Services, peer: "")),
             ListOf(Schema.ServicesByProxied.Prefix(_view, Keys.Of(""))).ConvertAll(static it => it.Service)
         );
     }

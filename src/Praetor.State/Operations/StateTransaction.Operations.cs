@@ -11,7 +11,7 @@ public sealed partial class StateTransaction
     {
         foreach (var coordinate in coordinates)
         {
-            if (NodeByName("", coordinate.Node) is not null)
+            if (NodeByName(coordinate.Node, peer: "") is not null)
             {
                 Schema.Coordinates.Put(_store, coordinate);
                 IndexTable.Set(_store, IndexTable.Coordinates, Index);

@@ -14,7 +14,7 @@ internal static class OlderIndexes
 
     public static void Complete(StoreTransaction content)
     {
-        if (IndexTable.Find(content, IndexTable.Scoped("", IndexTable.Nodes)) is not null)
+        if (IndexTable.Find(content, IndexTable.Scoped(IndexTable.Nodes, peer: "")) is not null)
         {
             return;
         }
@@ -26,7 +26,7 @@ internal static class OlderIndexes
                 || entry.Key.StartsWith(ServicePrefix, StringComparison.Ordinal);
             if (isCatalog)
             {
-                IndexTable.Set(content, IndexTable.Scoped("", entry.Key), entry.Value);
+                IndexTable.Set(content, IndexTable.Scoped(entry.Key, peer: ""), entry.Value);
             }
         }
 
@@ -38,7 +38,7 @@ internal static class OlderIndexes
                 index = Math.Max(index, service.Service.ModifyIndex);
             }
 
-            IndexTable.Set(content, IndexTable.OfNode("", node.Name), index);
+            IndexTable.Set(content, IndexTable.OfNode(node.Name, peer: ""), index);
         }
     }
 }

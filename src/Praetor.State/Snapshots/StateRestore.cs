@@ -90,7 +90,7 @@ public sealed class StateRestore
     {
         foreach (var node in Schema.Nodes.Prefix(_content, []))
         {
-            Instances.JoinAll(_content, node.PeerName, node.Name);
+            Instances.JoinAll(_content, node.Name, node.PeerName);
         }
 
         foreach (var record in Schema.Services.Prefix(_content, []))

@@ -52,19 +52,19 @@ internal static class IndexTable
     private const string LocalPeer = "~";
 
     /// <summary>A name in the space of one peer; our own space is that of the empty name.</summary>
-    public static string Scoped(string peer, string name) => $"peer.{SpaceOf(peer)}:{name}";
+    public static string Scoped(string name, string peer) => $"peer.{SpaceOf(peer)}:{name}";
 
     /// <summary>The last change of a node or one of its services.</summary>
-    public static string OfNode(string peer, string node) => Scoped(peer, "node." + node);
+    public static string OfNode(string node, string peer) => Scoped("node." + node, peer);
 
     /// <summary>The last time a node was deleted.</summary>
-    public static string NodeExtinction(string peer) => Scoped(peer, "node_last_extinction");
+    public static string NodeExtinction(string peer) => Scoped("node_last_extinction", peer);
 
     /// <summary>The last change of a service's instances, their nodes or their checks.</summary>
-    public static string OfService(string peer, string service) => $"peer.{SpaceOf(peer)}:service.{service}";
+    public static string OfService(string service, string peer) => $"peer.{SpaceOf(peer)}:service.{service}";
 
     /// <summary>The last time a service lost its last instance.</summary>
-    public static string ServiceExtinction(string peer) => Scoped(peer, "service_last_extinction");
+    public static string ServiceExtinction(string peer) => Scoped("service_last_extinction", peer);
 
     /// <summary>The last change of a service of a kind.</summary>
     public static string OfKind(string kind) => "service_kind." + KindName(kind);
@@ -113,10 +113,10 @@ internal static class IndexTable
     }
 
     /// <summary>Moves the index of a table of the catalog, for all peers together and for the one.</summary>
-    public static void SetScoped(StoreTransaction transaction, string peer, string name, ulong index)
+    public static void SetScoped(StoreTransaction transaction, string name, string peer, ulong index)
     {
         Set(transaction, name, index);
-        Set(transaction, Scoped(peer, name), index);
+        Set(transaction, Scoped(name, peer), index);
     }
 
     public static void Remove(StoreTransaction transaction, string name) =>

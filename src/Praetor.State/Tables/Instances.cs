@@ -16,20 +16,20 @@ internal static class Instances
 
     /// <summary>Writes the instance of a service: with its node, the node's checks and then its own.</summary>
     public static void Join(StoreTransaction store, ServiceRecord record) =>
-        Join(store, record, NodeChecks(store, record.Service.PeerName, record.Node));
+        Join(store, record, NodeChecks(store, record.Node, record.Service.PeerName));
 
     /// <summary>Writes the instances of all services of a node.</summary>
-    public static void JoinAll(StoreTransaction store, string peer, string node)
+    public static void JoinAll(StoreTransaction store, string node, string peer)
     {
         HealthCheck[]? nodeChecks = null;
         foreach (var record in Schema.Services.Prefix(store, Keys.Of(peer, node)))
         {
-            Join(store, record, nodeChecks ??= NodeChecks(store, peer, node));
+            Join(store, record, nodeChecks ??= NodeChecks(store, node, peer));
         }
     }
 
     /// <summary>Must be called between a change of a node's own checks and the next join on that node.</summary>
-    public static void ForgetNodeChecks(StoreTransaction store, string peer, string node) =>
+    public static void ForgetNodeChecks(StoreTransaction store, string node, string peer) =>
         Schema.SharedNodeChecks.Remove(store, Keys.Of(peer, node));
 
     private static void Join(StoreTransaction store, ServiceRecord record, HealthCheck[] nodeChecks)
@@ -55,7 +55,7 @@ internal static class Instances
     }
 
     /// <summary>The checks of a node that belong to no service.</summary>
-    private static HealthCheck[] NodeChecks(StoreTransaction store, string peer, string node)
+    private static HealthCheck[] NodeChecks(StoreTransaction store, string node, string peer)
     {
         Span<byte> buffer = stackalloc byte[KeyWriter.StackSize];
         if (Schema.SharedNodeChecks.Find(store, Keys.In(buffer, peer, node)) is { } shared)

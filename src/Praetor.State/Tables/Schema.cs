@@ -37,7 +37,7 @@ internal static partial class Schema
     public static readonly TableIndex<Node> NodesByAddress = new(
         StoreTree.NodesByAddress,
         isUnique: false,
-        static (node, ref keys) => keys.Add(AddressKey(node.PeerName, node.Address))
+        static (node, ref keys) => keys.Add(AddressKey(node.Address, node.PeerName))
     );
 
     /// <summary>Nodes by peer and name.</summary>
@@ -71,7 +71,7 @@ internal static partial class Schema
         {
             if (record.Service.Address.Length > 0)
             {
-                keys.Add(AddressKey(record.Service.PeerName, record.Service.Address));
+                keys.Add(AddressKey(record.Service.Address, record.Service.PeerName));
             }
         }
     );
@@ -233,7 +233,7 @@ internal static partial class Schema
     /// The key of an address: an IP address is the same however it is written, and a host's name in any case of
     /// letters.
     /// </summary>
-    public static byte[] AddressKey(string peer, string address) =>
+    public static byte[] AddressKey(string address, string peer) =>
         Keys.Of(peer, IPAddress.TryParse(address, out var parsed) ? parsed.ToString() : address);
 
     /// <summary>The array of a key, without copying it if the key has one of its own.</summary>

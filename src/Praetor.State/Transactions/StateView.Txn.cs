@@ -19,11 +19,11 @@ public sealed partial class StateView
     public Node? FindNode(Node node) =>
         node.ID.Length > 0
             ? Schema.NodesById.Find(_view, Keys.Of(node.PeerName, node.ID))
-            : Schema.Nodes.Find(_view, Keys.Of(node.PeerName, node.Name));
+            : FindNodeByName(node.Name, node.PeerName);
 
-    public NodeService? FindService(string node, string id, string peer = "") =>
+    public NodeService? FindService(string node, string id, string peer) =>
         Schema.Services.Find(_view, Keys.Of(peer, node, id))?.Service;
 
-    public HealthCheck? FindCheck(string node, string id, string peer = "") =>
+    public HealthCheck? FindCheck(string node, string id, string peer) =>
         Schema.Checks.Find(_view, Keys.Of(peer, node, id));
 }

@@ -80,7 +80,7 @@ public sealed class MemberRegistrationTests
         Write(MemberRegistration.Alive(_store.View(), member, "dc1"));
 
         Assert.Null(MemberRegistration.Alive(_store.View(), member, "dc1"));
-        var known = _store.View().NodeServices(null, "m").Value!;
+        var known = _store.View().NodeServicesByNameOrId(null, "m", peer: "").Value!;
         Assert.Equal(role == "consul" ? ["consul"] : [], known.Services!.Keys);
         Assert.Equal(HealthStatus.Passing, Health());
     }
@@ -92,7 +92,7 @@ public sealed class MemberRegistrationTests
         var moved = Member("node", address: "10.0.0.2");
         Write(MemberRegistration.Alive(_store.View(), moved, "dc1"));
 
-        Assert.Equal("10.0.0.2", _store.View().Node(null, "m").Value!.Address);
+        Assert.Equal("10.0.0.2", _store.View().FindNodeByNameOrId(null, "m", peer: "").Value!.Address);
         Assert.Null(MemberRegistration.Alive(_store.View(), moved, "dc1"));
     }
 
@@ -118,7 +118,7 @@ public sealed class MemberRegistrationTests
         Write(MemberRegistration.Alive(_store.View(), changed, "dc1"));
 
         Assert.Null(MemberRegistration.Alive(_store.View(), changed, "dc1"));
-        Assert.Equal("1.2.3.4", _store.View().Node(null, "m").Value!.TaggedAddresses!["wan"]);
+        Assert.Equal("1.2.3.4", _store.View().FindNodeByNameOrId(null, "m", peer: "").Value!.TaggedAddresses!["wan"]);
     }
 
     [Fact]
@@ -130,7 +130,7 @@ public sealed class MemberRegistrationTests
         Write(MemberRegistration.Failed(_store.View(), member, "dc1"));
 
         Assert.Equal(HealthStatus.Critical, Health());
-        Assert.Equal(["consul"], _store.View().NodeServices(null, "m").Value!.Services!.Keys);
+        Assert.Equal(["consul"], _store.View().NodeServicesByNameOrId(null, "m", peer: "").Value!.Services!.Keys);
         Assert.Null(MemberRegistration.Failed(_store.View(), member, "dc1"));
         Write(MemberRegistration.Alive(_store.View(), member, "dc1"));
         Assert.Equal(HealthStatus.Passing, Health());
@@ -207,7 +207,7 @@ public sealed class MemberRegistrationTests
     private string? Health() =>
         _store
             .View()
-            .NodeChecks(null, "m")
+            .NodeChecks(null, "m", peer: "")
             .Value.Single(static it => it.CheckID == MemberRegistration.SerfHealth)
             .Status;
 

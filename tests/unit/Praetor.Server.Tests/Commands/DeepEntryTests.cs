@@ -24,7 +24,7 @@ public sealed class DeepEntryTests
         {
             var request = Registration(Depth);
             var view = ApplyAndRestore(Command.Encode(MessageType.Register, request));
-            var service = view.NodeServices(null, "n").Value!.Services!["p"];
+            var service = view.NodeServicesByNameOrId(null, "n", peer: "").Value!.Services!["p"];
 
             Assert.True(ContentEquality.Dynamic(request.Service!.Proxy.Config, service.Proxy.Config));
             Assert.Equal(Depth, Levels(GoJson.Encode(service, GoJson.Compact)));

@@ -32,8 +32,8 @@ public sealed class LargeNumberTests
 
         machine.ApplyAlone(ConsulLogTests.Entry(1, [(byte)MessageType.Register, .. registration.Encoded]));
 
-        Assert.Equal(int.MaxValue, store.View().FindService("n", "w")?.Port);
-        Assert.Equal(Large, store.View().FindCheck("n", "c")?.Definition.OutputMaxSize);
+        Assert.Equal(int.MaxValue, store.View().FindService("n", "w", peer: "")?.Port);
+        Assert.Equal(Large, store.View().FindCheck("n", "c", peer: "")?.Definition.OutputMaxSize);
         Assert.Equal(
             CommandResult.Done,
             machine.ApplyAlone(ConsulLogTests.Entry(2, [(byte)MessageType.Autopilot, .. autopilot.Encoded]))

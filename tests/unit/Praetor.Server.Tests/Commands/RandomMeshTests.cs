@@ -85,7 +85,7 @@ public sealed class RandomMeshTests
         var machine = ConsulLogTests.Machine(store);
         store.ObserveInstances(feeds);
         var (cursor, followed) = (
-            feeds.Enter(new FeedSubject(isConnect: true, "", "a")),
+            feeds.Enter(new FeedSubject(isConnect: true, "a", peer: "")),
             new SortedSet<string>(StringComparer.Ordinal)
         );
         Apply(Command.Encode(MessageType.SystemMetadata, Fact("virtual-ips")));
@@ -110,7 +110,7 @@ public sealed class RandomMeshTests
             }
 
             var queried = new SortedSet<string>(
-                store.View().CheckConnectServiceNodes(null, "a").Value.Select(IdOf),
+                store.View().CheckConnectServiceNodes(null, "a", peer: "").Value.Select(IdOf),
                 StringComparer.Ordinal
             );
             Assert.Equal((seed, step, string.Join(' ', queried)), (seed, step, string.Join(' ', followed)));

@@ -43,7 +43,7 @@ public sealed class ConfigEntryHandlersTests
         var web = new ServiceConfigRequest
         {
             Name = "web",
-            UpstreamServiceNames = [Named("api"), Named("db"), Named("redis", "east")],
+            UpstreamServiceNames = [Named("api", peer: ""), Named("db", peer: ""), Named("redis", "east")],
         };
         Assert.StartsWith(CapturedWeb, await ResolveAsync(web), StringComparison.Ordinal);
         Assert.StartsWith(
@@ -172,7 +172,7 @@ public sealed class ConfigEntryHandlersTests
         await server.CallAsync(ConfigEntryMethods.Apply, write);
         var resolved = await server.CallAsync(
             ConfigEntryMethods.ResolveServiceConfig,
-            new ServiceConfigRequest { Name = "web", UpstreamServiceNames = [Named("db")] }
+            new ServiceConfigRequest { Name = "web", UpstreamServiceNames = [Named("db", peer: "")] }
         );
         Assert.Contains(
             "\"limits\":{\"MaxConnections\":0}",
@@ -290,7 +290,7 @@ public sealed class ConfigEntryHandlersTests
         return new ConfigEntryRequest(entry, op);
     }
 
-    private static PeeredServiceName Named(string service, string peer = "") =>
+    private static PeeredServiceName Named(string service, string peer) =>
         new()
         {
             ServiceName = new ServiceName { Name = service },

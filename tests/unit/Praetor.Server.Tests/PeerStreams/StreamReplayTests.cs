@@ -164,8 +164,8 @@ public sealed class StreamReplayTests
                 )
                 {
                     var (store, wanted) = (new StateStore(), ImportRules.Rewritten("b", it.Instances));
-                    ImportPlanTests.Apply(store, new ImportPlan(store.View(), "b", response.Id, wanted));
-                    Assert.Empty(new ImportPlan(store.View(), "b", response.Id, wanted).Entries);
+                    ImportPlanTests.Apply(store, new ImportPlan(store.View(), response.Id, "b", wanted));
+                    Assert.Empty(new ImportPlan(store.View(), response.Id, "b", wanted).Entries);
                 }
             },
             bytesAllowed: 256 * 1024

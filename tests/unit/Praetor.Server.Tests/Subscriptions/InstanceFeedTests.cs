@@ -161,7 +161,7 @@ public sealed class InstanceFeedTests
 
     private static CheckServiceNode Huge() => new() { Service = Web with { Tags = [new string('x', 9 << 20)] } };
 
-    private FeedCursor Enter(string service) => _feeds.Enter(new FeedSubject(isConnect: false, "", service));
+    private FeedCursor Enter(string service) => _feeds.Enter(new FeedSubject(isConnect: false, service, peer: ""));
 
     private async Task ChangeAsync(FeedCursor current, CheckServiceNode before, CheckServiceNode after, int count)
     {

@@ -16,14 +16,17 @@ public sealed class CatalogTests
         _state.Register("n", "web", check: "c");
         using var watch = new WatchSet();
         var now = _state.Now;
-        now.CheckServiceNodes(watch, "web");
-        now.Nodes(watch);
-        now.Services(watch);
-        now.NodeChecks(watch, "n");
+        now.CheckServiceNodes(watch, "web", peer: "");
+        now.Nodes(watch, peer: "");
+        now.Services(watch, peer: "");
+        now.NodeChecks(watch, "n", peer: "");
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", "web", check: "c");
         Assert.False(watch.Changed.IsCompleted);
-        Assert.Equal((1UL, 1UL), (_state.Now.Nodes(null).Index, _state.Now.CheckServiceNodes(null, "web").Index));
+        Assert.Equal(
+            (1UL, 1UL),
+            (_state.Now.Nodes(null, peer: "").Index, _state.Now.CheckServiceNodes(null, "web", peer: "").Index)
+        );
     }
 
     [Fact]
@@ -53,16 +56,16 @@ public sealed class CatalogTests
         _state.Register("n", "db", check: "db-check");
         _state.Register("m", "db");
         using var watch = new WatchSet();
-        Assert.Equal(1UL, _state.Now.CheckServiceNodes(watch, "WEB").Index);
+        Assert.Equal(1UL, _state.Now.CheckServiceNodes(watch, "WEB", peer: "").Index);
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", "db", check: "db-check", status: HealthStatus.Critical);
         _state.Register("m", check: "node-check");
         _state.Register("m", "webby");
-        _state.Apply(transaction => transaction.DeleteNode("m"));
+        _state.Apply(transaction => transaction.DeleteNode("m", peer: ""));
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", check: "node-check", status: HealthStatus.Warning);
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        var (index, instances) = _state.Now.CheckServiceNodes(null, "web");
+        var (index, instances) = _state.Now.CheckServiceNodes(null, "web", peer: "");
         Assert.Equal(_state.Index, index);
         Assert.Equal(["node-check", "web-check"], Assert.Single(instances).Checks!.Select(check => check.CheckID));
     }
@@ -72,22 +75,22 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("m", "web", check: "c");
-        var before = (InstanceList)_state.Now.CheckServiceNodes(null, "web").Value;
+        var before = (InstanceList)_state.Now.CheckServiceNodes(null, "web", peer: "").Value;
         _state.Register("n", "db");
-        Assert.Same(before, _state.Now.CheckServiceNodes(null, "WEB").Value);
+        Assert.Same(before, _state.Now.CheckServiceNodes(null, "WEB", peer: "").Value);
         Assert.Same(before, before.Passing);
 
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        var after = (InstanceList)_state.Now.CheckServiceNodes(null, "web").Value;
+        var after = (InstanceList)_state.Now.CheckServiceNodes(null, "web", peer: "").Value;
         Assert.Equal(2, after.Count);
         Assert.Equal(["m"], after.Passing.Select(static instance => instance.Node?.Name));
         Assert.Same(after.Passing, after.Passing);
         Assert.Same(after, after.NotCritical);
         Assert.Equal(2, before.Passing.Count);
 
-        _state.Apply(transaction => transaction.DeleteNode("m"));
-        _state.Apply(transaction => transaction.DeleteNode("n"));
-        Assert.Empty(_state.Now.CheckServiceNodes(null, "web").Value);
+        _state.Apply(transaction => transaction.DeleteNode("m", peer: ""));
+        _state.Apply(transaction => transaction.DeleteNode("n", peer: ""));
+        Assert.Empty(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
     }
 
     [Fact]
@@ -109,10 +112,10 @@ public sealed class CatalogTests
                 }
             )
         );
-        var (index, instances) = _state.Now.ServiceNodesAt(null, "10.9.0.2");
+        var (index, instances) = _state.Now.ServiceNodesAt(null, "10.9.0.2", peer: "");
         Assert.Equal(_state.Index, index);
         Assert.Equal("db1", Assert.Single(instances).ServiceID);
-        Assert.Empty(_state.Now.ServiceNodesAt(null, "10.0.0.1").Value);
+        Assert.Empty(_state.Now.ServiceNodesAt(null, "10.0.0.1", peer: "").Value);
     }
 
     [Fact]
@@ -136,11 +139,11 @@ public sealed class CatalogTests
     public void An_instance_is_the_same_object_until_one_of_its_parts_changes()
     {
         _state.Register("n", "web", check: "c");
-        var before = Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value);
+        var before = Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
         _state.Register("n", "db");
-        Assert.Same(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value));
+        Assert.Same(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value));
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        Assert.NotSame(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value));
+        Assert.NotSame(before, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value));
     }
 
     [Fact]
@@ -148,18 +151,18 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("n", "web", check: "c", status: HealthStatus.Warning);
-        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "none").Index);
-        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "none").Index);
+        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "none", peer: "").Index);
+        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "none", peer: "").Index);
         using var watch = new WatchSet();
-        _state.Now.CheckServiceNodes(watch, "none");
+        _state.Now.CheckServiceNodes(watch, "none", peer: "");
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", "db");
         Assert.False(watch.Changed.IsCompleted);
-        _state.Apply(transaction => transaction.DeleteService("n", "web"));
+        _state.Apply(transaction => transaction.DeleteService("n", "web", peer: ""));
         Assert.True(watch.Changed.IsCompletedSuccessfully);
         _state.Register("n", "db", id: "db2");
-        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "none").Index);
-        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "web").Index);
+        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "none", peer: "").Index);
+        Assert.Equal(4UL, _state.Now.CheckServiceNodes(null, "web", peer: "").Index);
     }
 
     [Fact]
@@ -167,10 +170,10 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", id: "1", check: "c");
         _state.Register("n", "api", id: "1");
-        Assert.Empty(_state.Now.CheckServiceNodes(null, "web").Value);
-        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "web").Index);
-        Assert.Equal("c", Assert.Single(_state.Now.CheckServiceNodes(null, "api").Value[0].Checks!).CheckID);
-        Assert.Equal(["api"], _state.Now.Services(null).Value.Keys);
+        Assert.Empty(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
+        Assert.Equal(2UL, _state.Now.CheckServiceNodes(null, "web", peer: "").Index);
+        Assert.Equal("c", Assert.Single(_state.Now.CheckServiceNodes(null, "api", peer: "").Value[0].Checks!).CheckID);
+        Assert.Equal(["api"], _state.Now.Services(null, peer: "").Value.Keys);
     }
 
     [Fact]
@@ -180,7 +183,7 @@ public sealed class CatalogTests
         _state.Register("n", "web");
         Assert.Equal("Missing service registration", Check("n", "ghost").Refusal);
         Assert.True(Check("n", "WEB").IsDone);
-        var check = Assert.Single(_state.Now.ServiceChecks(null, "web").Value);
+        var check = Assert.Single(_state.Now.ServiceChecks(null, "web", peer: "").Value);
         Assert.Equal(("web", HealthStatus.Critical), (check.ServiceName, check.Status));
     }
 
@@ -192,7 +195,7 @@ public sealed class CatalogTests
                 + " for this index",
             _state.Register("n", "web", check: "").Refusal
         );
-        Assert.Empty(_state.Now.Nodes(null).Value);
+        Assert.Empty(_state.Now.Nodes(null, peer: "").Value);
     }
 
     [Fact]
@@ -202,11 +205,14 @@ public sealed class CatalogTests
         _state.Register("n", check: "b", status: HealthStatus.Critical);
         _state.Register("m", "web", check: "c", status: HealthStatus.Critical);
         var now = _state.Now;
-        Assert.Equal(["a", "b"], now.NodeChecks(null, "N").Value.Select(check => check.CheckID));
-        Assert.Equal(["c", "a"], now.ServiceChecks(null, "web").Value.Select(check => check.CheckID));
-        Assert.Equal(["c", "b"], now.ChecksInState(null, HealthStatus.Critical).Value.Select(check => check.CheckID));
-        Assert.Equal(3, now.ChecksInState(null, HealthStatus.Any).Value.Count);
-        Assert.Equal(3UL, now.NodeChecks(null, "n").Index);
+        Assert.Equal(["a", "b"], now.NodeChecks(null, "N", peer: "").Value.Select(check => check.CheckID));
+        Assert.Equal(["c", "a"], now.ServiceChecks(null, "web", peer: "").Value.Select(check => check.CheckID));
+        Assert.Equal(
+            ["c", "b"],
+            now.ChecksInState(null, HealthStatus.Critical, peer: "").Value.Select(check => check.CheckID)
+        );
+        Assert.Equal(3, now.ChecksInState(null, HealthStatus.Any, peer: "").Value.Count);
+        Assert.Equal(3UL, now.NodeChecks(null, "n", peer: "").Index);
     }
 
     [Fact]
@@ -224,11 +230,11 @@ public sealed class CatalogTests
                 }
             )
         );
-        Assert.Equal(2, _state.Now.NodeChecks(null, "n").Value.Count);
+        Assert.Equal(2, _state.Now.NodeChecks(null, "n", peer: "").Value.Count);
         _state.Apply(transaction => transaction.Deregister(new DeregisterRequest { Node = "n", CheckID = "b" }));
-        Assert.Single(_state.Now.NodeChecks(null, "n").Value);
+        Assert.Single(_state.Now.NodeChecks(null, "n", peer: "").Value);
         _state.Apply(transaction => transaction.Deregister(new DeregisterRequest { Node = "n", ServiceID = "web" }));
-        Assert.Empty(_state.Now.NodeChecks(null, "n").Value);
+        Assert.Empty(_state.Now.NodeChecks(null, "n", peer: "").Value);
         Assert.NotNull(Named("n"));
         _state.Apply(transaction => transaction.Deregister(new DeregisterRequest { Node = "n" }));
         Assert.Null(Named("n"));
@@ -239,10 +245,10 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("n", "none");
-        Assert.Equal(1UL, _state.Now.NodeChecks(null, "n").Index);
-        _state.Apply(transaction => transaction.DeleteService("n", "none"));
-        Assert.Equal(3UL, _state.Now.NodeChecks(null, "n").Index);
-        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "web").Index);
+        Assert.Equal(1UL, _state.Now.NodeChecks(null, "n", peer: "").Index);
+        _state.Apply(transaction => transaction.DeleteService("n", "none", peer: ""));
+        Assert.Equal(3UL, _state.Now.NodeChecks(null, "n", peer: "").Index);
+        Assert.Equal(1UL, _state.Now.ServiceNodes(null, "web", peer: "").Index);
     }
 
     [Fact]
@@ -255,16 +261,16 @@ public sealed class CatalogTests
         _state.Register("m", "web", id: "2", check: "b");
         _state.Register("m", "db", check: "c");
         using var watch = new WatchSet();
-        var (index, checks) = _state.Now.ServiceChecks(watch, "web", linux);
+        var (index, checks) = _state.Now.ServiceChecks(watch, "web", peer: "", linux);
         Assert.Equal((4UL, "a"), (index, Assert.Single(checks).CheckID));
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("o", "db");
         Assert.False(watch.Changed.IsCompleted);
         Tagged("m", "2", [], linux);
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        Assert.Equal(2, _state.Now.ServiceChecks(null, "web", linux).Value.Count);
-        Assert.Equal(7UL, _state.Now.ChecksInState(null, HealthStatus.Any, linux).Index);
-        Assert.Equal(5UL, _state.Now.ChecksInState(null, HealthStatus.Any).Index);
+        Assert.Equal(2, _state.Now.ServiceChecks(null, "web", peer: "", linux).Value.Count);
+        Assert.Equal(7UL, _state.Now.ChecksInState(null, HealthStatus.Any, peer: "", linux).Index);
+        Assert.Equal(5UL, _state.Now.ChecksInState(null, HealthStatus.Any, peer: "").Index);
     }
 
     [Fact]
@@ -272,7 +278,7 @@ public sealed class CatalogTests
     {
         _state.Register("n", "web", check: "c");
         _state.Register("m", "db");
-        _state.Apply(transaction => transaction.DeleteNode("m"));
+        _state.Apply(transaction => transaction.DeleteNode("m", peer: ""));
         Assert.Equal(
             [
                 "checks",
@@ -298,12 +304,17 @@ public sealed class CatalogTests
     {
         Tagged("n", "1", ["b", "a"], new SortedList<string, string> { ["os"] = "linux" });
         Tagged("m", "2", ["c", "a"], null);
-        Assert.Equal(["a", "b", "c"], _state.Now.Services(null).Value["web"]);
+        Assert.Equal(["a", "b", "c"], _state.Now.Services(null, peer: "").Value["web"]);
         Assert.Equal(
             ["a", "b"],
-            _state.Now.Services(null, isWanted: static it => it.NodeMeta?.ContainsKey("os") == true).Value["web"]
+            _state.Now.Services(null, peer: "", isWanted: static it => it.NodeMeta?.ContainsKey("os") == true).Value[
+                "web"
+            ]
         );
-        Assert.Equal(["m", "n"], _state.Now.ServiceNodes(null, "web").Value.Select(instance => instance.Node));
+        Assert.Equal(
+            ["m", "n"],
+            _state.Now.ServiceNodes(null, "web", peer: "").Value.Select(instance => instance.Node)
+        );
     }
 
     [Fact]
@@ -311,7 +322,7 @@ public sealed class CatalogTests
     {
         using var watch = new WatchSet();
         _state.Register("n", "web");
-        _state.Now.CheckConnectServiceNodes(watch, "web");
+        _state.Now.CheckConnectServiceNodes(watch, "web", peer: "");
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("m", "web");
         Assert.False(watch.Changed.IsCompleted);
@@ -328,7 +339,7 @@ public sealed class CatalogTests
             )
         );
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        var (index, instances) = _state.Now.CheckConnectServiceNodes(null, "web");
+        var (index, instances) = _state.Now.CheckConnectServiceNodes(null, "web", peer: "");
         Assert.Equal((_state.Index, "p"), (index, Assert.Single(instances).Service!.ID));
     }
 
@@ -338,7 +349,7 @@ public sealed class CatalogTests
             .Where(record => record.Span[0] == (byte)MessageType.Index)
             .Select(record => WireRecords.Decode<IndexEntry>(record.Span[1..]).Key);
 
-    private Node? Named(string name) => _state.Now.Node(null, name).Value;
+    private Node? Named(string name) => _state.Now.FindNodeByNameOrId(null, name, peer: "").Value;
 
     private WriteOutcome Check(string node, string service) =>
         _state.Apply(transaction =>

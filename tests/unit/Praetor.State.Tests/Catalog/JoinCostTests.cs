@@ -50,7 +50,7 @@ public sealed class JoinCostTests
         var bytes = AllocatedBy(() => _state.Apply(transaction => Assert.Null(transaction.Txn(operations).Errors)));
 
         Assert.InRange(bytes, 0, BytesMax);
-        var instance = Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value);
+        var instance = Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value);
         Assert.Equal(
             (Operations - 1, Checks, $"{Operations - 2}"),
             (instance.Service?.Port, instance.Checks?.Count, instance.Checks?[0].Output)
@@ -72,11 +72,11 @@ public sealed class JoinCostTests
                     Assert.True(transaction.EnsureCheck(Check($"own{id}", $"{id}")).IsDone);
                 }
             });
-            _state.Apply(static transaction => transaction.DeleteCheck("n", "c0"));
+            _state.Apply(static transaction => transaction.DeleteCheck("n", "c0", peer: ""));
         });
 
         Assert.InRange(bytes, 0, BytesMax);
-        var checks = _state.Now.CheckServiceNodes(null, "web").Value[0].Checks!;
+        var checks = _state.Now.CheckServiceNodes(null, "web", peer: "").Value[0].Checks!;
         Assert.Equal((Checks, "c1", "own0"), (checks.Count, checks[0].CheckID, checks[^1].CheckID));
         Assert.Equal(Enumerable.Range(0, Checks).Select(at => checks[at]), checks);
     }
@@ -86,10 +86,10 @@ public sealed class JoinCostTests
     {
         Register("web", Enumerable.Range(0, 100).Select(static it => Check($"c{it}", "")));
 
-        _state.Apply(static transaction => transaction.DeleteNode("N"));
+        _state.Apply(static transaction => transaction.DeleteNode("N", peer: ""));
         Register("web", []);
 
-        Assert.Empty(Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value).Checks!);
+        Assert.Empty(Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value).Checks!);
     }
 
     /// <summary>Bug: each check built the names of its service's indexes again.</summary>

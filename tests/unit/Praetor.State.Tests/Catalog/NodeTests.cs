@@ -17,23 +17,23 @@ public sealed class NodeTests
     {
         Node("n", IdA);
         Node("other", IdB);
-        Assert.Equal(1UL, _state.Now.NodeServices(null, "n").Index);
-        Assert.Equal("n", _state.Now.NodeServices(null, IdA.ToUpperInvariant()).Value!.Node!.Name);
-        Assert.Equal("n", _state.Now.Node(null, IdA[..^1] + "A").Value!.Name);
-        Assert.Null(_state.Now.Node(null, IdA[..^1]).Value);
-        Assert.Equal(0UL, _state.Now.NodeServices(null, "none").Index);
+        Assert.Equal(1UL, _state.Now.NodeServicesByNameOrId(null, "n", peer: "").Index);
+        Assert.Equal("n", _state.Now.NodeServicesByNameOrId(null, IdA.ToUpperInvariant(), peer: "").Value!.Node!.Name);
+        Assert.Equal("n", _state.Now.FindNodeByNameOrId(null, IdA[..^1] + "A", peer: "").Value!.Name);
+        Assert.Null(_state.Now.FindNodeByNameOrId(null, IdA[..^1], peer: "").Value);
+        Assert.Equal(0UL, _state.Now.NodeServicesByNameOrId(null, "none", peer: "").Index);
         using var watch = new WatchSet();
-        _state.Now.NodeServices(watch, "none");
+        _state.Now.NodeServicesByNameOrId(watch, "none", peer: "");
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("n", check: "c");
-        Assert.Equal(1UL, _state.Now.NodeServices(null, "n").Index);
+        Assert.Equal(1UL, _state.Now.NodeServicesByNameOrId(null, "n", peer: "").Index);
         _state.Register("n", "web");
-        Assert.Equal(4UL, _state.Now.NodeServices(null, "n").Index);
+        Assert.Equal(4UL, _state.Now.NodeServicesByNameOrId(null, "n", peer: "").Index);
         Assert.False(watch.Changed.IsCompleted);
         _state.Register("none");
         Assert.True(watch.Changed.IsCompletedSuccessfully);
-        _state.Apply(transaction => transaction.DeleteNode("none"));
-        Assert.Equal(6UL, _state.Now.NodeServices(null, "none").Index);
+        _state.Apply(transaction => transaction.DeleteNode("none", peer: ""));
+        Assert.Equal(6UL, _state.Now.NodeServicesByNameOrId(null, "none", peer: "").Index);
     }
 
     /// <summary>
@@ -56,7 +56,7 @@ public sealed class NodeTests
             _state.Apply(it => it.EnsureRegistration(new RegisterRequest { Node = name, Address = "10.0.0.1" }));
         }
 
-        Assert.Equal(stored, _state.Now.Node(null, first).Value?.Name);
+        Assert.Equal(stored, _state.Now.FindNodeByNameOrId(null, first, peer: "").Value?.Name);
     }
 
     [Fact]
@@ -68,9 +68,9 @@ public sealed class NodeTests
         Node("renamed", IdA);
         Assert.Equal((1UL, 4UL), (Named("renamed")!.CreateIndex, Named("renamed")!.ModifyIndex));
         Assert.Null(Named("n"));
-        Assert.Empty(_state.Now.Services(null).Value);
+        Assert.Empty(_state.Now.Services(null, peer: "").Value);
         Assert.Empty(_state.Now.SessionList(null).Value);
-        Assert.Empty(_state.Now.ChecksInState(null, HealthStatus.Any).Value);
+        Assert.Empty(_state.Now.ChecksInState(null, HealthStatus.Any, peer: "").Value);
     }
 
     /// <summary>
@@ -102,8 +102,8 @@ public sealed class NodeTests
             var before = GC.GetAllocatedBytesForCurrentThread();
             _state.Apply(transaction => transaction.EnsureRegistration(request));
             var written = GC.GetAllocatedBytesForCurrentThread();
-            Assert.Equal(count, Assert.Single(_state.Now.CheckServiceNodes(null, "web").Value).Checks?.Count);
-            _state.Apply(transaction => transaction.DeleteNode("n"));
+            Assert.Equal(count, Assert.Single(_state.Now.CheckServiceNodes(null, "web", peer: "").Value).Checks?.Count);
+            _state.Apply(transaction => transaction.DeleteNode("n", peer: ""));
             return (written - before, GC.GetAllocatedBytesForCurrentThread() - written);
         }
     }
@@ -134,8 +134,8 @@ public sealed class NodeTests
         Assert.True(Node("n", IdB).IsDone);
         _state.Register("n", check: "serfHealth", status: HealthStatus.Critical);
         Assert.True(Node("n", IdA).IsDone);
-        Assert.Equal("n", _state.Now.Node(null, IdA).Value!.Name);
-        Assert.Null(_state.Now.Node(null, IdB).Value);
+        Assert.Equal("n", _state.Now.FindNodeByNameOrId(null, IdA, peer: "").Value!.Name);
+        Assert.Null(_state.Now.FindNodeByNameOrId(null, IdB, peer: "").Value);
     }
 
     [Fact]
@@ -143,10 +143,10 @@ public sealed class NodeTests
     {
         _state.Register("n", check: "serfHealth");
         Assert.True(Node("N", IdA).IsDone);
-        Assert.Equal(IdA, Assert.Single(_state.Now.Nodes(null).Value).ID);
+        Assert.Equal(IdA, Assert.Single(_state.Now.Nodes(null, peer: "").Value).ID);
     }
 
-    private Node? Named(string name) => _state.Now.Node(null, name).Value;
+    private Node? Named(string name) => _state.Now.FindNodeByNameOrId(null, name, peer: "").Value;
 
     private WriteOutcome Node(string name, string id) =>
         _state.Apply(transaction =>

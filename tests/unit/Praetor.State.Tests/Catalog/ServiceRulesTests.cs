@@ -50,7 +50,7 @@ public sealed class ServiceRulesTests
                 Weights = new Weights { Passing = 70_000, Warning = 3 },
             }
         );
-        Assert.Equal(new Weights { Passing = 1, Warning = 1 }, _state.Now.FindService("n", "w")?.Weights);
+        Assert.Equal(new Weights { Passing = 1, Warning = 1 }, _state.Now.FindService("n", "w", peer: "")?.Weights);
     }
 
     private WriteOutcome Register(NodeService service) =>

@@ -28,7 +28,7 @@ public sealed class UnknownKindTests
             Kind = kind,
         };
         Assert.True(_state.Apply(it => it.EnsureService("n", service)).IsDone);
-        _state.Apply(it => it.DeleteService("n", "a"));
+        _state.Apply(it => it.DeleteService("n", "a", peer: ""));
         return _state.Store.Bytes;
     }
 }

@@ -47,7 +47,7 @@ public sealed class CoordinateTests
         _state.Register("n1");
         _state.Register("n11");
         Update(Place("n1", 1), Place("n1", 2, "seg"), Place("n11", 3));
-        _state.Apply(transaction => transaction.DeleteNode("n1"));
+        _state.Apply(transaction => transaction.DeleteNode("n1", peer: ""));
 
         var (index, left) = _state.Now.Coordinates(null);
         Assert.Equal(4UL, index);

@@ -75,9 +75,9 @@ public sealed class VirtualIPTests
                 Kind = ServiceKinds.TerminatingGateway,
             }
         );
-        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "out")?.TaggedAddresses?.Keys);
+        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "out", peer: "")?.TaggedAddresses?.Keys);
         SetGateway("out");
-        Assert.Empty(_state.Now.FindService("n", "out")?.TaggedAddresses?.Keys ?? []);
+        Assert.Empty(_state.Now.FindService("n", "out", peer: "")?.TaggedAddresses?.Keys ?? []);
     }
 
     [Theory]
@@ -95,10 +95,10 @@ public sealed class VirtualIPTests
         );
 
         SetGateway("edge", "a");
-        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "edge")?.TaggedAddresses?.Keys);
+        Assert.Equal(["consul-virtual:a"], _state.Now.FindService("n", "edge", peer: "")?.TaggedAddresses?.Keys);
 
         SetGateway("edge", "b");
-        Assert.Equal(["consul-virtual:b"], _state.Now.FindService("n", "edge")?.TaggedAddresses?.Keys);
+        Assert.Equal(["consul-virtual:b"], _state.Now.FindService("n", "edge", peer: "")?.TaggedAddresses?.Keys);
     }
 
     [Theory]
@@ -119,7 +119,7 @@ public sealed class VirtualIPTests
         var content = EncodedRecord.Empty.With("Name"u8, "a").With("Splits"u8, [EncodedRecord.Empty]);
         _state.Apply(it => it.SetConfigEntry(ConfigEntry.Of(http.Kind, http)));
         _state.Apply(it => it.SetConfigEntry(new ConfigEntry(kind, content)));
-        _state.Apply(it => it.DeleteService("n", "id"));
+        _state.Apply(it => it.DeleteService("n", "id", peer: ""));
         Assert.True(HasAddress("a"));
         _state.Apply(it => it.DeleteConfigEntry(kind, "a"));
         Assert.False(HasAddress("a"));

@@ -64,7 +64,7 @@ internal sealed record Query(
             },
             new(
                 "nodes",
-                (snapshot, watch) => Answer(snapshot.Nodes(watch), nodes => Join(nodes, Text)),
+                (snapshot, watch) => Answer(snapshot.Nodes(watch, peer: ""), nodes => Join(nodes, Text)),
                 naive => (naive.IndexOf("nodes"), Join(naive.Nodes.Values, node => $"{node}"))
             )
             {
@@ -72,7 +72,8 @@ internal sealed record Query(
             },
             new(
                 "services",
-                (snapshot, watch) => Answer(snapshot.Services(watch), services => Join(services.Keys, name => name)),
+                (snapshot, watch) =>
+                    Answer(snapshot.Services(watch, peer: ""), services => Join(services.Keys, name => name)),
                 naive =>
                     (
                         naive.IndexOf("services"),
@@ -159,7 +160,8 @@ internal sealed record Query(
     private static Query Health(string service) =>
         new(
             $"health of {service}",
-            (snapshot, watch) => Answer(snapshot.CheckServiceNodes(watch, service), found => Join(found, Text)),
+            (snapshot, watch) =>
+                Answer(snapshot.CheckServiceNodes(watch, service, peer: ""), found => Join(found, Text)),
             naive =>
             {
                 var instances = naive.Instances(service);
@@ -183,7 +185,7 @@ internal sealed record Query(
     private static Query ServiceChecks(string service) =>
         new(
             $"checks of service {service}",
-            (snapshot, watch) => Answer(snapshot.ServiceChecks(watch, service), Checks),
+            (snapshot, watch) => Answer(snapshot.ServiceChecks(watch, service, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),
@@ -199,7 +201,7 @@ internal sealed record Query(
             $"services of {node}",
             (snapshot, watch) =>
                 Answer(
-                    snapshot.NodeServiceList(watch, node),
+                    snapshot.NodeServiceListByNameOrId(watch, node, peer: ""),
                     list => list is null ? "" : $"{Text(list.Node!)} {Join(list.Services ?? [], Text)}"
                 ),
             naive =>
@@ -222,7 +224,7 @@ internal sealed record Query(
     private static Query NodeChecks(string node) =>
         new(
             $"checks of node {node}",
-            (snapshot, watch) => Answer(snapshot.NodeChecks(watch, node), Checks),
+            (snapshot, watch) => Answer(snapshot.NodeChecks(watch, node, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),
@@ -247,7 +249,7 @@ internal sealed record Query(
     private static Query InState(string status) =>
         new(
             $"checks in state {status}",
-            (snapshot, watch) => Answer(snapshot.ChecksInState(watch, status), Checks),
+            (snapshot, watch) => Answer(snapshot.ChecksInState(watch, status, peer: ""), Checks),
             naive =>
                 (
                     naive.IndexOf("checks"),

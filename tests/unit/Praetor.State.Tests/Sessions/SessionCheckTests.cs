@@ -43,9 +43,9 @@ public sealed class SessionCheckTests
     {
         AddChain(3);
 
-        _state.Apply(transaction => transaction.DeleteNode("n"));
+        _state.Apply(transaction => transaction.DeleteNode("n", peer: ""));
 
-        Assert.Empty(_state.Now.NodeChecks(null, "n").Value);
+        Assert.Empty(_state.Now.NodeChecks(null, "n", peer: "").Value);
         Assert.Empty(_state.Now.SessionList(null).Value);
     }
 
@@ -99,5 +99,5 @@ public sealed class SessionCheckTests
             )
         );
 
-    private string? StatusOf(string check) => _state.Now.FindCheck("n", check)?.Status;
+    private string? StatusOf(string check) => _state.Now.FindCheck("n", check, peer: "")?.Status;
 }

@@ -137,7 +137,7 @@ public sealed class SessionTests
         _state.Apply(transaction =>
         {
             transaction.SessionDestroy("destroyed");
-            transaction.DeleteNode("n");
+            transaction.DeleteNode("n", peer: "");
             Assert.Equal(
                 [
                     new("checked", "check web-check of node n was deregistered"),
@@ -160,9 +160,9 @@ public sealed class SessionTests
     private List<(string Id, Action End)> Ends() =>
         [
             ("critical", () => _state.Register("n", "web", check: "web-check", status: HealthStatus.Critical)),
-            ("check", () => _state.Apply(transaction => transaction.DeleteCheck("n", "web-check"))),
-            ("service", () => _state.Apply(transaction => transaction.DeleteService("n", "web"))),
-            ("node", () => _state.Apply(transaction => transaction.DeleteNode("N"))),
+            ("check", () => _state.Apply(transaction => transaction.DeleteCheck("n", "web-check", peer: ""))),
+            ("service", () => _state.Apply(transaction => transaction.DeleteService("n", "web", peer: ""))),
+            ("node", () => _state.Apply(transaction => transaction.DeleteNode("N", peer: ""))),
         ];
 
     private WriteOutcome Create(Session session) => _state.Apply(transaction => transaction.SessionCreate(session));

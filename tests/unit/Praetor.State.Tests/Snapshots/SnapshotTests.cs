@@ -93,14 +93,14 @@ public sealed class SnapshotTests
     public void Restored_state_answers_queries_with_the_indexes_of_the_snapshot()
     {
         var snapshot = Restore(Consul).View();
-        var redis = snapshot.CheckServiceNodes(null, "redis");
+        var redis = snapshot.CheckServiceNodes(null, "redis", peer: "");
         Assert.Equal(279UL, redis.Index);
         Assert.Equal("redis1", Assert.Single(redis.Value).Service!.ID);
         Assert.Equal("Redis health", Assert.Single(redis.Value[0].Checks!).Name);
-        Assert.Equal(277UL, snapshot.NodeServices(null, "n1").Index);
-        Assert.Equal(2, snapshot.CheckServiceNodes(null, "api").Value.Count);
+        Assert.Equal(277UL, snapshot.NodeServicesByNameOrId(null, "n1", peer: "").Index);
+        Assert.Equal(2, snapshot.CheckServiceNodes(null, "api", peer: "").Value.Count);
         Assert.Equal("en", Assert.Single(snapshot.Nodes(null, peer: "east").Value).Name);
-        Assert.DoesNotContain(snapshot.Nodes(null).Value, node => node.PeerName == "east");
+        Assert.DoesNotContain(snapshot.Nodes(null, peer: "").Value, node => node.PeerName == "east");
         Assert.Equal(431UL, snapshot.KvGet(null, "nothing").Index);
         Assert.Equal(420UL, snapshot.Coordinates(null).Index);
         Assert.Equal(
@@ -123,7 +123,7 @@ public sealed class SnapshotTests
             output.Write(record.Span);
             using var transaction = store.Begin(1000 + (ulong)output.WrittenCount);
             transaction.KvSet(new DirEntry { Key = $"k{output.WrittenCount}" });
-            transaction.DeleteNode("c1");
+            transaction.DeleteNode("c1", peer: "");
             transaction.Commit();
         }
 
@@ -192,14 +192,14 @@ public sealed class SnapshotTests
         var state = new StateStoreTesting();
         state.Register("n", "web", check: "c");
         state.Register("m", "db");
-        state.Apply(transaction => transaction.DeleteService("m", "db"));
+        state.Apply(transaction => transaction.DeleteService("m", "db", peer: ""));
         var restored = Restore(WithoutPeers(state.Store)).View();
-        Assert.Equal(3UL, restored.Nodes(null).Index);
-        Assert.Equal(3UL, restored.Services(null).Index);
-        Assert.Equal(1UL, restored.CheckServiceNodes(null, "web").Index);
-        Assert.Equal(3UL, restored.CheckServiceNodes(null, "db").Index);
-        Assert.Equal(1UL, restored.NodeServices(null, "n").Index);
-        Assert.Equal(3UL, restored.NodeChecks(null, "n").Index);
+        Assert.Equal(3UL, restored.Nodes(null, peer: "").Index);
+        Assert.Equal(3UL, restored.Services(null, peer: "").Index);
+        Assert.Equal(1UL, restored.CheckServiceNodes(null, "web", peer: "").Index);
+        Assert.Equal(3UL, restored.CheckServiceNodes(null, "db", peer: "").Index);
+        Assert.Equal(1UL, restored.NodeServicesByNameOrId(null, "n", peer: "").Index);
+        Assert.Equal(3UL, restored.NodeChecks(null, "n", peer: "").Index);
     }
 
     /// <summary>
@@ -234,7 +234,11 @@ public sealed class SnapshotTests
         Assert.Equal(state.Now.Hash(), restored.Hash());
         Assert.Multiple(
             () => Assert.InRange(saved.Length, 0, 5_000_000),
-            () => Assert.Same(restored.FindCheck("n", "0")!.ServiceTags, restored.FindCheck("n", "99")!.ServiceTags)
+            () =>
+                Assert.Same(
+                    restored.FindCheck("n", "0", peer: "")!.ServiceTags,
+                    restored.FindCheck("n", "99", peer: "")!.ServiceTags
+                )
         );
     }
 

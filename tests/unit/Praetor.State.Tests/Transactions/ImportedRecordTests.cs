@@ -70,7 +70,7 @@ public sealed class ImportedRecordTests
         };
         state.Apply(it => Assert.Null(it.Txn([operation]).Errors));
 
-        Assert.NotNull(state.Now.FindCheck("n", "alive"));
+        Assert.NotNull(state.Now.FindCheck("n", "alive", peer: ""));
         Assert.Null(state.Now.FindCheck("n", "alive", "far"));
     }
 }

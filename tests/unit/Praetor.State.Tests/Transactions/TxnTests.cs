@@ -110,7 +110,7 @@ public sealed class TxnTests
                 Node(TxnVerb.Delete, "n")
             ).Results!
         );
-        Assert.Empty(_state.Now.Nodes(null).Value);
+        Assert.Empty(_state.Now.Nodes(null, peer: "").Value);
     }
 
     [Fact]
