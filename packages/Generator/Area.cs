@@ -11,7 +11,7 @@ internal sealed record Area(string Property, string Class, string Prefixes, stri
         new("Acl", "AclClient", "acl/", "ACL tokens, policies, roles, auth methods and login."),
         new("Agent", "AgentClient", "agent/"),
         new("CA", "CAClient", "connect/ca/ agent/connect/ca/ praetor/ca/", "The certificate authority of the mesh."),
-        new("Catalog", "CatalogClient", "catalog/ praetor/summary praetor/order"),
+        new("Catalog", "CatalogClient", "catalog/ praetor/summary praetor/agent-command"),
         new("ConfigEntries", "ConfigEntryClient", "config"),
         new("Coordinates", "CoordinateClient", "coordinate/", "Network coordinates, which estimate round-trip times."),
         new("Diagnostics", "DiagnosticsClient", "praetor/", "The problems and the load of a Praetor cluster."),

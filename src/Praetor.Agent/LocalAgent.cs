@@ -206,7 +206,7 @@ public sealed class LocalAgent
         background.Run("anti-entropy", token => _antiEntropy.RunAsync(() => _runner.Now, token), stopping);
         background.Run("reaper", _reaper.RunAsync, stopping);
         background.Run("remote-exec", _remoteExecutor.RunAsync, stopping);
-        background.Run("orders", _agentCommands.RunAsync, stopping);
+        background.Run("agent-commands", _agentCommands.RunAsync, stopping);
         background.Run("telemetry", Telemetry.RunAsync, stopping);
         if (!_config.Node.DisableCoordinates)
         {

@@ -84,7 +84,7 @@ internal sealed class RunningProxy : IDisposable
 
         if (Tables.Held.FirstOrDefault(static it => it.Value.Fault is not null) is { Value.Fault: { } fault } refused)
         {
-            return $"{Id} has refused {refused.Key.Name}: {fault}";
+            return $"{Id} has rejected {refused.Key.Name}: {fault}";
         }
 
         if (Tables.Listeners.Keys.FirstOrDefault(it => _ports.GetValueOrDefault(it)?.IsOpen != true) is { } closed)

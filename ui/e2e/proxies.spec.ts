@@ -9,7 +9,7 @@ for (const [address, actions] of [
   test(`changes of ${address} reach its agent when a load balancer sends them to another`, async ({ page, estate }) => {
     const other = urlOf(estate.agent('server-1'));
     if (address.includes('twin')) await estate.put('/v1/agent/service/register', { Name: 'twin' });
-    await page.route(/maintenance|deregister|order/, async (route) => {
+    await page.route(/maintenance|deregister|agent-command/, async (route) => {
       const request = route.request();
       const headers = { ...request.headers(), 'x-forwarded-host': new URL(estate.url).host };
       await route.fulfill({ response: await route.fetch({ url: request.url().replace(estate.url, other), headers }) });

@@ -1723,8 +1723,8 @@ public partial interface ICatalogClient
     );
 
     /// <summary>
-    /// Sends an order through the servers to the running agent of any node, and waits until that agent has applied the
-    /// order. <c>PUT /v1/praetor/order</c>.
+    /// Sends a command through the servers to the running agent of any node, and waits until that agent has applied the
+    /// command. <c>PUT /v1/praetor/agent-command</c>.
     /// </summary>
     /// <remarks>
     /// ACL permission: <c>service:write</c> and <c>node:read</c> to change an instance. <c>register</c> also needs
@@ -1732,7 +1732,7 @@ public partial interface ICatalogClient
     /// <c>operator:write</c>.
     /// </remarks>
     /// <param name="command">The request body. Fields that are null are not sent.</param>
-    Task SendOrderAsync(
+    Task SendAgentCommandAsync(
         AgentCommand command,
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
@@ -1835,13 +1835,13 @@ internal sealed partial class CatalogClient
             ModelJson.Default.CatalogSummary,
             cancellationToken);
 
-    public Task SendOrderAsync(
+    public Task SendAgentCommandAsync(
         AgentCommand command,
         RequestOptions? options,
         CancellationToken cancellationToken
     ) =>
         transport.SendAsync(
-            new ApiRequest(HttpMethod.Put, "praetor/order", options)
+            new ApiRequest(HttpMethod.Put, "praetor/agent-command", options)
                 .WithJson(command, ModelJson.Default.AgentCommand),
             cancellationToken);
 }

@@ -629,7 +629,7 @@ public sealed partial class AclToken : ApiObject
     public ulong ModifyIndex { get; set; }
 }
 
-/// <summary>The type of the request body of <c>PUT /v1/praetor/order</c>.</summary>
+/// <summary>The type of the request body of <c>PUT /v1/praetor/agent-command</c>.</summary>
 public sealed partial class AgentCommand : ApiObject
 {
     /// <summary>
@@ -762,7 +762,7 @@ public sealed partial class AgentReport
     public long DiskBytesFree { get; init; }
 
     /// <summary>The certificate that expires first in each of the agent's certificate chains.</summary>
-    public IReadOnlyList<CertificateEnd> Certificates { get => field ?? []; init; }
+    public IReadOnlyList<CertificateExpiry> Certificates { get => field ?? []; init; }
 
     /// <summary>The security settings that are missing from the agent's configuration.</summary>
     public IReadOnlyList<string> MissingSettings { get => field ?? []; init; }
@@ -1518,7 +1518,7 @@ public sealed partial class CatalogSummary
 }
 
 /// <summary>The type of an item of <c>AgentReport.Certificates</c>.</summary>
-public sealed partial class CertificateEnd
+public sealed partial class CertificateExpiry
 {
     /// <summary>The subject name of the certificate.</summary>
     public string Subject { get => field ?? ""; init; }

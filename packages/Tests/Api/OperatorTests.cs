@@ -122,7 +122,7 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
     public async Task Endpoints_of_Praetor_change_and_describe_the_cluster()
     {
         var node = (await _client.Agent.GetSelfAsync()).Config!.NodeName;
-        await _client.Catalog.SendOrderAsync(
+        await _client.Catalog.SendAgentCommandAsync(
             new()
             {
                 Action = "register",

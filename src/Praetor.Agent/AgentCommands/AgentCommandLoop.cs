@@ -26,7 +26,7 @@ internal sealed partial class AgentCommandLoop(
 
     private readonly Channel<bool> _woken = Channel.CreateBounded<bool>(1);
 
-    /// <summary>Gossip says that an order waits. From any thread; does not wait.</summary>
+    /// <summary>Gossip says that a command waits. From any thread; does not wait.</summary>
     public void Wake() => _woken.Writer.TryWrite(true);
 
     public async Task RunAsync(CancellationToken stopping)
@@ -45,7 +45,7 @@ internal sealed partial class AgentCommandLoop(
             // A failed call is not repeated here: the leader sends its event again while the caller waits.
             while (
                 (await agent.Server.CallAsync(AgentCommandMethods.Next, request, stopping)).TryGet(out var reply, out _)
-                && reply.Order is { } command
+                && reply.Command is { } command
             )
             {
                 var error = (await CarryOutAsync(command, stopping))?.Text ?? "";
@@ -136,7 +136,7 @@ internal sealed partial class AgentCommandLoop(
     [LoggerMessage(
         EventId = 11751,
         Level = LogLevel.Information,
-        Message = "Finished an order from the leader: action={Action} service={Service} error={Fault}"
+        Message = "Finished a command from the leader: action={Action} service={Service} error={Fault}"
     )]
     private static partial void LogFinished(ILogger logger, string action, string service, string fault);
 }

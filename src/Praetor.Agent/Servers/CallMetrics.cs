@@ -16,7 +16,7 @@ internal sealed class CallMetrics : IDisposable
         const string Name = "praetor.agent.calls";
         _meter = meters?.Create(Name) ?? new Meter(Name);
         _calls = Count("client.rpc", "Requests that this agent sent to servers");
-        _exceeded = Count("client.rpc.exceeded", "Requests that were refused because of limits.rpc_rate");
+        _exceeded = Count("client.rpc.exceeded", "Requests that were rejected because of limits.rpc_rate");
         _failed = Count("client.rpc.failed", "RPC attempts that got no response from a server");
 
         Counter<long> Count(string name, string description) =>

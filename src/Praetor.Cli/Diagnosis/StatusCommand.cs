@@ -201,7 +201,7 @@ internal sealed class StatusCommand : ApiCommand
             agent.Address,
             agent switch
             {
-                { Failure.Length: > 0 } => "no answer",
+                { Failure.Length: > 0 } => "no response",
                 { Leader: true } => "leader",
                 { Voter: true } => "follower",
                 { Server: true } => "non-voter",

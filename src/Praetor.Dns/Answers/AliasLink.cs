@@ -12,7 +12,9 @@ internal sealed class AliasLink(IServerLink link) : IServerLink
     // Some 250 usual instances: more addresses than an answer has room for. The reply that exceeds it is still used.
     private const long RepliesLengthMax = 256 * 1024;
 
-    private static readonly RpcError TooLong = RpcError.Invalid("the aliases of one answer lead to too many records");
+    private static readonly RpcError TooLong = RpcError.Invalid(
+        "the aliases of one DNS response lead to too many records"
+    );
 
     // Completes with the length of all replies so far, when the newest call has ended.
     private Task<long> _newest = Task.FromResult(0L);

@@ -123,7 +123,7 @@ internal sealed partial class Recursors(DnsSeams seams)
         }
     }
 
-    [LoggerMessage(EventId = 10007, Level = LogLevel.Debug, Message = "Recursor {Server} answered {Code}")]
+    [LoggerMessage(EventId = 10007, Level = LogLevel.Debug, Message = "Recursor {Server} responded with {Code}")]
     private static partial void LogRefused(ILogger logger, EndPoint server, ResponseCode code);
 
     [LoggerMessage(

@@ -34,7 +34,7 @@ internal sealed partial class PacketLoop(
             metrics.PacketReceived(packet.Length);
             if (!AllowedSources.Contains(options.AllowedNetworks, packet.From.Address))
             {
-                metrics.PacketFromElsewhere();
+                metrics.PacketRejected();
                 continue;
             }
 
@@ -72,7 +72,7 @@ internal sealed partial class PacketLoop(
         }
         catch (GossipFormatException refused)
         {
-            metrics.Refused(refused.Fault);
+            metrics.Rejected(refused.Fault);
             if (_refused.IsDue(out var before))
             {
                 LogPacketRefused(logger, options.Pool, from, refused.Message, before);

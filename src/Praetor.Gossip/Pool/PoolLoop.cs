@@ -271,7 +271,7 @@ internal sealed partial class PoolLoop
 
         if (_effects.Refused > 0)
         {
-            _metrics.RefusedInside(_effects.Refused);
+            _metrics.RejectedInside(_effects.Refused);
         }
     }
 

@@ -25,9 +25,9 @@ internal sealed class PoolMetrics : IDisposable
     private readonly Counter<long> _streamsAccepted;
     private readonly Counter<long> _streamsOpened;
     private readonly Counter<long> _packetsDropped;
-    private readonly Counter<long> _refused;
-    private readonly Counter<long> _streamsRefused;
-    private readonly Counter<long> _elsewhere;
+    private readonly Counter<long> _rejected;
+    private readonly Counter<long> _streamsRejected;
+    private readonly Counter<long> _packetsRejected;
     private readonly Counter<long> _events;
     private readonly Counter<long> _eventsDropped;
     private readonly Counter<double> _busy;
@@ -73,18 +73,18 @@ internal sealed class PoolMetrics : IDisposable
             "{packet}",
             "Incoming gossip packets that were dropped because too many were waiting to be processed"
         );
-        _refused = Count(
-            "praetor.gossip.refused",
+        _rejected = Count(
+            "praetor.gossip.rejected",
             "{message}",
             "Gossip packets and TCP connections that were rejected, by reason"
         );
-        _streamsRefused = Count(
-            "praetor.gossip.stream.refused",
+        _streamsRejected = Count(
+            "praetor.gossip.stream.rejected",
             "{stream}",
             "Gossip TCP connections that were closed because too many were open or their source network is not allowed"
         );
-        _elsewhere = Count(
-            "praetor.gossip.packet.elsewhere",
+        _packetsRejected = Count(
+            "praetor.gossip.packet.rejected",
             "{packet}",
             "Gossip packets that were dropped because their source network is not allowed"
         );
@@ -160,19 +160,19 @@ internal sealed class PoolMetrics : IDisposable
 
     public void PacketDropped() => _packetsDropped.Add(1, _network);
 
-    public void PacketFromElsewhere() => _elsewhere.Add(1, _network);
+    public void PacketRejected() => _packetsRejected.Add(1, _network);
 
-    public void Refused(GossipFault fault) =>
-        _refused.Add(1, _network, KeyValuePair.Create<string, object?>("fault", fault.ToString()));
+    public void Rejected(GossipFault fault) =>
+        _rejected.Add(1, _network, KeyValuePair.Create<string, object?>("fault", fault.ToString()));
 
-    public void RefusedInside(int messages) =>
-        _refused.Add(messages, _network, KeyValuePair.Create<string, object?>("fault", "Inside"));
+    public void RejectedInside(int messages) =>
+        _rejected.Add(messages, _network, KeyValuePair.Create<string, object?>("fault", "Inside"));
 
     public void StreamAccepted() => _streamsAccepted.Add(1, _network);
 
     public void StreamOpened() => _streamsOpened.Add(1, _network);
 
-    public void StreamRefused() => _streamsRefused.Add(1, _network);
+    public void StreamRejected() => _streamsRejected.Add(1, _network);
 
     /// <summary>Counts what happened in the pool. Called by the pool's loop only.</summary>
     public void Happened(SerfEvent what)

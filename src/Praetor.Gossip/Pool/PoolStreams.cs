@@ -81,7 +81,7 @@ internal sealed partial class PoolStreams(
                 }
                 else
                 {
-                    metrics.StreamRefused();
+                    metrics.StreamRejected();
                     await stream.DisposeAsync();
                 }
             }
@@ -100,7 +100,7 @@ internal sealed partial class PoolStreams(
     {
         if (!TryTakePlace(stream.RemoteAddress.Address))
         {
-            metrics.StreamRefused();
+            metrics.StreamRejected();
             return Task.CompletedTask;
         }
 
@@ -226,7 +226,7 @@ internal sealed partial class PoolStreams(
         else
         {
             Interlocked.Decrement(ref _responding);
-            metrics.StreamRefused();
+            metrics.StreamRejected();
         }
     }
 
@@ -259,7 +259,7 @@ internal sealed partial class PoolStreams(
 
     private void Refuse(ITransportConnection stream, GossipFormatException refused)
     {
-        metrics.Refused(refused.Fault);
+        metrics.Rejected(refused.Fault);
         if (_refused.IsDue(out var before))
         {
             LogStreamRefused(logger, options.Pool, stream.RemoteAddress, refused.Message, before);
@@ -326,7 +326,7 @@ internal sealed partial class PoolStreams(
         }
         catch (GossipFormatException refused)
         {
-            metrics.Refused(refused.Fault);
+            metrics.Rejected(refused.Fault);
             return new SwimInput.StreamFailed(request.Stream, refused.Message);
         }
         catch (OperationCanceledException)

@@ -9,15 +9,15 @@ using Praetor.Model.AgentCommands;
 namespace Praetor.Http.AgentCommands;
 
 /// <summary>
-/// Serves <c>/v1/praetor/order</c>, which sends any agent a command to change its registrations. Consul does not have
-/// this endpoint.
+/// Serves <c>/v1/praetor/agent-command</c>, which sends any agent a command to change its registrations. Consul does
+/// not have this endpoint.
 /// </summary>
 internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent)
 {
     public IEnumerable<Route> Routes =>
         [
             new Route(
-                "/v1/praetor/order",
+                "/v1/praetor/agent-command",
                 ["PUT"],
                 LargeBodies.Guard(agent, SubmitAsync, AclAccess.Write, AclResource.Node, AclResource.Service)
             ),
@@ -40,7 +40,7 @@ internal sealed class AgentCommandEndpoints(ApiSettings settings, ApiAgent agent
         {
             Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
             Token = exchange.Token,
-            Order = command,
+            Command = command,
         };
         var result = await agent.Server.CallAsync(AgentCommandMethods.Submit, request, exchange.Aborted);
         await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));

@@ -208,7 +208,7 @@ internal sealed partial class ApiExchange
 
         // A TLS stream must not be used again, even to close it, while a write is under way.
         await ((Task)written).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        throw new ConnectionResetException("the client does not read its answer");
+        throw new ConnectionResetException("the client does not read its response");
     }
 
     private void ReleaseResponse()

@@ -30,20 +30,20 @@ public static class CallSteps
         );
         if (callers.Count == 0)
         {
-            return StepKinds.CallerMissing.About(source);
+            return StepKinds.SourceMissing.About(source);
         }
 
         if (lacking is not null)
         {
-            return StepKinds.CallerUndeclared.About(source, NameOf(lacking));
+            return StepKinds.SourceUndeclared.About(source, NameOf(lacking));
         }
 
         if (callers.Any(IsGateway))
         {
-            return StepKinds.CallerGateway.About(source);
+            return StepKinds.SourceGateway.About(source);
         }
 
-        return StepKinds.CallerDeclared.About(source);
+        return StepKinds.SourceDeclared.About(source);
     }
 
     public static bool IsGateway(CheckServiceNode caller) =>

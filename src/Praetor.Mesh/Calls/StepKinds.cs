@@ -13,22 +13,22 @@ internal static class StepKinds
     private const string CallsRemedy =
         "If a proxy cannot connect, check the firewalls and the process at that address. If no instance is healthy, start one. Otherwise read the destination's log";
 
-    public static readonly CallStep CallerMissing = Critical(
-        "caller-missing",
+    public static readonly CallStep SourceMissing = Critical(
+        "source-missing",
         "The source service has no sidecar in the catalog, or the ACL token may not read the sidecar",
         "Register the service with connect.sidecar_service, and start the proxy"
     );
-    public static readonly CallStep CallerUndeclared = Critical(
-        "caller-undeclared",
+    public static readonly CallStep SourceUndeclared = Critical(
+        "source-undeclared",
         "A sidecar of the source service has no upstream for the destination",
         "Add the destination to proxy.upstreams in the source service's registration"
     );
-    public static readonly CallStep CallerDeclared = Passing(
-        "caller-declared",
+    public static readonly CallStep SourceDeclared = Passing(
+        "source-declared",
         "The source service has the destination as an upstream, or does not need an upstream"
     );
-    public static readonly CallStep CallerGateway = Warning(
-        "caller-gateway",
+    public static readonly CallStep SourceGateway = Warning(
+        "source-gateway",
         "The source is a gateway. Its listeners and routes were not checked",
         "Check that the gateway's config entry or one of its routes lists the destination"
     );

@@ -76,22 +76,22 @@ public sealed partial record AgentCommand
         string[] texts = [Node, ServiceID, ServiceName, Reason, Address, ServiceToken];
         if (!isComplete)
         {
-            return "The order has an unknown action, or lacks a field that its action needs";
+            return "The command has an unknown action, or lacks a field that its action needs";
         }
 
         if ((ServiceID.Length == 0) != (ServiceName.Length == 0))
         {
-            return "An order about an instance needs both ServiceID and ServiceName";
+            return "A command about an instance needs both ServiceID and ServiceName";
         }
 
         if (Port is < 0 or > ushort.MaxValue)
         {
-            return "The order has an invalid port";
+            return "The command has an invalid port";
         }
 
         if (texts.Concat(Tags ?? []).Sum(static it => it.Length + 1) > LengthMax)
         {
-            return $"The order has more than {LengthMax} characters";
+            return $"The command has more than {LengthMax} characters";
         }
 
         return null;

@@ -5,7 +5,7 @@ namespace Praetor.Model.AgentCommands;
 
 /// <summary>
 /// The RPC methods by which an <see cref="AgentCommand"/> reaches its agent. Consul does not have these methods. On the
-/// wire, a command is called an "order", and the names of the methods must keep that word.
+/// wire, a command is called an "order", because agents of version 1.0.0-rc.1 expect that word.
 /// </summary>
 public static class AgentCommandMethods
 {
@@ -29,8 +29,8 @@ public sealed partial record AgentCommandRequest : WriteRequest, IServerRequest
 {
     public string Datacenter { get; init; } = "";
 
-    /// <summary>The command to execute. The field keeps its wire name, <c>Order</c>.</summary>
-    public AgentCommand Order { get; init; } = AgentCommand.Empty;
+    [FieldName("Order")]
+    public AgentCommand Command { get; init; } = AgentCommand.Empty;
 }
 
 [WireRecord]
@@ -50,6 +50,7 @@ public sealed partial record NextAgentCommandRequest : WriteRequest, IServerRequ
 [WireRecord]
 public sealed partial record NextAgentCommandReply
 {
-    /// <summary>The next command, or null if none is waiting. The field keeps its wire name, <c>Order</c>.</summary>
-    public AgentCommand? Order { get; init; }
+    /// <summary>The next command, or null if none is waiting.</summary>
+    [FieldName("Order")]
+    public AgentCommand? Command { get; init; }
 }

@@ -39,7 +39,7 @@ public sealed partial record AgentReport
     public long DiskBytesFree { get; init; }
 
     /// <summary>The certificate that expires first in each of the agent's certificate chains.</summary>
-    public IReadOnlyList<CertificateEnd>? Certificates { get; init; }
+    public IReadOnlyList<CertificateExpiry>? Certificates { get; init; }
 
     /// <summary>The security settings that are missing from the agent's configuration.</summary>
     public IReadOnlyList<string>? MissingSettings { get; init; }
@@ -80,7 +80,7 @@ public sealed partial record AgentReport
 /// <summary>When a certificate expires, judged by the clock of the agent that uses it.</summary>
 [WireRecord]
 [JsonRecord(IgnoresUnknown = true)]
-public sealed partial record CertificateEnd
+public sealed partial record CertificateExpiry
 {
     /// <summary>The subject name of the certificate.</summary>
     public string Subject { get; init; } = "";

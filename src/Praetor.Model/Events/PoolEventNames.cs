@@ -9,7 +9,7 @@ public static class PoolEventNames
     /// <summary>Stands before the name of an event that a user fires.</summary>
     public const string UserPrefix = "consul:event:";
 
-    /// <summary>The leader has an order for the agent whose name is the payload. Praetor's own.</summary>
+    /// <summary>The leader has a command for the agent whose name is the payload. Praetor's own.</summary>
     public const string AgentCommandWaits = "praetor:order";
 
     /// <summary>A snapshot was restored, so the catalog may lack what agents have registered. Praetor's own.</summary>

@@ -74,7 +74,7 @@ internal sealed class AwsCredentialSource(AwsTokenService tokens, Func<string, s
             InvalidDataException malformed when malformed.Message.StartsWith("Line ", StringComparison.Ordinal) =>
                 "a file in ~/.aws has a line that the SDK for .NET does not read; write each setting as `name = value`",
             _ when failure is AmazonServiceException { ErrorCode.Length: > 0 } refusal =>
-                $"{service} answers {refusal.ErrorCode}: {refusal.Message}",
+                $"{service} responded with {refusal.ErrorCode}: {refusal.Message}",
             var cause when cause == failure => cause.Message,
             var cause => $"{failure.Message}: {cause.Message}",
         };

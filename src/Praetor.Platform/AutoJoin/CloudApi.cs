@@ -28,7 +28,7 @@ internal sealed class CloudApi(HttpMessageInvoker network)
             return response.StatusCode == HttpStatusCode.OK
                 ? body
                 : throw new AutoJoinException(
-                    $"{target} answers {(int)response.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
+                    $"{target} responded with {(int)response.StatusCode}: {Beginning(Encoding.UTF8.GetString(body))}"
                 );
         }
         catch (HttpRequestException failure)

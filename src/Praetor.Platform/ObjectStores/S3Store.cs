@@ -120,7 +120,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
         catch (AmazonServiceException refusal) when (refusal.StatusCode != default(HttpStatusCode))
         {
             throw new IOException(
-                $"S3 answers {(int)refusal.StatusCode} {refusal.ErrorCode}: {refusal.Message}",
+                $"S3 responded with {(int)refusal.StatusCode} {refusal.ErrorCode}: {refusal.Message}",
                 refusal
             );
         }

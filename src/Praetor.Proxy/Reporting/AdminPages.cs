@@ -90,7 +90,7 @@ internal sealed class AdminPages(IReadOnlyList<RunningProxy> proxies, TrafficMet
             )
             {
                 (types[type.Split('.')[^1]] ??= new JsonObject())[name] = held.Message is null
-                    ? new JsonObject { ["refused"] = held.Fault }
+                    ? new JsonObject { ["rejected"] = held.Fault }
                     : WithoutSecrets(
                         JsonNode.Parse(json.Format(held.Message), documentOptions: new() { MaxDepth = 512 })
                     );

@@ -55,7 +55,7 @@ internal sealed class AgentCommandHandlers(
     )
     {
         // 1.
-        var command = request.Order with
+        var command = request.Command with
         {
             ID = ids.NewUuid(),
         };
@@ -81,7 +81,7 @@ internal sealed class AgentCommandHandlers(
             || _pending.TryAdd(command, caller.Permissions.AccessorId, isOperator) is not { } result
         )
         {
-            return new RpcError(RpcErrorCode.NotReady, "Too many orders are waiting for their agents");
+            return new RpcError(RpcErrorCode.NotReady, "Too many commands are waiting for their agents");
         }
 
         try
@@ -170,7 +170,10 @@ internal sealed class AgentCommandHandlers(
         }
 
         // The web UI recognizes this text, and then shows the command to run on the node.
-        return new RpcError(RpcErrorCode.UnknownMethod, "An agent of Consul takes no orders");
+        return new RpcError(
+            RpcErrorCode.UnknownMethod,
+            "The node runs a Consul agent, which does not support agent commands"
+        );
     }
 
     /// <summary>
@@ -213,7 +216,7 @@ internal sealed class AgentCommandHandlers(
             cancellationToken.ThrowIfCancellationRequested();
         }
 
-        return "The agent has not confirmed the order. Check that it is running, and that its agent token has node:write for its node";
+        return "The agent has not confirmed the command. Check that it is running, and that its agent token has node:write for its node";
     }
 
     // 3.
@@ -227,7 +230,7 @@ internal sealed class AgentCommandHandlers(
                 ? denial
                 : new NextAgentCommandReply
                 {
-                    Order = _pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) }),
+                    Command = _pending.Next(request with { Error = ChangeEvents.Shortened(request.Error) }),
                 }
         );
 }

@@ -31,22 +31,22 @@ internal sealed class JournalNotes(Proposals proposals, ServerSettings settings)
         }
     }
 
-    /// <summary>Names the caller of an order: the agent writes its effects with another token.</summary>
+    /// <summary>Names the caller of a command: the agent writes its effects with another token.</summary>
     public async ValueTask RecordAgentCommandAsync(AgentCommand command, CommandAuthor author)
     {
         if (settings.Journal.IsOn)
         {
             var isOfNode = command.ServiceID.Length == 0 || command.Action == AgentCommandActions.ForceLeave;
-            var ordered = new JournalEvent
+            var requested = new JournalEvent
             {
                 Kind = isOfNode ? JournalKinds.Node : JournalKinds.Service,
-                Action = "ordered",
+                Action = "requested",
                 Name = isOfNode ? command.Node : command.ServiceID,
                 Node = command.Node,
                 Service = isOfNode ? "" : command.ServiceName,
                 Detail = command.Action,
             };
-            await proposals.ProposeAsync(MessageType.Journal, ordered, author, CancellationToken.None);
+            await proposals.ProposeAsync(MessageType.Journal, requested, author, CancellationToken.None);
         }
     }
 

@@ -18,8 +18,8 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
         "Blocking queries that wait for a change"
     );
 
-    private readonly Counter<long> _ended = meter.CreateCounter<long>(
-        "praetor.server.query.ended",
+    private readonly Counter<long> _returned = meter.CreateCounter<long>(
+        "praetor.server.query.returned",
         "{query}",
         "Blocking queries that waited and returned, by reason"
     );
@@ -38,7 +38,7 @@ internal sealed class QueryMetrics(Meter meter, TimeProvider time)
     public void Left() => _waiting.Add(-1);
 
     public void Ended(QueryEnd reason) =>
-        _ended.Add(1, KeyValuePair.Create<string, object?>("reason", reason.ToString()));
+        _returned.Add(1, KeyValuePair.Create<string, object?>("reason", reason.ToString()));
 
     public TimedSection Confirmation() => new(_consistent, time);
 }

@@ -77,7 +77,7 @@ internal sealed class ApiRoutes(RenderContext context, Frontend frontend, JwtPol
             );
             var requirements = JwtPolicies.Of(bound, rule);
             var served = context.Attempt(
-                $"{subject} answers 500",
+                $"{subject} responds with status 500",
                 () =>
                 {
                     var budget = frontend.RouteBudgetOf((rule.Services ?? []).Select(static it => it.Name));

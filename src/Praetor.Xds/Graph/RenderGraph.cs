@@ -268,7 +268,7 @@ internal sealed partial class RenderGraph(AgentSettings agentSettings, FollowQue
                 State = new NodeState
                 {
                     IsWaiting = true,
-                    Notes = [NodeState.Shorten($"{key.Subject}: no answer yet")],
+                    Notes = [NodeState.Shorten($"{key.Subject}: no response yet")],
                 },
                 Ended = new CancellationTokenSource(),
             }

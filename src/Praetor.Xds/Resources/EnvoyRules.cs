@@ -24,7 +24,7 @@ internal static class EnvoyRules
     public static T Checked<T>(T message)
         where T : IMessage =>
         FaultOf(message, unpacks: false) is { } fault
-            ? throw new RenderException($"Envoy would refuse {message.Descriptor.Name}{fault}")
+            ? throw new RenderException($"Envoy would reject {message.Descriptor.Name}{fault}")
             : message;
 
     /// <summary>

@@ -47,7 +47,7 @@ internal static class Banner
             ),
             ("ACL Enabled", Bool(config.Acl.Enabled)),
             ("ACL Default Policy", config.Acl.Settings.DefaultPolicy),
-            .. WebUiUrls(config).Take(1).Select(static url => ("Web Console", url)),
+            .. WebUiUrls(config).Take(1).Select(static url => ("Web UI", url)),
         ];
         var width = lines.Max(static line => line.Name.Length);
         output.WriteLine("==> Starting Consul agent...");

@@ -22,7 +22,11 @@ internal static class HostReport
         {
             DiskBytes = disk.BytesUsed + disk.BytesAvailable,
             DiskBytesFree = disk.BytesAvailable,
-            Certificates = [.. ends.OfType<ChainExpiry>().Distinct().Select(EndOf), .. IssuedEndOf(tls.Rpc)],
+            Certificates =
+            [
+                .. ends.OfType<ChainExpiry>().Distinct().Select(ToCertificateExpiry),
+                .. GetIssuedExpiry(tls.Rpc),
+            ],
             MissingSettings = OpenSettings.MissingIn(config, hasGossipKey),
         };
     }
@@ -37,19 +41,19 @@ internal static class HostReport
     /// The certificate that the servers have issued, if the agent shows one. It is renewed by nine tenths of its life,
     /// so only the last twentieth warns.
     /// </summary>
-    private static CertificateEnd[] IssuedEndOf(TlsProfile profile)
+    private static CertificateExpiry[] GetIssuedExpiry(TlsProfile profile)
     {
         if (ChainExpiry.Of(profile.Certificate, profile.CACertificates) is not { } shown || shown == profile.Expiry)
         {
             return [];
         }
 
-        var end = EndOf(shown) with { Subject = OwnReport.IssuedSubject };
+        var end = ToCertificateExpiry(shown) with { Subject = OwnReport.IssuedSubject };
         var isOverdue = shown.NotAfter - TimeProvider.System.GetUtcNow() < (shown.NotAfter - shown.NotBefore) / 20;
         return [end.Status == HealthStatus.Warning && !isOverdue ? end with { Status = HealthStatus.Passing } : end];
     }
 
-    private static CertificateEnd EndOf(ChainExpiry expiry) =>
+    private static CertificateExpiry ToCertificateExpiry(ChainExpiry expiry) =>
         new()
         {
             Subject = expiry.Subject,

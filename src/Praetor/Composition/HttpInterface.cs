@@ -88,7 +88,7 @@ internal static partial class HttpInterface
     [LoggerMessage(
         EventId = 12510,
         Level = LogLevel.Warning,
-        Message = "HTTPS client refused: from={Client} error={Reason} suppressed={Suppressed}"
+        Message = "HTTPS client rejected: from={Client} error={Reason} suppressed={Suppressed}"
     )]
     private static partial void LogClientRefused(ILogger logger, EndPoint? client, string reason, long suppressed);
 }

@@ -52,7 +52,7 @@ internal sealed class Shop : IDisposable
         var upstreams = http.Request.Path == "/health" ? [] : instance.Upstreams;
         var calls = await Task.WhenAll(upstreams.Select(it => CallAsync(it, instance.PortOf(it), http.RequestAborted)));
         (http.Response.StatusCode, var text) =
-            IsBroken && instance.Service == "payments" ? (500, "the bank does not answer")
+            IsBroken && instance.Service == "payments" ? (500, "the bank does not respond")
             : Array.Find(calls, static it => it.Status != 200) is { } failed ? (502, $"{failed.Service} failed")
             : (200, instance.Id);
         await http.Response.WriteAsync(text, http.RequestAborted);
@@ -62,7 +62,7 @@ internal sealed class Shop : IDisposable
 
     private async Task<ShopCall> CallAsync(string service, int port, CancellationToken cancellationToken)
     {
-        var (status, text) = (0, "no answer");
+        var (status, text) = (0, "no response");
         try
         {
             using var response = await _http.GetAsync($"http://127.0.0.1:{port}/", cancellationToken);

@@ -90,7 +90,7 @@ internal sealed class Conversation(
             case ["measure"]:
                 return new JsonObject
                 {
-                    ["refused"] = measurements["praetor.gossip.refused"],
+                    ["refused"] = measurements["praetor.gossip.rejected"],
                     ["bytes"] = GC.GetTotalMemory(forceFullCollection: true),
                 };
             case ["rtt", var one, var other]:

@@ -20,7 +20,7 @@ type Action =
   | 'created'
   | 'updated'
   | 'deleted'
-  | 'ordered'
+  | 'requested'
   | 'dismissed'
   | 'locked'
   | 'unlocked'

@@ -8,7 +8,7 @@ import { maintenanceCheckId } from '../health/health';
 import { fitsInPath } from '../kv/store/names';
 
 // A running agent owns the registrations of its node, and its anti-entropy undoes what others write about that node to the
-// catalog. So it gets an order through the servers. For any other node the console writes to the catalog.
+// catalog. So it gets a command through the servers. For any other node the console writes to the catalog.
 
 /** A node or, with a service, an instance on it. */
 export interface Subject {
@@ -18,14 +18,16 @@ export interface Subject {
   checks: readonly Check[];
 }
 
-/** The node's agent or the leader is one of Consul, which knows no orders. */
-export const isUnsupported = (error: unknown) => /takes no orders|rpc: can't find /.test(messageOf(error));
+/** The node's agent or the leader is one of Consul, which knows no commands. */
+export const isUnsupported = (error: unknown) =>
+  /does not support agent commands|rpc: can't find /.test(messageOf(error));
 
 export async function setMaintenance(subject: Subject, isEnabled: boolean, Reason: string) {
   const { dc, node, service, checks } = subject;
   const target = service ? path`/v1/agent/service/maintenance/${service.ID}` : '/v1/agent/maintenance';
   if (await tryThisAgent(subject, target, { enable: String(isEnabled), reason: Reason })) return;
-  if (hasLiveAgent(checks)) return order(subject, isEnabled ? 'start-maintenance' : 'end-maintenance', { Reason });
+  if (hasLiveAgent(checks))
+    return sendCommand(subject, isEnabled ? 'start-maintenance' : 'end-maintenance', { Reason });
   const CheckID = maintenanceCheckId(service?.ID);
   if (!isEnabled) return writeCatalog(subject, 'deregister', { CheckID });
 
@@ -39,20 +41,20 @@ export async function deregisterInstance(subject: Required<Subject>) {
   const ServiceID = subject.service.ID;
   if (await tryThisAgent(subject, path`/v1/agent/service/deregister/${ServiceID}`, {})) return;
   return hasLiveAgent(subject.checks)
-    ? order(subject, 'deregister')
+    ? sendCommand(subject, 'deregister')
     : writeCatalog(subject, 'deregister', { ServiceID });
 }
 
 export const setWeights = (subject: Required<Subject>, Weights: Service['Weights']) =>
   hasLiveAgent(subject.checks)
-    ? order(subject, 'set-weights', { Weights })
+    ? sendCommand(subject, 'set-weights', { Weights })
     : writeCatalog(subject, 'register', { SkipNodeUpdate: true, Service: { ...subject.service, Weights } });
 
 /** A node that does not exist is created with the address of the instance. */
 export function registerInstance(subject: Required<Subject>, ofAgent: { CheckPort: boolean; ServiceToken: string }) {
   const { Address, Port, Tags } = subject.service;
   return hasLiveAgent(subject.checks)
-    ? order(subject, 'register', { Address, Port, Tags, ...ofAgent })
+    ? sendCommand(subject, 'register', { Address, Port, Tags, ...ofAgent })
     : writeCatalog(subject, 'register', {
         Address,
         NodeMeta: { 'external-node': 'true' },
@@ -63,7 +65,7 @@ export function registerInstance(subject: Required<Subject>, ofAgent: { CheckPor
 
 /** The leader would register a failed member again, so it leaves the gossip pool first. */
 export async function removeNode(subject: Subject) {
-  if (hasAgent(subject.checks)) await order(subject, 'force-leave');
+  if (hasAgent(subject.checks)) await sendCommand(subject, 'force-leave');
   await writeCatalog(subject, 'deregister', {});
 }
 
@@ -76,8 +78,8 @@ async function tryThisAgent({ dc, node, service }: Subject, target: string, quer
     .ok;
 }
 
-const order = ({ dc, node, service }: Subject, Action: string, fields: object = {}) =>
-  request('PUT', '/v1/praetor/order', {
+const sendCommand = ({ dc, node, service }: Subject, Action: string, fields: object = {}) =>
+  request('PUT', '/v1/praetor/agent-command', {
     query: { dc },
     json: { Action, Node: node.Node, ServiceID: service?.ID, ServiceName: service?.Service, ...fields },
   });

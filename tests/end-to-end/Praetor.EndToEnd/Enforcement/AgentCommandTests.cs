@@ -1,6 +1,6 @@
 namespace Praetor.EndToEnd.Enforcement;
 
-/// <summary>Orders that are given at a server for a client agent, under the default policy deny.</summary>
+/// <summary>Agent commands that are given at a server for a client agent, under the default policy deny.</summary>
 [Collection(nameof(GuardedEstate))]
 public sealed class AgentCommandTests(GuardedEstate estate)
 {
@@ -14,10 +14,10 @@ public sealed class AgentCommandTests(GuardedEstate estate)
         var own = await estate.Server.IssueAsync("service:write:kiosk");
         var stranger = await estate.Server.IssueAsync("service:write:other", "node:read:gamma");
 
-        Assert.True((await OrderAsync(Management, "register", Kiosk)).Has("has no ACL token"));
+        Assert.True((await SubmitAsync(Management, "register", Kiosk)).Has("has no ACL token"));
         await SucceedsAsync("register", $"{Kiosk},'ServiceToken':'{own.Secret}'");
         Assert.True(
-            (await OrderAsync(stranger.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(
+            (await SubmitAsync(stranger.Secret, "deregister", "'ServiceID':'kiosk-1','ServiceName':'other'")).Has(
                 "Unknown service ID"
             )
         );
@@ -43,8 +43,12 @@ public sealed class AgentCommandTests(GuardedEstate estate)
     }
 
     private async Task SucceedsAsync(string action, string fields) =>
-        Assert.Equal("true", (await OrderAsync(Management, action, fields)).Text.Trim());
+        Assert.Equal("true", (await SubmitAsync(Management, action, fields)).Text.Trim());
 
-    private Task<Reply> OrderAsync(string token, string action, string fields) =>
-        estate.Server.SendAsync(token, "PUT /v1/praetor/order", $"{{'Action':'{action}','Node':'gamma',{fields}}}");
+    private Task<Reply> SubmitAsync(string token, string action, string fields) =>
+        estate.Server.SendAsync(
+            token,
+            "PUT /v1/praetor/agent-command",
+            $"{{'Action':'{action}','Node':'gamma',{fields}}}"
+        );
 }

@@ -66,7 +66,7 @@ public sealed class HttpsTests
         await Eventually.HoldsAsync(
             "the refusal is logged",
             () => Task.FromResult(agent.Process.Output),
-            static log => log.Contains("HTTPS client refused", StringComparison.Ordinal)
+            static log => log.Contains("HTTPS client rejected", StringComparison.Ordinal)
         );
     }
 

@@ -89,8 +89,8 @@ put("vault/core", "sealed")
 check(not history("vault/core")[0].get("HasValues"), "without a list of exceptions Vault's values are not kept, as in the configuration")
 
 
-def order(action, name="", **fields):
-    must(server.put("/v1/praetor/order", {"Action": action, "Node": client.node, "ServiceID": name, "ServiceName": name, **fields}))
+def send_command(action, name="", **fields):
+    must(server.put("/v1/praetor/agent-command", {"Action": action, "Node": client.node, "ServiceID": name, "ServiceName": name, **fields}))
 
 
 def instances(name, query=""):
@@ -103,12 +103,12 @@ def register(version):
 
 
 register("1")
-order("set-weights", "web", Weights={"Passing": 5, "Warning": 1})
+send_command("set-weights", "web", Weights={"Passing": 5, "Warning": 1})
 expect("nacos 362: an action keeps metadata and health", lambda: instances("web", "?passing"), [(5, {"v": "1"})])
 check(server.short("web.service.consul", "SRV")[0].startswith("1 5 "), "nacos 8793: the weight reaches DNS")
-order("start-maintenance", "web")
-order("start-maintenance", "filed")
-order("register", "added", Port=80, ServiceToken="root")
+send_command("start-maintenance", "web")
+send_command("start-maintenance", "filed")
+send_command("register", "added", Port=80, ServiceToken="root")
 before = history("-recurse", "-limit=1000", "tree/")
 for agent in (server, client):
     agent.stop(signal.SIGKILL)
@@ -119,24 +119,24 @@ check({"_service_maintenance:web", "_service_maintenance:filed"} <= client.manag
 expect("consul 3029: an instance is registered on another node", lambda: instances("added"), [(1, {})])
 register("2")
 expect("nacos 13131, 12033: a new registration has its own weight and metadata", lambda: instances("web"), [(1, {"v": "2"})])
-order("deregister", "web")
+send_command("deregister", "web")
 expect("consul 2541: an instance is removed from its agent too", lambda: (instances("web"), client.get("/v1/agent/service/web", headers=ROOT).status), ([], 404))
 check(not server.get("/v1/praetor/summary?services=9&search=web").json["Services"], "consul 19820: and from the console's list")
 register("3")
 expect("nacos 14606: its successor is not in maintenance", lambda: instances("web", "?passing"), [(1, {"v": "3"})])
-server.put("/v1/praetor/order", {"Action": "start-maintenance", "Node": client.node, "ServiceName": "web"})
-check("_node_maintenance" not in client.manage("GET", "/v1/agent/checks"), "an order that names a service without its ID does not put the node in maintenance")
+server.put("/v1/praetor/agent-command", {"Action": "start-maintenance", "Node": client.node, "ServiceName": "web"})
+check("_node_maintenance" not in client.manage("GET", "/v1/agent/checks"), "a command that names a service without its ID does not put the node in maintenance")
 client.manage("PUT", "/v1/agent/service/register", {"Name": "meshed", "Port": 80, "Connect": {"SidecarService": {}}})
 until(lambda: instances("meshed-sidecar-proxy"))
-order("set-weights", "meshed", Weights={"Passing": 9, "Warning": 1})
+send_command("set-weights", "meshed", Weights={"Passing": 9, "Warning": 1})
 weights = client.manage("GET", "/v1/agent/service/meshed-sidecar-proxy")["Weights"]
 check(weights["Passing"] == 9, "nacos 8793: a weight reaches the sidecar, by whose weight the mesh balances", weights)
 client.root_cli("maint", "-enable")
 until(lambda: not instances("web", "?passing"))
-order("end-maintenance")
+send_command("end-maintenance")
 expect("consul 9242: maintenance of another node is ended", lambda: len(instances("web", "?passing")), 1)
 client.stop(signal.SIGKILL)
 until(lambda: not instances("web", "?passing"))
-order("force-leave")
+send_command("force-leave")
 expect("consul 1188: a failed node is removed", lambda: instances("web"), [])
 done()

@@ -1,4 +1,4 @@
-"""An agent names the readers at other agents, and the journal names the token that gave an order."""
+"""An agent names the readers at other agents, and the journal names the token that gave a command."""
 from acl import *
 from cluster import *
 
@@ -24,15 +24,15 @@ got = readers("service=web")
 check(got == {(name(app), "agent", "", True), (name(follower), "dns", "", False)}, "a subscription and DNS are listed", got)
 
 token = follower.put("/v1/acl/token", {"NodeIdentities": [{"NodeName": name(app), "Datacenter": "dc1"}]}).json
-got = follower.put("/v1/praetor/order", {"Action": "start-maintenance", "Node": name(app)}, headers=header(token))
-check(got.status == 200, "the order is carried out", got)
+got = follower.put("/v1/praetor/agent-command", {"Action": "start-maintenance", "Node": name(app)}, headers=header(token))
+check(got.status == 200, "the command is carried out", got)
 events = follower.get("/v1/praetor/journal?kind=node").json["Events"]
-got = [(it["Name"], it["Detail"], it["AccessorID"]) for it in events if it["Action"] == "ordered"]
+got = [(it["Name"], it["Detail"], it["AccessorID"]) for it in events if it["Action"] == "requested"]
 check(got == [(name(app), "start-maintenance", token["AccessorID"])], "the journal names its caller", events)
 
 app.put("/v1/agent/service/register", {"Name": "pay"})
 token = follower.put("/v1/acl/token", {"ServiceIdentities": [{"ServiceName": "web"}]}).json
-got = follower.put("/v1/praetor/order", {"Action": "deregister", "Node": name(app), "ServiceID": "pay", "ServiceName": "web"}, headers=header(token))
+got = follower.put("/v1/praetor/agent-command", {"Action": "deregister", "Node": name(app), "ServiceID": "pay", "ServiceName": "web"}, headers=header(token))
 events = follower.get("/v1/praetor/journal?kind=service&name=pay").text
-check("Unknown service" in got.text and "ordered" not in events, "a refused order is not in the history of another's instance", (got, events))
+check("Unknown service" in got.text and "requested" not in events, "a refused command is not in the history of another's instance", (got, events))
 done()

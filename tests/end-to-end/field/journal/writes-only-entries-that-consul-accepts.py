@@ -1,4 +1,4 @@
-"""A cluster that used `init`, `join`, an order, a backup plan and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
+"""A cluster that used `init`, `join`, a command, a backup plan and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
 import glob, io, struct, tarfile
 
 from machines import *
@@ -26,8 +26,8 @@ agent, worker = Machine(0, "s1"), Machine(1, "worker")
 _, for_clients = agent.init()
 check((got := worker.set_up("join", for_clients)).returncode == 0, "a client agent joins", got.err)
 worker.start()
-agent.manage("PUT", "/v1/praetor/order", {"Action": "start-maintenance", "Node": worker.node})
-check(until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out an order")
+agent.manage("PUT", "/v1/praetor/agent-command", {"Action": "start-maintenance", "Node": worker.node})
+check(until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out a command")
 ada = agent.token('key_prefix "" { policy = "write" }')
 agent.manage("PUT", "/v1/praetor/journal/prefixes", {"Keep": ["app/"]})
 agent.manage("PUT", "/v1/praetor/backup-plan", {"Location": temp(), "Interval": "1h"})

@@ -457,7 +457,7 @@ public sealed class GossipPoolTests
             );
             world.Network.SideOf = static _ => 0;
             await world.UntilAsync("all are back", () => See(members, members, MemberStatus.Alive));
-            Assert.True(members.Sum(static it => it.Measurements["praetor.gossip.refused"]) > 0);
+            Assert.True(members.Sum(static it => it.Measurements["praetor.gossip.rejected"]) > 0);
         });
 
     private static bool See(PoolMember[] by, PoolMember[] of, MemberStatus status) =>

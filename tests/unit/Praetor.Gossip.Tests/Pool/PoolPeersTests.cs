@@ -42,7 +42,7 @@ public sealed class PoolPeersTests
                 Assert.Equal("a stream that begins with 77", error.Text);
             }
 
-            Assert.Equal(110, member.Measurements["praetor.gossip.refused"]);
+            Assert.Equal(110, member.Measurements["praetor.gossip.rejected"]);
             Assert.Equal(
                 2,
                 member.Logs.Lines.Count(static line => line.Text.Contains("rejected", StringComparison.Ordinal))
@@ -58,7 +58,7 @@ public sealed class PoolPeersTests
             await stream.WriteAsync(new byte[] { 77 }, CancellationToken.None);
             await stream.DisposeAsync();
             await world.PassAsync(TimeSpan.FromSeconds(1));
-            Assert.Equal(1, member.Measurements["praetor.gossip.refused"]);
+            Assert.Equal(1, member.Measurements["praetor.gossip.rejected"]);
         });
 
     [Theory]
@@ -113,7 +113,7 @@ public sealed class PoolPeersTests
             }
 
             Assert.Empty(await ReadAllAsync(streams[^1]));
-            Assert.Equal(2, member.Measurements["praetor.gossip.stream.refused"]);
+            Assert.Equal(2, member.Measurements["praetor.gossip.stream.rejected"]);
             Assert.Single(
                 member.Logs.Lines,
                 static it => it.Text.Contains("too many open streams", StringComparison.Ordinal)
@@ -150,7 +150,7 @@ public sealed class PoolPeersTests
             }
 
             await world.PassAsync(TimeSpan.FromSeconds(1));
-            Assert.InRange(member.Measurements["praetor.gossip.refused"], 1, 11);
+            Assert.InRange(member.Measurements["praetor.gossip.rejected"], 1, 11);
             foreach (var stream in streams)
             {
                 await stream.DisposeAsync();
@@ -169,7 +169,7 @@ public sealed class PoolPeersTests
             var far = world.Start(9);
             await near.JoinAsync(member);
             await Assert.ThrowsAsync<InvalidOperationException>(() => far.JoinAsync(member));
-            Assert.Equal(1, member.Measurements["praetor.gossip.stream.refused"]);
+            Assert.Equal(1, member.Measurements["praetor.gossip.stream.rejected"]);
 
             // Nor is it believed that it is there, whichever member says so.
             await far.StopAsync();
@@ -180,7 +180,7 @@ public sealed class PoolPeersTests
             await world.PassAsync(TimeSpan.FromSeconds(40));
             Assert.Equal(3, member.Alive);
             Assert.Null(member.StatusOf(farAgain));
-            Assert.True(member.Measurements["praetor.gossip.packet.elsewhere"] > 0);
+            Assert.True(member.Measurements["praetor.gossip.packet.rejected"] > 0);
         });
 
     [Fact]

@@ -11,9 +11,9 @@ namespace Praetor.Mesh.Tests.Calls;
 public sealed class CallStepsTests
 {
     [Theory]
-    [InlineData("", "api", "caller-declared")]
-    [InlineData("", "db", "caller-undeclared")]
-    [InlineData("transparent", "db", "caller-declared")]
+    [InlineData("", "api", "source-declared")]
+    [InlineData("", "db", "source-undeclared")]
+    [InlineData("transparent", "db", "source-declared")]
     public void Only_a_transparent_proxy_needs_no_upstream(string mode, string destination, string kind) =>
         Assert.Equal(kind, CallSteps.OfCallers("web", [Sidecar(mode)], destination).Kind);
 

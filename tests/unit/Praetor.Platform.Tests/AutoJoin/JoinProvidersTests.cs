@@ -256,7 +256,7 @@ public sealed class JoinProvidersTests : IDisposable
     [InlineData("provider=gce", "discover-gce: tag_value is missing")]
     [InlineData(
         "provider=gce tag_value=x project_name=p",
-        "http://metadata.google.internal/computeMetadata/v1/instance/service-accounts/default/token answers 404: nothing there"
+        "http://metadata.google.internal/computeMetadata/v1/instance/service-accounts/default/token responded with 404: nothing there"
     )]
     public async Task Unusable_provider_entry_is_refused_with_its_reason(string entry, string message)
     {

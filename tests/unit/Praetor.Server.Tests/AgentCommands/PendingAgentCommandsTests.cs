@@ -16,7 +16,7 @@ public sealed class PendingAgentCommandsTests
     }
 
     [Fact]
-    public async Task Order_is_taken_once_and_finished_only_by_its_own_node()
+    public async Task Command_is_taken_once_and_finished_only_by_its_own_node()
     {
         var command = new AgentCommand { ID = "1", Node = "a" };
         var result = _pending.TryAdd(command, "caller");
@@ -38,7 +38,7 @@ public sealed class PendingAgentCommandsTests
     }
 
     [Fact]
-    public void Order_whose_caller_has_gone_is_not_handed_out()
+    public void Command_whose_caller_has_gone_is_not_handed_out()
     {
         var command = new AgentCommand { ID = "1", Node = "a" };
         _pending.TryAdd(command, "caller");
@@ -48,7 +48,7 @@ public sealed class PendingAgentCommandsTests
     }
 
     [Fact]
-    public void Orders_are_limited_for_each_token_and_in_sum()
+    public void Commands_are_limited_for_each_token_and_in_sum()
     {
         string[] callers = ["a", "b", "c", "d", "e"];
 

@@ -44,7 +44,7 @@ public sealed class EnvoyJsonTests
             EnvoyJson.Parse<Listener>(Sample.Replace(":80", ":80000", StringComparison.Ordinal))
         );
 
-        Assert.Contains("Envoy would refuse", fault.Message, StringComparison.Ordinal);
+        Assert.Contains("Envoy would reject", fault.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -13,13 +13,13 @@ const allow = '请创建指定这两个服务的访问意图以允许调用';
 
 /** The agent sends English texts (StepKinds.cs), which are also shown for a kind that is not here. */
 const chinese: Record<string, [text: string, remedy?: string]> = {
-  'caller-missing': ['目录中没有令牌可读取的调用方边车', register],
-  'caller-undeclared': [
+  'source-missing': ['目录中没有令牌可读取的调用方边车', register],
+  'source-undeclared': [
     '调用方的某个边车未将目标服务声明为上游',
     '请在调用方注册信息的 proxy.upstreams 中添加目标服务',
   ],
-  'caller-declared': ['调用方已将目标服务声明为上游，或无需声明'],
-  'caller-gateway': ['调用方是网关，未检查其监听器和路由', '请确认其配置条目或路由包含目标服务'],
+  'source-declared': ['调用方已将目标服务声明为上游，或无需声明'],
+  'source-gateway': ['调用方是网关，未检查其监听器和路由', '请确认其配置条目或路由包含目标服务'],
   'route-found': ['路由指向以下目标'],
   'intention-allows': ['访问意图允许此调用'],
   'intention-default-allows': ['没有适用的访问意图，默认策略允许此调用'],

@@ -1,4 +1,4 @@
-title: Diagnostics and orders
+title: Diagnostics and agent commands
 description: >-
   Diagnose the cluster and the service mesh, search, and change registrations on other nodes. Consul does not have
   these endpoints.
@@ -180,12 +180,12 @@ operations:
     responses:
       200: list of DirEntry; The KV entries, without their values.
 
-  - id: sendOrder
-    call: PUT /v1/praetor/order
+  - id: sendAgentCommand
+    call: PUT /v1/praetor/agent-command
     summary: Change a registration on another node
     description: >-
-      Sends an order through the servers to the running agent of any node, and waits until that agent has applied the
-      order.
+      Sends a command through the servers to the running agent of any node, and waits until that agent has applied the
+      command.
     permission: >-
       `service:write` and `node:read` to change an instance. `register` also needs `node:write`. Node maintenance
       needs only `node:write`, and `force-leave` needs `operator:write`.
