@@ -104,16 +104,11 @@ public sealed class ServiceViews(
         if (reply is null)
         {
             var rest = settings.Limit(request.MaxQueryTime) - time.GetElapsedTime(began);
-            var remaining =
-                rest > TimeSpan.Zero
-                    ? request with
-                    {
-                        MaxQueryTime = GoDuration.From(rest),
-                    }
-                    : request with
-                    {
-                        MinQueryIndex = 0,
-                    };
+            // A wait time of zero would mean the default of five minutes.
+            var remaining = request with
+            {
+                MaxQueryTime = GoDuration.From(TimeSpan.FromTicks(Math.Max(rest.Ticks, 1))),
+            };
             return await link.CallAsync(HealthMethods.ServiceNodes, remaining, cancellationToken);
         }
 
