@@ -109,8 +109,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         var report = ReportOf(_pools, certificates);
         var role = await StartRoleAsync(data.Disk, _pools, certificates, access, report);
         var links = new ServerLinkChain(_config, role, _loggers, _telemetry.Metrics);
-        _parts.Add(links, static it => it.EndWaits());
-        links.Run(_background, _parts.Stopping);
+        _parts.Add(links, static it => it.EndWaits()).Run(_background, _parts.Stopping);
 
         // 4. The loops of the pools: from now on other members see this agent.
         _pools.Run(_background, _parts.Stopping);
