@@ -6,7 +6,12 @@
 Prints the servers' share of one core without and with the questions, their memory, and how many questions were answered. If that is less than was
 asked, the machine was the limit: compare the time for each answer then.
 """
-import argparse, json, os, socket, struct, time
+import argparse
+import json
+import os
+import socket
+import struct
+import time
 
 from side_by_side import Agent, Bench, seconds_until
 

@@ -7,7 +7,17 @@ A client agent on 127.N.0.2 has the checks in its configuration, a third of each
 reported every ten seconds; ten to each service. Its server is on 127.N.0.1. This process answers the
 probes and sends the reports.
 """
-import argparse, asyncio, collections, http.client, json, os, shutil, subprocess, tempfile, threading, time
+import argparse
+import asyncio
+import collections
+import http.client
+import json
+import os
+import shutil
+import subprocess
+import tempfile
+import threading
+import time
 
 INTERVAL = 10
 PER_SERVICE = 10

@@ -5,7 +5,12 @@
 
 Starts a busy loop for each core; with `--burners 0` other work, such as `.ci/run`, has to keep them busy. A client writes once a second.
 """
-import argparse, json, os, subprocess, sys, time
+import argparse
+import json
+import os
+import subprocess
+import sys
+import time
 
 from run import call, share_since, three_servers, ticks
 

@@ -8,7 +8,20 @@ Prints registrations a second, memory, the time until the last of the 1,000 clie
 some 100 KB, beside a bare Kestrel that sends the same bytes to as many clients, and the time from kill -9 to the next answer. Needs wrk
 and as many open files as clients.
 """
-import argparse, http.client, json, os, re, resource, select, signal, socket, statistics, subprocess, sys, tempfile, time
+import argparse
+import http.client
+import json
+import os
+import re
+import resource
+import select
+import signal
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
 
 from run import HERE, Agent, Floor, call, until
 

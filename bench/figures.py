@@ -1,5 +1,7 @@
 """The figures of one run of run.py, and how they are written into docs/performance.md: two tables between the page's markers, and a plot."""
-import dataclasses, html, pathlib
+import dataclasses
+import html
+import pathlib
 
 PAGE = pathlib.Path(__file__).resolve().parent.parent / "docs/performance.md"
 PLOT = "images/performance.svg"

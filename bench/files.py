@@ -5,7 +5,12 @@
 
 Makes the calls of FileBatch and nothing else: write each file and start its write-back, sync each, rename each, sync the folder. Linux only.
 """
-import ctypes, os, statistics, sys, tempfile, time
+import ctypes
+import os
+import statistics
+import sys
+import tempfile
+import time
 
 ROUNDS, FILES, FILE_BYTES, BATCHES = 5, 1024, 400, (1, 8, 16, 64)
 SYNC_FILE_RANGE_WRITE = 2

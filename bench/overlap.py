@@ -6,7 +6,14 @@
 Writes arrive every half millisecond. One thread, or two, append what has arrived and sync it. Prints how long a write waits until it is
 durable, on the idle disk and while another process keeps the disk busy.
 """
-import multiprocessing, os, queue, statistics, sys, tempfile, threading, time
+import multiprocessing
+import os
+import queue
+import statistics
+import sys
+import tempfile
+import threading
+import time
 
 from run import ENTRY_BYTES
 

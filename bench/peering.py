@@ -6,7 +6,13 @@
 The import is timed from the write of `exported-services` until the importer has every instance. A change of health is timed from before its
 write until a blocking query at the importer answers. It fails above 10 s or 200 ms, or if an idle server has written to its log.
 """
-import argparse, concurrent.futures, json, os, statistics, sys, time
+import argparse
+import concurrent.futures
+import json
+import os
+import statistics
+import sys
+import time
 
 from run import Agent, call, free_port, until
 

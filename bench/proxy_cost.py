@@ -6,7 +6,20 @@ One thread a proxy, the same P-256 leaves. Figures of CPU and memory are for ONE
 --envoy adds a pair of that Envoy, --ours a pair of `BINARY connect proxy`. --quick only shows that the script works.
 --profile adds, for one more round at 1,000 requests a second, where the time goes; it needs perf.
 """
-import argparse, os, resource, selectors, signal, socket, statistics, subprocess, sys, tempfile, time, shutil, io, contextlib
+import argparse
+import os
+import resource
+import selectors
+import signal
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+import shutil
+import io
+import contextlib
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
@@ -21,7 +34,7 @@ REQ = b"GET /x HTTP/1.1\r\nhost: api\r\n\r\n"
 def cpu(ps):  # seconds, mean of the processes, from the scheduler's nanoseconds
     return sum(int(open(f"/proc/{p.pid}/task/{k}/schedstat").read().split()[0]) for p in ps for k in os.listdir(f"/proc/{p.pid}/task")) / 1e9 / max(1, len(ps))
 def mem(ps):  # MiB: resident, of it anonymous
-    get = lambda p, k: next(int(l.split()[1]) for l in open(f"/proc/{p.pid}/status") if l.startswith(k))
+    get = lambda p, k: next(int(line.split()[1]) for line in open(f"/proc/{p.pid}/status") if line.startswith(k))
     return [sum(get(p, k) for p in ps) / 1024 / len(ps) for k in ("VmRSS", "RssAnon")]
 def dial(address):
     s = socket.create_connection(address, 20); s.setsockopt(6, socket.TCP_NODELAY, 1); return s
@@ -61,13 +74,13 @@ def new(address, ps):
     return {"new": (cpu(ps) - c) / NEW * 1e3}
 def profile(address, ps):
     """Microseconds a request by program or library, and how often a thread sleeps for one."""
-    sleeps = lambda: sum(int(l.split()[1]) for p in ps for k in os.listdir(f"/proc/{p.pid}/task") for l in open(f"/proc/{p.pid}/task/{k}/status") if l.startswith("voluntary"))
+    sleeps = lambda: sum(int(line.split()[1]) for p in ps for k in os.listdir(f"/proc/{p.pid}/task") for line in open(f"/proc/{p.pid}/task/{k}/status") if line.startswith("voluntary"))
     data, before = os.path.join(folder, "perf.data"), sleeps()
     perf = subprocess.Popen(["perf", "record", "-q", "-e", "cpu-clock", "-F", "2000", "-o", data, "-p", ",".join(str(p.pid) for p in ps)])
     time.sleep(1)
     took = paced(address, ps)
     perf.send_signal(signal.SIGINT), perf.wait()
-    rows = [l.split() for l in subprocess.check_output(["perf", "report", "-i", data, "--stdio", "-q", "--sort", "dso", "--percent-limit", "1"], text=True).splitlines() if l.strip()]
+    rows = [line.split() for line in subprocess.check_output(["perf", "report", "-i", data, "--stdio", "-q", "--sort", "dso", "--percent-limit", "1"], text=True).splitlines() if line.strip()]
     return ", ".join(f"{r[1]} {float(r[0][:-1]) / 100 * took['cpu']:.0f} µs" for r in rows) + f"; {(sleeps() - before) / len(ps) / (took['rps'] * PACED):.1f} sleeps"
 
 folder = tempfile.mkdtemp(prefix="cost-")

@@ -4,7 +4,16 @@
 Instances come and go, the root is rotated ten times, and the leader of three servers and the proxies' client agent are each killed five times. Prints the outcomes of all requests and
 connections, and plots the memory and the descriptors of both proxies. The exit code is 1 if anything failed.
 """
-import argparse, collections, contextlib, io, itertools, os, shutil, sys, tempfile, time
+import argparse
+import collections
+import contextlib
+import io
+import itertools
+import os
+import shutil
+import sys
+import tempfile
+import time
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))

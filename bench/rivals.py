@@ -1,5 +1,10 @@
 """Programs that serve the same bytes as the agent, to compare with: nginx for HTTP and Knot for DNS, from Debian's packages."""
-import os, shutil, socket, subprocess, tempfile, time
+import os
+import shutil
+import socket
+import subprocess
+import tempfile
+import time
 
 # Nothing of a rival's is written anywhere but in its folder, and both answer from memory.
 NGINX = """

@@ -14,7 +14,19 @@ Prints medians and the share of the floor; for reads also those of nginx and Kno
 installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/performance.md and its plot with those of this run.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
 """
-import argparse, contextlib, http.client, json, os, re, shutil, socket, statistics, subprocess, sys, tempfile, time
+import argparse
+import contextlib
+import http.client
+import json
+import os
+import re
+import shutil
+import socket
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
 
 import figures
 from rivals import Knot, Nginx, free_port

@@ -6,7 +6,15 @@
 A development agent on 127.N.0.1 has the services, each with an instance and a check on each node. A change counts from the request
 that makes it until the file on disk is replaced; the template has no wait.
 """
-import argparse, contextlib, http.client, json, os, statistics, subprocess, tempfile, time
+import argparse
+import contextlib
+import http.client
+import json
+import os
+import statistics
+import subprocess
+import tempfile
+import time
 
 TEMPLATE = """{{ range services }}upstream {{ .Name }} {
 {{ range service .Name }}  server {{ .Address }}:{{ .Port }};

@@ -2,7 +2,10 @@
 
 Everything that the case starts ends with it. A case is called like those of tests/end-to-end/field, whose module it uses.
 """
-import glob, os, subprocess, sys
+import glob
+import os
+import subprocess
+import sys
 
 ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 if "CONTROL_GROUP" not in os.environ:

@@ -1,5 +1,6 @@
 """Agents with the memory of a container, the cluster that the hostile loads run against, and the probe."""
-import base64, collections
+import base64
+import collections
 from concurrent.futures import ThreadPoolExecutor
 
 import pki

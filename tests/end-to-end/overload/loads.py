@@ -1,5 +1,8 @@
 """The hostile loads. A load's `prepare` gets the cluster, and returns functions that are each called in a loop on their own thread."""
-import itertools, multiprocessing, ssl, urllib.parse
+import itertools
+import multiprocessing
+import ssl
+import urllib.parse
 
 from harness import *
 

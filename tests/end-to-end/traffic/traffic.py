@@ -1,6 +1,24 @@
 """The runner, and what a scenario gets as `t`: agents, services, proxies, gateways and checks."""
-import argparse, base64, concurrent.futures, glob, hashlib, http.client, itertools, json, math, os, shutil, signal, socket, ssl
-import subprocess, sys, tempfile, threading, time, traceback
+import argparse
+import base64
+import concurrent.futures
+import glob
+import hashlib
+import http.client
+import itertools
+import json
+import math
+import os
+import shutil
+import signal
+import socket
+import ssl
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import traceback
 import wire
 from wire import *
 
@@ -412,7 +430,7 @@ def one(options, name):
         out.seek(0)
         lines = out.read().splitlines() + ["WRONG the scenario did not end in time"] * (code == "no end")
     verdict = {0: "passed", 3: "known"}.get(code, "FAILED")
-    lines = [l for l in lines if options.verbose or not l.startswith(("ok ", "note "))]
+    lines = [line for line in lines if options.verbose or not line.startswith(("ok ", "note "))]
     if verdict == "FAILED":
         lines += last_log_lines(folder)
     if options.keep:

@@ -1,6 +1,10 @@
 #!/usr/bin/env python3
 """Stands in for Envoy: prints its bootstrap, connects to the agent that it names, and serves the admin interface with recorded resources."""
-import http.server, json, pathlib, socket, sys
+import http.server
+import json
+import pathlib
+import socket
+import sys
 
 if "--version" in sys.argv:
     print("envoy  version: 0123abc/1.35.0/Clean/RELEASE/BoringSSL")

@@ -1,7 +1,15 @@
 #!/usr/bin/env python3
 """Stands for systemctl on the machines of guides.bash: starts, stops and reloads a service. A service gets the user, the credential and the
 command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
-import contextlib, os, pathlib, select, signal, socket, subprocess, sys, zlib
+import contextlib
+import os
+import pathlib
+import select
+import signal
+import socket
+import subprocess
+import sys
+import zlib
 
 # As Debian's units run them.
 OTHERS = {

@@ -4,7 +4,10 @@
 who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
 who.py tcp|udp ADDRESS PORT [USER]    prints the answer that a user gets
 """
-import os, select, socket, sys
+import os
+import select
+import socket
+import sys
 
 KINDS = {"tcp": socket.SOCK_STREAM, "udp": socket.SOCK_DGRAM}
 if sys.argv[1] != "serve":

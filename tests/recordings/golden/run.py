@@ -9,7 +9,12 @@ and --raise-floor writes more. A step named in divergences.tsv is meant to diffe
 docs/compatibility/; it counts as a miss all the same. The last line is `N passed, N failed`, a step of a checked owner each
 up to the floor.
 """
-import argparse, collections, os, subprocess, sys, tempfile
+import argparse
+import collections
+import os
+import subprocess
+import sys
+import tempfile
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, HERE)

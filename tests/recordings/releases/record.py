@@ -1,6 +1,15 @@
 #!/usr/bin/env python3
 """record.py EXECUTABLE: stores a data directory and a snapshot of that Praetor version in a new directory beside this script. See README.md."""
-import json, pathlib, socket, subprocess, sys, tarfile, tempfile, time, urllib.error, urllib.request
+import json
+import pathlib
+import socket
+import subprocess
+import sys
+import tarfile
+import tempfile
+import time
+import urllib.error
+import urllib.request
 
 # StoredReleaseTests knows this secret too.
 MANAGEMENT = "00000000-0000-4000-8000-000000000001"

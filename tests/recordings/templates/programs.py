@@ -3,7 +3,24 @@
 
     programs.py BINARY [NAME ...]     the tests that `main` lists; by default all
 """
-import base64, contextlib, http.server, importlib.machinery, json, os, re, shutil, signal, socket, ssl, subprocess, sys, tempfile, threading, time, types, urllib.request
+import base64
+import contextlib
+import http.server
+import importlib.machinery
+import json
+import os
+import re
+import shutil
+import signal
+import socket
+import ssl
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import types
+import urllib.request
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 cases = types.ModuleType("cases")

@@ -3,7 +3,8 @@ Clients killed in the middle of a blocking query left their descriptors and goro
 counting against http_max_conns_per_client, so that the next client got 429. Expected: all free within seconds, a new client is served.
 """
 from field import *
-import socket, struct
+import socket
+import struct
 
 a = Agent(config={"limits": {"http_max_conns_per_client": 120}})
 index = a.get("/v1/catalog/nodes").index
@@ -13,7 +14,7 @@ for how in ("reset", "closed"):
     sockets = []
     for i in range(100):
         s = socket.create_connection((a.host, 8500))
-        s.sendall(f"GET /v1/kv/nokey?index=1000000&wait=10m HTTP/1.1\r\nHost: x\r\n\r\n".encode())
+        s.sendall("GET /v1/kv/nokey?index=1000000&wait=10m HTTP/1.1\r\nHost: x\r\n\r\n".encode())
         sockets.append(s)
     until(lambda: count() > before + 95)
     during = count()

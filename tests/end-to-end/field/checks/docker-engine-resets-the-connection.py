@@ -2,7 +2,9 @@
 Now and then the engine resets the connection after a command's whole output, and the check flaps. Expected: the exit code decides, as in Consul 1.7.3.
 """
 # full: the fast run has no time left for one rare answer.
-import fcntl, socket, termios
+import fcntl
+import socket
+import termios
 
 from docker import *
 

@@ -3,7 +3,8 @@ HTTP checks: the Host header of the definition was not sent, nor method and head
 followed unless disable_redirects, then 3xx is critical; 429 is a warning; a body longer than the limit does no harm.
 """
 from field import *
-import http.server, threading
+import http.server
+import threading
 
 seen = {}
 class Web(http.server.BaseHTTPRequestHandler):

@@ -1,5 +1,6 @@
 """Reports about what an HTTP check sends, and about the size of the output of checks."""
-import http.server, threading
+import http.server
+import threading
 from field import *
 
 

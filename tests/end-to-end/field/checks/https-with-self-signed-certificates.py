@@ -3,7 +3,10 @@ Checks of HTTPS services with certificates of their own: passing with tls_skip_v
 it must be able to tell an unknown authority from an expired certificate or a refused connection.
 """
 from field import *
-import http.server, ssl, subprocess, threading
+import http.server
+import ssl
+import subprocess
+import threading
 
 folder = temp()
 subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=web.internal", "-keyout", folder + "/key", "-out", folder + "/crt"], capture_output=True, check=True)

@@ -6,7 +6,7 @@ from field import *
 
 folder = temp()
 write(folder + "/slow.sh", f"echo start >> {folder}/log; sleep 2.5; echo end >> {folder}/log\n")
-write(folder + "/hang.sh", f"sleep 97531 & sh -c 'sleep 97532; true' & sleep 97534\n")
+write(folder + "/hang.sh", "sleep 97531 & sh -c 'sleep 97532; true' & sleep 97534\n")
 a = Agent("-enable-local-script-checks", config={"checks": [
     {"id": "slow", "name": "slow", "args": ["sh", folder + "/slow.sh"], "interval": "1s", "timeout": "1h"},
     {"id": "hang", "name": "hang", "args": ["sh", folder + "/hang.sh"], "interval": "1s", "timeout": "2s", "status": "passing"}]})

@@ -4,7 +4,10 @@ Services are checked by address, their certificates hold a name. Expected: with 
 another name is refused.
 """
 from field import *
-import http.server, ssl, subprocess, threading
+import http.server
+import ssl
+import subprocess
+import threading
 
 folder = temp()
 subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=web.internal", "-addext", "subjectAltName=DNS:web.internal", "-keyout", folder + "/key", "-out", folder + "/crt"], capture_output=True, check=True)

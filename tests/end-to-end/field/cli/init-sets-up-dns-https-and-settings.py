@@ -1,5 +1,8 @@
 """After `init` and `join`, DNS and HTTPS work, the cluster's settings reach the agents, and clients without permissions gain nothing."""
-import glob, ssl, urllib.error, urllib.request
+import glob
+import ssl
+import urllib.error
+import urllib.request
 
 from machines import *
 

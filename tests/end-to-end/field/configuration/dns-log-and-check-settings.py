@@ -1,6 +1,7 @@
 """Keys of DNS, logs, checks and configuration entries have their effect in a running agent (tests/support/surface/core.tsv)."""
 from field import *
-import socket, threading
+import socket
+import threading
 
 asked = set()
 def recursor():

@@ -1,6 +1,7 @@
 """The keys under `limits` have their effect in a running agent, from its start and after a reload (tests/support/surface/core.tsv)."""
 from field import *
-import select, socket
+import select
+import socket
 
 RARE = 0.0001  # calls a second: no token is added while the case runs
 statuses = lambda agent, method: {agent.request(method, "/v1/kv/k").status for _ in range(30)}

@@ -3,7 +3,9 @@ A service whose address is a name: of a chain of CNAMEs only the first was follo
 Expected: the whole chain up to the address.
 """
 from field import *
-import socket, struct, threading
+import socket
+import struct
+import threading
 
 CHAIN = {"rds.test.": "a.rds.test.", "a.rds.test.": "b.rds.test."}
 wire = lambda name: b"".join(bytes([len(p)]) + p.encode() for p in name.split(".") if p) + b"\0"

@@ -1,7 +1,9 @@
 """The name server never responds, and the first address of a name in /etc/hosts drops all connections.
 Only the checks that need the name server fail. Other checks, a watch handler and the command line reach the second address.
 """
-import http.server, socket, threading
+import http.server
+import socket
+import threading
 from cluster import *
 
 own_network()

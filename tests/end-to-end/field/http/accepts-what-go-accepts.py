@@ -2,7 +2,9 @@
 Expected: requests of curl and of nginx as a proxy are served as Go's server serves them; an HTTP check is judged by the status alone.
 """
 from field import *
-import socket, ssl, threading
+import socket
+import ssl
+import threading
 
 os.chdir(temp())
 for command in (["ca", "create"], ["cert", "create", "-server"]):

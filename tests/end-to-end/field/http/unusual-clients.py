@@ -3,7 +3,8 @@ What clients send: PUT without a length, HTTP/1.0 without a host (old load balan
 Expected: each is served; an empty or broken body is a 400, never a lost connection.
 """
 from field import *
-import gzip, socket
+import gzip
+import socket
 
 a = Agent()
 def raw(text, stop=b""):
@@ -35,5 +36,5 @@ for path in ("/v1/agent/service/register", "/v1/agent/check/register", "/v1/cata
         got = a.put(path, body)
         check(got.status in (400, 500, 200) and (got.status != 500 or got.text), f"{path} with {body!r}: {got.status}", got)
 check(a.put("/v1/session/create", "").status == 200, "a session without a body")
-check(a.process.poll() is None and not [l for l in a.output().splitlines() if "nhandled" in l], "the agent lives")
+check(a.process.poll() is None and not [line for line in a.output().splitlines() if "nhandled" in line], "the agent lives")
 done()

@@ -1,6 +1,8 @@
 """Public reports about the history of configuration, and about actions in the consoles of Consul and Nacos."""
 # full: restarts a server and a client agent
-import base64, datetime, urllib.parse
+import base64
+import datetime
+import urllib.parse
 
 from acl import *
 from mesh import expect, must

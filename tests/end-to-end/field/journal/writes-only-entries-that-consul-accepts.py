@@ -1,5 +1,8 @@
 """A cluster that used `init`, `join`, a command, a backup plan and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
-import glob, io, struct, tarfile
+import glob
+import io
+import struct
+import tarfile
 
 from machines import *
 from msgpack import unpack_all

@@ -3,7 +3,17 @@
 A case is a script that ../run starts. `address(0)`, `address(1)`, ... are its addresses, in a subnet of loopback that the runner gives to this case alone.
 The case exits with 0 only if every `check` held. At its exit, it kills the agents that it started.
 """
-import atexit, http.client, json, os, re, shutil, signal, subprocess, sys, tempfile, time
+import atexit
+import http.client
+import json
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import time
 
 FAILED, AGENTS, TEMPS = [], [], []
 BINARY = os.path.abspath(sys.argv[1]) if len(sys.argv) > 1 else sys.exit("usage: CASE path-of-consul")

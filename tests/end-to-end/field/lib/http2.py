@@ -1,5 +1,6 @@
 """gRPC frame by frame, for answers and requests that no library sends. Headers are written as literals."""
-import socket, struct
+import socket
+import struct
 
 from peers import *
 

@@ -1,5 +1,6 @@
 """Reads and writes msgpack as Consul does: strings may hold any bytes, and there are no extensions."""
-import io, struct
+import io
+import struct
 
 NUMBERS = {0xca: "f", 0xcb: "d", 0xcc: "B", 0xcd: "H", 0xce: "I", 0xcf: "Q", 0xd0: "b", 0xd1: "h", 0xd2: "i", 0xd3: "q"}
 LENGTHS = {0xd9: (bytes, 1), 0xda: (bytes, 2), 0xdb: (bytes, 4), 0xdc: (list, 2), 0xdd: (list, 4), 0xde: (dict, 2), 0xdf: (dict, 4)}

@@ -1,5 +1,7 @@
 """What the cases about foreign servers share: a web server in a thread, and the first result of checks."""
-import http.server, socketserver, threading
+import http.server
+import socketserver
+import threading
 
 from field import *
 

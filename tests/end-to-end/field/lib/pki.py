@@ -1,5 +1,6 @@
 """What the cases about certificates share: a folder of certificates that openssl issues, and a TLS client."""
-import socket, ssl
+import socket
+import ssl
 
 from field import *
 

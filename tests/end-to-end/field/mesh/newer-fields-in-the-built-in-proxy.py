@@ -2,7 +2,8 @@
 A terminating gateway calls a site by its DNS name, with a wildcard certificate. The built-in proxies obey DisableAutoHostRewrite and CaseInsensitive.
 """
 # full: it starts two built-in proxies
-import http.server, ssl
+import http.server
+import ssl
 
 from mesh import *
 

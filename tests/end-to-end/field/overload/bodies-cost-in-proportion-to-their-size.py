@@ -4,7 +4,8 @@ Each list and map in the bodies of the golden scenarios gets thousands of elemen
 The agent has no access control, so that validation and the state are reached too. The measure is its processor time.
 """
 # full: 1,500 large requests.
-import copy, glob
+import copy
+import glob
 
 from field import *
 

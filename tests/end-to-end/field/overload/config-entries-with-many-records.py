@@ -1,5 +1,6 @@
 """An entry with many empty records is expanded only for a token that may write, and only up to a limit. A service cannot take the ID of another's maintenance."""
-import socket, struct
+import socket
+import struct
 
 from acl import *
 from msgpack import *

@@ -5,7 +5,7 @@ serves others; a client above its limit is told so, the log says so too, and its
 """
 # full: it waits for the timeouts of handshakes.
 from acl import *
-import select, socket
+import socket
 
 LIMIT, MIB = 20, 1 << 20
 agent = AclAgent(config={**acl_config(), "limits": {"http_max_conns_per_client": LIMIT, "rpc_handshake_timeout": "2s"}})

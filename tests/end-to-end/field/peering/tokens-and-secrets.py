@@ -3,7 +3,8 @@ from cluster import *
 from concurrent.futures import ThreadPoolExecutor
 from http2 import *
 from mesh import entry, must
-import base64, ssl
+import base64
+import ssl
 
 folder = temp()
 for command in (["ca", "create"], ["cert", "create", "-server"]):

@@ -4,7 +4,8 @@ The server port takes values that JSON cannot carry. Each field of the records t
 After each write that is accepted, listings must still be JSON, DNS must answer, and the log must have no exception.
 """
 # full: thousands of writes, each with its reads.
-import copy, socket
+import copy
+import socket
 
 from field import *
 from msgpack import *

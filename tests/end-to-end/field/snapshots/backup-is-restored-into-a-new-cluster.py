@@ -7,7 +7,10 @@ at once, the agents take their nodes over, the catalog shows what runs now, and 
 # full: it starts two clusters.
 from acl import *
 from cluster import *
-import hashlib, io, stat, tarfile
+import hashlib
+import io
+import stat
+import tarfile
 
 
 def cluster(first, service):

@@ -1,5 +1,6 @@
 """The store of backups answers with elements that lack their members. Expected: the leader warns, aborts its upload, and goes on."""
-import http.server, threading
+import http.server
+import threading
 
 from field import *
 

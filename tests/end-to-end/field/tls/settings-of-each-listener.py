@@ -1,6 +1,8 @@
 """Each TLS key has its effect on its own listener, in each of the places where it can be written (tests/support/surface/core.tsv)."""
 from field import *
-import select, socket, ssl
+import select
+import socket
+import ssl
 
 HTTPS, RPC = 8501, 8300
 folder, authorities = temp(), temp()

@@ -1,6 +1,10 @@
 """How the built-in proxy treats connections where Envoy's defaults, or .NET's, would fail users of Consul's own proxy."""
 from traffic import *
-import contextlib, glob, queue, re, resource
+import contextlib
+import glob
+import queue
+import re
+import resource
 
 
 def length_of(head):

@@ -156,7 +156,7 @@ def hostile_idle_connections(t):
 def hostile_descriptors(t):
     "With 400 descriptors, connections beyond them are closed, the log says why, and open ones go on."
     agent = t.agent()
-    api = agent.native("api", tcp=echo)
+    agent.native('api', tcp=echo)
     web = agent.service("web", ["api"], start=False)
     t.options.binary = t.write("limited", f'#!/bin/sh\nulimit -n 400\nexec {t.options.binary} "$@"\n')
     os.chmod(t.options.binary, 0o755)

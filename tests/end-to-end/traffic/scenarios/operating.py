@@ -16,7 +16,8 @@ def upgrade_refuses_nothing(t):
     "A new process takes the ports over, whether it starts before the signal or after it. No request fails, and an open connection goes on."
     agent = t.agent()
     agent.config("service-defaults", "api", Protocol="http")
-    api, store = agent.service("api"), agent.native("store", tcp=echo)
+    api = agent.service('api')
+    agent.native('store', tcp=echo)
     web = agent.service("web", ["api", "store"])
     t.reaches(web.to("api"), "api")
     sock, flow = t.until(web.to("store").echoing, "an echo comes"), Flow(web.to("api"))
@@ -47,7 +48,8 @@ def drain_has_an_end(t):
     "A request in progress is answered. A connection that outlasts -drain-time is closed."
     agent = t.agent()
     agent.config("service-defaults", "api", Protocol="http")
-    api, store = agent.native("api"), agent.native("store", tcp=echo)
+    api = agent.native('api')
+    agent.native('store', tcp=echo)
     web = agent.service("web", ["api", "store"], start=False)
     web.start(["-sidecar-for", "web", "-drain-time", "6s"])
     t.reaches(web.to("api"), "api")
@@ -62,7 +64,8 @@ def drain_serves_new_callers(t):
     "SIGHUP does nothing. Late in a drain, a new connection has time for its request. The admin pages go to the process that takes over."
     agent = t.agent()
     agent.config("service-defaults", "api", Protocol="http")
-    api, store = agent.native("api"), agent.native("store", tcp=echo)
+    agent.native('api')
+    agent.native('store', tcp=echo)
     web = agent.service("web", ["api", "store"], start=False)
     web.start(["-sidecar-for", "web", "-drain-time", "5m", "-metrics-bind", "127.0.0.1:7000"])
     old, port, pages = web.process, web.to("api"), Target(("127.0.0.1", 7000))
@@ -173,7 +176,7 @@ def several_sidecars(t):
     "One process is two sidecars, each with its own token and identity."
     agent = t.agent(acl=True)
     agent.intentions("api", {"web": "allow"})
-    api = agent.service("api")
+    agent.service('api')
     web, shop = (agent.service(name, ["api"], start=False) for name in ("web", "shop"))
     agent.proxy("both", [word for it in (web, shop) for word in ("-sidecar-for", it.id, "-sidecar-token-file", f"{it.id}={t.write(it.id + '.token', it.token)}")])
     t.reaches(web.to("api"), "api")

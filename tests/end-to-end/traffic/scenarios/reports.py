@@ -128,7 +128,8 @@ def reported_routes(t):
     "Rules of the README for matching, retries and hosts that no other scenario asks for."
     agent = t.agent()
     agent.protocol("http")
-    api, hit = agent.native("api"), agent.native("hit")
+    api = agent.native('api')
+    agent.native('hit')
     retried = lambda condition: ({"PathPrefix": f"/{condition}/"}, {"RetryOn": [condition]})
     agent.routes("api", ({"QueryParam": [{"Name": "a", "Exact": "1"}]}, {"Service": "hit"}), ({"Header": [{"Name": "x-a", "Exact": "1,2"}]}, {"Service": "hit"}),
                  ({"PathPrefix": "/v1/"}, {"PrefixRewrite": "/"}), ({"PathPrefix": "/all"}, {"RequestTimeout": "1s", "NumRetries": 100, "RetryOnStatusCodes": [409]}),
@@ -136,7 +137,7 @@ def reported_routes(t):
     port = agent.service("web", ["api"]).to("api")
     t.reaches(port, "hit", "/?a=1"), t.reaches(port, "api")
     t.table(port, [("hit", "/?a=1&a=2"), ("api", "/?a=2&a=1"), ("hit", "/", [("x-a", 1), ("x-a", 2)])])
-    reply = port.get("/v1/a?b", {"te": "gzip"})
+    port.get('/v1/a?b', {'te': 'gzip'})
     seen = api.backend.requests[-1]
     t.equal((seen.path, seen.headers.get("x-envoy-original-path"), seen.headers.get("te")), ("/a?b", "/v1/a?b", None), "consul 11000: a rewrite; and te")
     t.equal(port.who("/", {"x-delay": 0.3, "x-envoy-upstream-rq-timeout-ms": 1, "grpc-timeout": "1m"}), "api", "a client's time-outs have no effect")
