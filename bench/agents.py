@@ -6,6 +6,7 @@
 Prints the servers' share of one core without and with the questions, their memory, and how many questions were answered. If that is less than was
 asked, the machine was the limit: compare the time for each answer then.
 """
+
 import argparse
 import json
 import os
@@ -16,7 +17,9 @@ import time
 from side_by_side import Agent, Bench, seconds_until
 
 SERVICES, INSTANCES, RATE = 20, 10, 100
-QUESTIONS = [struct.pack(">6H", n, 0, 1, 0, 0, 0) + b"\x03s%02d\x07service\x06consul\0\0\1\0\1" % n for n in range(SERVICES)]
+QUESTIONS = [
+    struct.pack(">6H", n, 0, 1, 0, 0, 0) + b"\x03s%02d\x07service\x06consul\0\0\1\0\1" % n for n in range(SERVICES)
+]
 
 
 def cpu_seconds(agents):
@@ -55,16 +58,30 @@ class Estate(Bench):
         lead, _ = self.three(default_timing=True)
         for n in range(SERVICES * INSTANCES):
             name = f"s{n % SERVICES:02d}"
-            body = {"Node": f"n{n}", "Address": f"10.0.0.{n + 1}", "Service": {"Service": name, "Port": 80},
-                    "Check": {"Name": "alive", "ServiceID": name, "Status": "passing"}}
+            body = {
+                "Node": f"n{n}",
+                "Address": f"10.0.0.{n + 1}",
+                "Service": {"Service": name, "Port": 80},
+                "Check": {"Name": "alive", "ServiceID": name, "Status": "passing"},
+            }
             assert lead.call("PUT", "/v1/catalog/register", json.dumps(body))[0] == 200
         for size in self.sizes:
             for n in range(len(self.agents) - 3, size):
                 # An address for each, because a server limits the connections and subscriptions of one.
-                a = Agent(self.binary, self.root, f"c{n}", join=lead.gossip, server=False, host=f"127.0.{1 + n // 250}.{1 + n % 250}").start()
+                a = Agent(
+                    self.binary,
+                    self.root,
+                    f"c{n}",
+                    join=lead.gossip,
+                    server=False,
+                    host=f"127.0.{1 + n // 250}.{1 + n % 250}",
+                ).start()
                 self.agents.append(a)
                 a.ready()
-            seconds_until("all agents are in the catalog", lambda: len(lead.get("/v1/catalog/nodes") or []) >= SERVICES * INSTANCES + 3 + size)
+            seconds_until(
+                "all agents are in the catalog",
+                lambda: len(lead.get("/v1/catalog/nodes") or []) >= SERVICES * INSTANCES + 3 + size,
+            )
             self.measure(self.agents[:3], self.agents[3:])
 
     def measure(self, servers, clients):
@@ -77,8 +94,11 @@ class Estate(Bench):
         time.sleep(13)  # the subscriptions end
         before = cpu_seconds(servers)
         time.sleep(5)
-        print(f"{self.name:10} {len(clients):4} agents  idle {(cpu_seconds(servers) - before) / 5:6.1%}  asked {used / self.seconds:6.1%}  {memory:4.0f} MiB  "
-              f"{answered / self.seconds:.0f} of {len(clients) * RATE} answers/s  {used / max(answered, 1) * 1e6:.1f} µs each", flush=True)
+        print(
+            f"{self.name:10} {len(clients):4} agents  idle {(cpu_seconds(servers) - before) / 5:6.1%}  asked {used / self.seconds:6.1%}  {memory:4.0f} MiB  "
+            f"{answered / self.seconds:.0f} of {len(clients) * RATE} answers/s  {used / max(answered, 1) * 1e6:.1f} µs each",
+            flush=True,
+        )
 
 
 def main():

@@ -7,6 +7,7 @@ A client agent on 127.N.0.2 has the checks in its configuration, a third of each
 reported every ten seconds; ten to each service. Its server is on 127.N.0.1. This process answers the
 probes and sends the reports.
 """
+
 import argparse
 import asyncio
 import collections
@@ -37,7 +38,9 @@ class Targets(threading.Thread):
 
     async def serve(self):
         for kind in ("http", "tcp"):
-            server = await asyncio.start_server(lambda r, w, kind=kind: self.answer(kind, r, w), self.host, 0, backlog=4096)
+            server = await asyncio.start_server(
+                lambda r, w, kind=kind: self.answer(kind, r, w), self.host, 0, backlog=4096
+            )
             self.ports[kind] = server.sockets[0].getsockname()[1]
         self.ready.set()
         await asyncio.Event().wait()
@@ -91,17 +94,25 @@ def in_parallel(host, paths, workers=16):
 def sample(pid):
     times = open("/proc/%d/stat" % pid).read().rsplit(")", 1)[1].split()[11:13]
     status = dict(line.split(":", 1) for line in open("/proc/%d/status" % pid).read().splitlines())
-    return sum(map(int, times)) / os.sysconf("SC_CLK_TCK"), int(status["Threads"]), int(status["VmRSS"].split()[0]) / 1024
+    return (
+        sum(map(int, times)) / os.sysconf("SC_CLK_TCK"),
+        int(status["Threads"]),
+        int(status["VmRSS"].split()[0]) / 1024,
+    )
 
 
 def definitions(count, targets):
-    kinds = {"ttl": {"ttl": "60s", "status": "passing"},
-             "tcp": {"tcp": "%s:%d" % (targets.host, targets.ports["tcp"]), "interval": "%ds" % INTERVAL},
-             "http": {"http": "http://%s:%d/" % (targets.host, targets.ports["http"]), "interval": "%ds" % INTERVAL}}
+    kinds = {
+        "ttl": {"ttl": "60s", "status": "passing"},
+        "tcp": {"tcp": "%s:%d" % (targets.host, targets.ports["tcp"]), "interval": "%ds" % INTERVAL},
+        "http": {"http": "http://%s:%d/" % (targets.host, targets.ports["http"]), "interval": "%ds" % INTERVAL},
+    }
     checks = []
     for i in range(count):
         kind = ("ttl", "tcp", "http")[i % 3]
-        checks.append({"id": "%s-%d" % (kind, i), "name": kind, "service_id": "s%d" % (i // PER_SERVICE), **kinds[kind]})
+        checks.append(
+            {"id": "%s-%d" % (kind, i), "name": kind, "service_id": "s%d" % (i // PER_SERVICE), **kinds[kind]}
+        )
     return {"services": [{"name": "s%d" % i} for i in range(count // PER_SERVICE + 1)], "checks": checks}
 
 
@@ -122,10 +133,30 @@ def main():
     agents = []
     try:
         begun = time.monotonic()
-        for name, host, more in (("s1", server, ["-server", "-bootstrap"]), ("c1", client, ["-retry-join", server, "-config-file", file.name])):
+        for name, host, more in (
+            ("s1", server, ["-server", "-bootstrap"]),
+            ("c1", client, ["-retry-join", server, "-config-file", file.name]),
+        ):
             log = open(os.path.join(folder, name + ".log"), "w")
-            agents.append(subprocess.Popen([binary, "agent", "-node", name, "-bind", host, "-client", host, "-data-dir",
-                                            os.path.join(folder, name)] + more, stdout=log, stderr=log))
+            agents.append(
+                subprocess.Popen(
+                    [
+                        binary,
+                        "agent",
+                        "-node",
+                        name,
+                        "-bind",
+                        host,
+                        "-client",
+                        host,
+                        "-data-dir",
+                        os.path.join(folder, name),
+                    ]
+                    + more,
+                    stdout=log,
+                    stderr=log,
+                )
+            )
         while True:
             try:
                 if len(get(server, "/v1/health/node/c1")) > args.checks:  # With serfHealth.
@@ -134,7 +165,9 @@ def main():
                 pass
             time.sleep(0.5)
 
-        print("%d checks are in the catalog %.1f s after the start" % (args.checks, time.monotonic() - begun), flush=True)
+        print(
+            "%d checks are in the catalog %.1f s after the start" % (args.checks, time.monotonic() - begun), flush=True
+        )
 
         stopping = threading.Event()
 
@@ -143,8 +176,14 @@ def main():
             while not stopping.is_set():
                 started = time.monotonic()
                 for at in range(0, len(ids), len(ids) // INTERVAL):
-                    in_parallel(client, (("/v1/agent/check/update/ttl-%d" % i, {"Status": "passing", "Output": "at %d" % started})
-                                         for i in ids[at:at + len(ids) // INTERVAL]), workers=2)
+                    in_parallel(
+                        client,
+                        (
+                            ("/v1/agent/check/update/ttl-%d" % i, {"Status": "passing", "Output": "at %d" % started})
+                            for i in ids[at : at + len(ids) // INTERVAL]
+                        ),
+                        workers=2,
+                    )
                     pause = started + at / len(ids) * INTERVAL - time.monotonic()
                     stopping.wait(max(pause, 0))
 
@@ -162,8 +201,13 @@ def main():
         print("client: at most %d threads" % most)
         for kind, seconds in sorted(targets.seen.items()):
             inner = [seconds[at] for at in range(int(since) + 1, int(since) + args.seconds)]
-            print("%s: %d to %d probes in a second, %.0f on average" % (kind, min(inner), max(inner), sum(inner) / len(inner)))
-        states = collections.Counter((check["Name"], check["Status"]) for check in get(client, "/v1/agent/checks").values())
+            print(
+                "%s: %d to %d probes in a second, %.0f on average"
+                % (kind, min(inner), max(inner), sum(inner) / len(inner))
+            )
+        states = collections.Counter(
+            (check["Name"], check["Status"]) for check in get(client, "/v1/agent/checks").values()
+        )
         print("states: %s" % ", ".join("%d %s %s" % (count, *state) for state, count in sorted(states.items())))
         stopping.set()
         reports.join()

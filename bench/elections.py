@@ -5,6 +5,7 @@
 
 Starts a busy loop for each core; with `--burners 0` other work, such as `.ci/run`, has to keep them busy. A client writes once a second.
 """
+
 import argparse
 import json
 import os
@@ -16,7 +17,10 @@ from run import call, share_since, three_servers, ticks
 
 
 def term_of(servers):
-    return max(int(json.loads(call(server.port, "GET", "/v1/agent/self", timeout=60)[1])["Stats"]["raft"]["term"]) for server in servers)
+    return max(
+        int(json.loads(call(server.port, "GET", "/v1/agent/self", timeout=60)[1])["Stats"]["raft"]["term"])
+        for server in servers
+    )
 
 
 def main():
@@ -27,7 +31,9 @@ def main():
     args = args_of.parse_args()
     seconds = args.minutes * 60
     with three_servers(os.path.realpath(args.binary), performance={}) as servers:
-        burners = [subprocess.Popen(["timeout", str(seconds), "sh", "-c", "while :; do :; done"]) for _ in range(args.burners)]
+        burners = [
+            subprocess.Popen(["timeout", str(seconds), "sh", "-c", "while :; do :; done"]) for _ in range(args.burners)
+        ]
         try:
             first, before, end, failed = term_of(servers), ticks(), time.monotonic() + seconds, 0
             while time.monotonic() < end:
@@ -38,8 +44,10 @@ def main():
         finally:
             for burner in burners:
                 burner.terminate()
-    print("%d elections and %d failed writes in %d minutes; the cores were busy %.0f %% of the time" % (
-        elections, failed, args.minutes, 100 - idle))
+    print(
+        "%d elections and %d failed writes in %d minutes; the cores were busy %.0f %% of the time"
+        % (elections, failed, args.minutes, 100 - idle)
+    )
     sys.exit(elections > 0)
 
 

@@ -8,6 +8,7 @@ Prints registrations a second, memory, the time until the last of the 1,000 clie
 some 100 KB, beside a bare Kestrel that sends the same bytes to as many clients, and the time from kill -9 to the next answer. Needs wrk
 and as many open files as clients.
 """
+
 import argparse
 import http.client
 import json
@@ -54,10 +55,17 @@ def register(agent, nodes):
     with tempfile.NamedTemporaryFile("w", suffix=".lua") as script:
         script.write(REGISTER % (count, nodes, SERVICES))
         script.flush()
-        load = subprocess.Popen(["wrk", "-t2", "-c64", "-d600s", "-s", script.name, "http://127.0.0.1:%d" % agent.port],
-                                stdout=subprocess.PIPE, text=True)
+        load = subprocess.Popen(
+            ["wrk", "-t2", "-c64", "-d600s", "-s", script.name, "http://127.0.0.1:%d" % agent.port],
+            stdout=subprocess.PIPE,
+            text=True,
+        )
         try:
-            took = until("all instances are registered", lambda: applied_index(agent) >= count and instances_of(agent) >= count, limit=590)
+            took = until(
+                "all instances are registered",
+                lambda: applied_index(agent) >= count and instances_of(agent) >= count,
+                limit=590,
+            )
         finally:
             # It prints what it counted.
             load.send_signal(signal.SIGINT)
@@ -103,7 +111,7 @@ class Clients:
                 if got == 0:
                     sys.exit("a client was disconnected")
                 if fd not in missing:
-                    head = bytes(buffer[:min(got, 4096)])
+                    head = bytes(buffer[: min(got, 4096)])
                     end = head.index(b"\r\n\r\n") + 4
                     missing[fd] = int(re.search(rb"Content-Length: (\d+)", head)[1]) + end
                 missing[fd] -= got
@@ -116,7 +124,10 @@ class Clients:
 
 
 def change(agent, status):
-    body = '{"Node":"node-0","SkipNodeUpdate":true,"Check":{"CheckID":"c0","Name":"health","ServiceID":"i0","Status":"%s"}}' % status
+    body = (
+        '{"Node":"node-0","SkipNodeUpdate":true,"Check":{"CheckID":"c0","Name":"health","ServiceID":"i0","Status":"%s"}}'
+        % status
+    )
     answer = call(agent.port, "PUT", "/v1/catalog/register", body)
     if answer != (200, b"true"):
         sys.exit("the change was refused: %s %s" % answer)
@@ -180,7 +191,9 @@ def main():
         print("memory         %8.1f MiB with all instances" % agent.rss(), flush=True)
 
         others = args.clients - WATCHERS
-        waiting = Clients(agent.port, ["/v1/health/service/service-%d" % (1 + i % (SERVICES - 1)) for i in range(others)])
+        waiting = Clients(
+            agent.port, ["/v1/health/service/service-%d" % (1 + i % (SERVICES - 1)) for i in range(others)]
+        )
         waiting.ask()
         waiting.read()
         waiting.ask("?wait=10m&index=" + index_of(agent, "/v1/health/service/service-1")[0])
@@ -188,13 +201,18 @@ def main():
         print("memory         %8.1f MiB with %d clients that wait" % (agent.rss(), others), flush=True)
 
         ours, bare, size = fan_out(agent, floor)
-        print("fan-out        %8.3f s until %d clients have %d KB; floor %.3f s; %.2f times the floor" % (
-            ours, WATCHERS, size // 1000, bare, ours / bare), flush=True)
+        print(
+            "fan-out        %8.3f s until %d clients have %d KB; floor %.3f s; %.2f times the floor"
+            % (ours, WATCHERS, size // 1000, bare, ours / bare),
+            flush=True,
+        )
         waiting.close()
 
         times = [restart(agent) for _ in range(ROUNDS)]
-        print("restart        %8.2f s from kill -9 to the next answer, worst of %d %.2f s; then %.1f MiB" % (
-            statistics.median(times), ROUNDS, max(times), agent.rss()))
+        print(
+            "restart        %8.2f s from kill -9 to the next answer, worst of %d %.2f s; then %.1f MiB"
+            % (statistics.median(times), ROUNDS, max(times), agent.rss())
+        )
     finally:
         agent.close()
         floor.close()

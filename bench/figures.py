@@ -1,4 +1,5 @@
 """The figures of one run of run.py, and how they are written into docs/performance.md: two tables between the page's markers, and a plot."""
+
 import dataclasses
 import html
 import pathlib
@@ -8,7 +9,12 @@ PLOT = "images/performance.svg"
 BEGIN, END = "<!-- bench/run.py --write replaces what follows -->", "<!-- end of what bench/run.py writes -->"
 
 # Sides of a comparison, as run.py names them; the agent's name is empty. The colours differ in brightness too.
-SIDES = {"": ("Praetor", "#1f5fbf"), "floor": ("floor", "#b4bac2"), "nginx": ("nginx", "#e09a3e"), "knot": ("Knot", "#58a87a")}
+SIDES = {
+    "": ("Praetor", "#1f5fbf"),
+    "floor": ("floor", "#b4bac2"),
+    "nginx": ("nginx", "#e09a3e"),
+    "knot": ("Knot", "#58a87a"),
+}
 TITLES = {
     "kv_get": "read a key",
     "kv_put": "write a key",
@@ -30,6 +36,7 @@ TITLES = {
 @dataclasses.dataclass
 class Comparison:
     """Medians of requests a second by side. The first side is the agent, and the second what it is compared with."""
+
     name: str
     rates: dict
     latency: str  # of the agent, with its kind and unit
@@ -58,7 +65,9 @@ def write(figures, conditions):
         (PAGE.parent / PLOT).write_text(plot(plotted))
         parts.append(f"![Requests a second of Praetor beside its floors; the next table has the figures]({PLOT})")
     if comparisons:
-        parts.append(table(("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(row_of, comparisons)))
+        parts.append(
+            table(("what", "Praetor", "latency", "compared with", "share", "others", "steal"), map(row_of, comparisons))
+        )
     if singles:
         parts.append(table(("case", "figure", "what"), ((f"`{it.name}`", it.value, it.meaning) for it in singles)))
     PAGE.write_text("\n\n".join([before + BEGIN, *parts, END + rest.split(END)[1]]))
@@ -67,7 +76,15 @@ def write(figures, conditions):
 def row_of(comparison):
     ours, second = list(comparison.rates.values())[:2]
     beside = [f"{SIDES.get(side, (side,))[0]} {rate:,.0f}/s" for side, rate in comparison.rates.items() if side]
-    return comparison.title, f"{ours:,.0f}/s", comparison.latency, beside[0], f"{100 * ours / second:.0f} %", ", ".join(beside[1:]), f"{comparison.steal:.0f} %"
+    return (
+        comparison.title,
+        f"{ours:,.0f}/s",
+        comparison.latency,
+        beside[0],
+        f"{100 * ours / second:.0f} %",
+        ", ".join(beside[1:]),
+        f"{comparison.steal:.0f} %",
+    )
 
 
 def table(head, rows):
@@ -87,5 +104,11 @@ def plot(comparisons):
             shapes.append(f'<text x="{left + rate * scale + 6:.0f}" y="{y + 12}">{label} {rate:,.0f}</text>')
             y += step
         y += 12
-    return "\n".join([f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{y}" viewBox="0 0 {width} {y}" font-family="sans-serif" font-size="13" fill="#1f2328">',
-                      '<rect width="100%" height="100%" fill="#fff"/>', *shapes, "</svg>\n"])
+    return "\n".join(
+        [
+            f'<svg xmlns="http://www.w3.org/2000/svg" width="{width}" height="{y}" viewBox="0 0 {width} {y}" font-family="sans-serif" font-size="13" fill="#1f2328">',
+            '<rect width="100%" height="100%" fill="#fff"/>',
+            *shapes,
+            "</svg>\n",
+        ]
+    )

@@ -5,6 +5,7 @@
 
 Makes the calls of FileBatch and nothing else: write each file and start its write-back, sync each, rename each, sync the folder. Linux only.
 """
+
 import ctypes
 import os
 import statistics

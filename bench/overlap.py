@@ -6,6 +6,7 @@
 Writes arrive every half millisecond. One thread, or two, append what has arrived and sync it. Prints how long a write waits until it is
 durable, on the idle disk and while another process keeps the disk busy.
 """
+
 import multiprocessing
 import os
 import queue
@@ -56,7 +57,10 @@ def keep_busy(folder):
 
 def compare(title, folder):
     one, two = zip(*[(mean_wait(folder, 1), mean_wait(folder, 2)) for _ in range(ROUNDS)])
-    print("%s: %.2f ms with one sync at a time, %.2f ms with two" % (title, statistics.median(one), statistics.median(two)))
+    print(
+        "%s: %.2f ms with one sync at a time, %.2f ms with two"
+        % (title, statistics.median(one), statistics.median(two))
+    )
 
 
 if __name__ == "__main__":

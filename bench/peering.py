@@ -6,6 +6,7 @@
 The import is timed from the write of `exported-services` until the importer has every instance. A change of health is timed from before its
 write until a blocking query at the importer answers. It fails above 10 s or 200 ms, or if an idle server has written to its log.
 """
+
 import argparse
 import concurrent.futures
 import json
@@ -39,28 +40,54 @@ def cluster(binary, datacenter):
 
 def check_of(service, instance, args, status):
     name = "s%04d-%d" % (service, instance)
-    return {"Node": "n%d" % ((service * args.instances + instance) % NODES), "CheckID": name, "Name": "http", "ServiceID": name, "Status": status}
+    return {
+        "Node": "n%d" % ((service * args.instances + instance) % NODES),
+        "CheckID": name,
+        "Name": "http",
+        "ServiceID": name,
+        "Status": status,
+    }
 
 
 def fill(server, args):
-    operations = [{"Node": {"Verb": "set", "Node": {"Node": "n%d" % n, "Address": "10.0.%d.%d" % divmod(n, 250)}}} for n in range(NODES)]
+    operations = [
+        {"Node": {"Verb": "set", "Node": {"Node": "n%d" % n, "Address": "10.0.%d.%d" % divmod(n, 250)}}}
+        for n in range(NODES)
+    ]
     for service in range(args.services):
         for instance in range(args.instances):
             check = check_of(service, instance, args, "passing")
-            record = {"ID": check["ServiceID"], "Service": "s%04d" % service, "Port": 8080, "Tags": ["v1"], "Meta": {"version": "1.0"}}
-            operations += [{"Service": {"Verb": "set", "Node": check["Node"], "Service": record}}, {"Check": {"Verb": "set", "Check": check}}]
+            record = {
+                "ID": check["ServiceID"],
+                "Service": "s%04d" % service,
+                "Port": 8080,
+                "Tags": ["v1"],
+                "Meta": {"version": "1.0"},
+            }
+            operations += [
+                {"Service": {"Verb": "set", "Node": check["Node"], "Service": record}},
+                {"Check": {"Verb": "set", "Check": check}},
+            ]
     for at in range(0, len(operations), BATCH):
-        ask(server, "PUT", "/v1/txn", operations[at:at + BATCH])
+        ask(server, "PUT", "/v1/txn", operations[at : at + BATCH])
 
 
 def first_import(exporter, importer, args):
     began = time.monotonic()
-    ask(exporter, "PUT", "/v1/config", {"Kind": "exported-services", "Name": "default", "Services": [{"Name": "*", "Consumers": [{"Peer": "b"}]}]})
+    ask(
+        exporter,
+        "PUT",
+        "/v1/config",
+        {"Kind": "exported-services", "Name": "default", "Services": [{"Name": "*", "Consumers": [{"Peer": "b"}]}]},
+    )
     # Services are sent in the order of their names. That none is missing is checked afterwards.
     last = "/v1/health/service/s%04d?peer=a" % (args.services - 1)
     until("the import", lambda: len(ask(importer, "GET", last)) == args.instances or time.sleep(0.02), limit=300)
     took = time.monotonic() - began
-    checks = sum(len(ask(importer, "GET", "/v1/health/service/s%04d?peer=a&passing" % service)) for service in range(args.services))
+    checks = sum(
+        len(ask(importer, "GET", "/v1/health/service/s%04d?peer=a&passing" % service))
+        for service in range(args.services)
+    )
     if checks != args.services * args.instances:
         sys.exit("the importer has %d instances" % checks)
     return took
@@ -74,8 +101,12 @@ def change(exporter, importer, args, number, pool):
     def seen():
         while True:
             instances = ask(importer, "GET", "%s&index=%d" % (path, index))
-            if any(it["Service"]["ID"] == check["ServiceID"] and it["Checks"][0]["Status"] == "critical" for it in instances):
+            if any(
+                it["Service"]["ID"] == check["ServiceID"] and it["Checks"][0]["Status"] == "critical"
+                for it in instances
+            ):
                 return time.monotonic()
+
     waiting = pool.submit(seen)
     time.sleep(0.02)
     began = time.monotonic()
@@ -109,8 +140,14 @@ def main():
         before = [last_index(server) for server in servers]
         time.sleep(args.idle)
         written = sum(last_index(server) for server in servers) - sum(before)
-        print("%d services of %d instances were imported in %.2f s; the importer has %.0f MiB" % (args.services, args.instances, took, importer.rss()))
-        print("%d changes of health were visible after %.1f ms in the median, and %.1f ms at most" % (changes, statistics.median(delays), delays[-1]))
+        print(
+            "%d services of %d instances were imported in %.2f s; the importer has %.0f MiB"
+            % (args.services, args.instances, took, importer.rss())
+        )
+        print(
+            "%d changes of health were visible after %.1f ms in the median, and %.1f ms at most"
+            % (changes, statistics.median(delays), delays[-1])
+        )
         print("%d log entries in %d idle seconds" % (written, args.idle))
     finally:
         for server in servers:

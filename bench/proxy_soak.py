@@ -4,6 +4,7 @@
 Instances come and go, the root is rotated ten times, and the leader of three servers and the proxies' client agent are each killed five times. Prints the outcomes of all requests and
 connections, and plots the memory and the descriptors of both proxies. The exit code is 1 if anything failed.
 """
+
 import argparse
 import collections
 import contextlib
@@ -14,14 +15,19 @@ import shutil
 import sys
 import tempfile
 import time
+
 sys.dont_write_bytecode = True
 if "INSIDE" not in os.environ:
     os.execvpe("unshare", ["unshare", "-n", sys.executable, *sys.argv], dict(os.environ, INSIDE="1"))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic"))
+sys.path.insert(
+    0, os.path.join(os.path.dirname(os.path.dirname(os.path.realpath(__file__))), "tests", "end-to-end", "traffic")
+)
 import traffic
 
 binary, plot, minutes = os.path.abspath(sys.argv[1]), os.path.abspath(sys.argv[2]), float((sys.argv[3:] or [60])[0])
-t = traffic.Run(argparse.Namespace(binary=binary, agent=binary, envoy=None, xds=True, wait=120), tempfile.mkdtemp(prefix="soak-"))
+t = traffic.Run(
+    argparse.Namespace(binary=binary, agent=binary, envoy=None, xds=True, wait=120), tempfile.mkdtemp(prefix="soak-")
+)
 outcomes, samples, going = collections.Counter(), collections.defaultdict(list), True
 
 
@@ -31,7 +37,11 @@ def requests(port):
         with port.connect() as sock:
             for _ in range(50):
                 reply = traffic.exchange(sock, traffic.request_bytes("/", {}, "POST", b"x" * 1000))
-                outcomes["requests" if reply.status == 200 and len(reply.body) == 1000 else f"FAILED request {reply.status} {reply.body[:120]}"] += 1
+                outcomes[
+                    "requests"
+                    if reply.status == 200 and len(reply.body) == 1000
+                    else f"FAILED request {reply.status} {reply.body[:120]}"
+                ] += 1
                 time.sleep(0.02)
 
 
@@ -44,18 +54,28 @@ def connections(port):
 
 def sample(name, process):
     with open(f"/proc/{process.pid}/status") as status:
-        samples[f"{name}: anonymous MiB"].append(next(int(line.split()[1]) for line in status if line.startswith("RssAnon")) / 1024)
+        samples[f"{name}: anonymous MiB"].append(
+            next(int(line.split()[1]) for line in status if line.startswith("RssAnon")) / 1024
+        )
     samples[f"{name}: descriptors"].append(len(os.listdir(f"/proc/{process.pid}/fd")))
 
 
 def write_plot():
     top = max(map(max, samples.values())) * 1.1
-    parts = [f'<path d="M40 10V260H640" fill="none" stroke="#888"/><text x="5" y="20">{top:.0f}</text><text x="25" y="260">0</text><text x="570" y="278">{minutes:.0f} minutes</text>']
+    parts = [
+        f'<path d="M40 10V260H640" fill="none" stroke="#888"/><text x="5" y="20">{top:.0f}</text><text x="25" y="260">0</text><text x="570" y="278">{minutes:.0f} minutes</text>'
+    ]
     for at, ((name, values), colour) in enumerate(zip(samples.items(), ["#06c", "#6be", "#c40", "#ea6"])):
-        points = " ".join(f"{40 + 600 * n / len(values):.0f},{260 - 250 * value / top:.0f}" for n, value in enumerate(values))
-        parts.append(f'<polyline points="{points}" fill="none" stroke="{colour}"/><text x="{40 + 150 * at}" y="296" fill="{colour}">{name}</text>')
+        points = " ".join(
+            f"{40 + 600 * n / len(values):.0f},{260 - 250 * value / top:.0f}" for n, value in enumerate(values)
+        )
+        parts.append(
+            f'<polyline points="{points}" fill="none" stroke="{colour}"/><text x="{40 + 150 * at}" y="296" fill="{colour}">{name}</text>'
+        )
     with open(plot, "w") as file:
-        file.write(f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 650 305" font-family="sans-serif" font-size="12"><rect width="650" height="305" fill="#fff"/>{"".join(parts)}</svg>\n')
+        file.write(
+            f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 650 305" font-family="sans-serif" font-size="12"><rect width="650" height="305" fill="#fff"/>{"".join(parts)}</svg>\n'
+        )
 
 
 try:
@@ -67,7 +87,11 @@ try:
         agent = t.agent(server=False, **joining)
         t.until(lambda: len(agent.api("GET", "/v1/status/peers")) == 3, "all servers vote")
         agent.config("service-defaults", "api", Protocol="http")
-        api, extra, store = agent.service("api"), agent.service("api", id="extra"), agent.service("store", tcp=traffic.echo)
+        api, extra, store = (
+            agent.service("api"),
+            agent.service("api", id="extra"),
+            agent.service("store", tcp=traffic.echo),
+        )
         web = agent.service("web", ["api", "store"])
         # A restarted agent knows only a status that was reported, and not the initial one.
         api.health("passing"), store.health("passing")
@@ -82,7 +106,16 @@ try:
                 extra.health("critical"), time.sleep(1), extra.deregister()
                 time.sleep(1), extra.register()
             if step % 12 == 6:
-                agent.api("PUT", "/v1/connect/ca/configuration", {"Provider": "consul", "Config": {"PrivateKey": t.sh("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout")}})
+                agent.api(
+                    "PUT",
+                    "/v1/connect/ca/configuration",
+                    {
+                        "Provider": "consul",
+                        "Config": {
+                            "PrivateKey": t.sh("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout")
+                        },
+                    },
+                )
                 outcomes["rotations"] += 1
             if step % 24 == 12:
                 t.end(agent.process), agent.start()
@@ -90,7 +123,10 @@ try:
             if step % 24 == 19:
                 leader = next(it for it in servers if agent.api("GET", "/v1/status/leader") == f"{it.ip}:8300")
                 t.end(leader.process)
-                t.until(lambda: agent.api("GET", "/v1/status/leader") not in ("", f"{leader.ip}:8300"), "another server leads")
+                t.until(
+                    lambda: agent.api("GET", "/v1/status/leader") not in ("", f"{leader.ip}:8300"),
+                    "another server leads",
+                )
                 leader.start()
                 outcomes["changes of the leader"] += 1
             outcomes["echoes on one connection" if traffic.echoes(held) else "FAILED echo"] += 1
@@ -99,7 +135,14 @@ try:
         going = False
         [job.result() for job in jobs]
     write_plot()
-    print(dict(outcomes), {name: f"{values[len(values) // 4]:.0f} at a quarter, {values[-1]:.0f} at the end" for name, values in samples.items()}, sep="\n")
+    print(
+        dict(outcomes),
+        {
+            name: f"{values[len(values) // 4]:.0f} at a quarter, {values[-1]:.0f} at the end"
+            for name, values in samples.items()
+        },
+        sep="\n",
+    )
 finally:
     going = False
     for process in list(t.processes):

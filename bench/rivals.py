@@ -1,4 +1,5 @@
 """Programs that serve the same bytes as the agent, to compare with: nginx for HTTP and Knot for DNS, from Debian's packages."""
+
 import os
 import shutil
 import socket
@@ -44,7 +45,9 @@ class Rival:
         with open(path, "w") as f:
             f.write(self.config.format(dir=self.dir, port=self.port))
         program = shutil.which(self.program, path=os.environ["PATH"] + ":/usr/sbin")
-        self.proc = subprocess.Popen([program, "-c", path, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.proc = subprocess.Popen(
+            [program, "-c", path, *arguments], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL
+        )
         time.sleep(1)
         return self
 

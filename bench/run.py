@@ -14,6 +14,7 @@ Prints medians and the share of the floor; for reads also those of nginx and Kno
 installed. Needs wrk, and dnsperf for DNS. --write replaces the figures of docs/performance.md and its plot with those of this run.
 Everything listens on loopback, is bounded in time and is stopped by its PID.
 """
+
 import argparse
 import contextlib
 import http.client
@@ -63,19 +64,39 @@ class Agent:
     def __init__(self, binary, **config):
         self.binary, self.dir = binary, tempfile.mkdtemp(prefix="praetor-bench-")
         self.port = free_port()
-        self.ports = ports = {"http": self.port, "dns": free_port(), "server": free_port(), "serf_lan": free_port(),
-                              "serf_wan": free_port(), "grpc": -1, "grpc_tls": -1}
-        base = {"server": True, "bootstrap_expect": 1, "node_name": "bench", "data_dir": self.dir + "/data",
-                "bind_addr": "127.0.0.1", "client_addr": "127.0.0.1", "log_level": "ERROR", "disable_update_check": True,
-                "performance": {"raft_multiplier": 1}, "limits": {"http_max_conns_per_client": 10000}, "ports": ports}
+        self.ports = ports = {
+            "http": self.port,
+            "dns": free_port(),
+            "server": free_port(),
+            "serf_lan": free_port(),
+            "serf_wan": free_port(),
+            "grpc": -1,
+            "grpc_tls": -1,
+        }
+        base = {
+            "server": True,
+            "bootstrap_expect": 1,
+            "node_name": "bench",
+            "data_dir": self.dir + "/data",
+            "bind_addr": "127.0.0.1",
+            "client_addr": "127.0.0.1",
+            "log_level": "ERROR",
+            "disable_update_check": True,
+            "performance": {"raft_multiplier": 1},
+            "limits": {"http_max_conns_per_client": 10000},
+            "ports": ports,
+        }
         base.update(config)
         with open(self.dir + "/agent.json", "w") as f:
             json.dump(base, f)
         self.proc = None
 
     def start(self):
-        self.proc = subprocess.Popen([self.binary, "agent", "-config-file", self.dir + "/agent.json"],
-                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.proc = subprocess.Popen(
+            [self.binary, "agent", "-config-file", self.dir + "/agent.json"],
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+        )
         return self
 
     def ready(self):
@@ -98,11 +119,19 @@ class Agent:
 class Floor(Agent):
     def __init__(self, binary, mode="single"):
         self.mode = mode
-        self.binary, self.dir, self.port, self.proc = binary, tempfile.mkdtemp(prefix="praetor-floor-"), free_port(), None
+        self.binary, self.dir, self.port, self.proc = (
+            binary,
+            tempfile.mkdtemp(prefix="praetor-floor-"),
+            free_port(),
+            None,
+        )
 
     def start(self):
-        self.proc = subprocess.Popen([self.binary, str(self.port), self.dir, str(ENTRY_BYTES), self.mode],
-                                     stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+        self.proc = subprocess.Popen(
+            [self.binary, str(self.port), self.dir, str(ENTRY_BYTES), self.mode],
+            stdout=subprocess.DEVNULL,
+            stderr=subprocess.DEVNULL,
+        )
         return self
 
 
@@ -163,7 +192,12 @@ def measure(args, name, agent, floor, prepare, **load):
 def ticks():
     """The time of all cores by what they did. Steal is what the host gave to other virtual machines: figures with much of it mean little."""
     with open("/proc/stat") as stat:
-        return dict(zip(("user", "nice", "system", "idle", "iowait", "irq", "softirq", "steal"), map(int, stat.readline().split()[1:])))
+        return dict(
+            zip(
+                ("user", "nice", "system", "idle", "iowait", "irq", "softirq", "steal"),
+                map(int, stat.readline().split()[1:]),
+            )
+        )
 
 
 def share_since(before, *kinds):
@@ -205,7 +239,10 @@ def three_servers(binary, **config):
     """A group that has taken a write: its leader, then the followers."""
     first = Agent(binary, node_name="s1", bootstrap_expect=3, **config)
     join = ["127.0.0.1:%d" % first.ports["serf_lan"]]
-    servers = [first] + [Agent(binary, node_name=n, bootstrap_expect=3, retry_join=join, retry_interval="1s", **config) for n in ("s2", "s3")]
+    servers = [first] + [
+        Agent(binary, node_name=n, bootstrap_expect=3, retry_join=join, retry_interval="1s", **config)
+        for n in ("s2", "s3")
+    ]
     try:
         for server in servers:
             server.start()
@@ -245,18 +282,28 @@ def failover(args):
             leader.kill()
             follower.ready()
             times.append(time.monotonic() - start)
-    report(args, "failover", "%.3f s" % statistics.median(times),
-           "kill -9 of the leader to the next accepted write; %d times, worst %.3f s" % (len(times), max(times)))
+    report(
+        args,
+        "failover",
+        "%.3f s" % statistics.median(times),
+        "kill -9 of the leader to the next accepted write; %d times, worst %.3f s" % (len(times), max(times)),
+    )
 
 
 def kv_get(args):
-    throughput(args, "kv_get", lambda agent: call(agent.port, "PUT", "/v1/kv/bench/key", VALUE), path="/v1/kv/bench/key")
+    throughput(
+        args, "kv_get", lambda agent: call(agent.port, "PUT", "/v1/kv/bench/key", VALUE), path="/v1/kv/bench/key"
+    )
 
 
 def fill_service(agent, instances):
     for i in range(instances):
-        body = {"Node": "n%d" % i, "Address": "10.0.0.%d" % i, "Service": {"Service": "web", "Port": 80},
-                "Check": {"CheckID": "c", "Status": "passing"}}
+        body = {
+            "Node": "n%d" % i,
+            "Address": "10.0.0.%d" % i,
+            "Service": {"Service": "web", "Port": 80},
+            "Check": {"CheckID": "c", "Status": "passing"},
+        }
         call(agent.port, "PUT", "/v1/catalog/register", json.dumps(body))
 
 
@@ -282,8 +329,10 @@ def dns(args, instances):
 
 
 # web.service.consul, A, with EDNS and room for 4,096 bytes.
-QUESTION = (b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x01\x03web\x07service\x06consul\x00\x00\x01\x00\x01"
-            b"\x00\x00\x29\x10\x00\x00\x00\x00\x00\x00\x00")
+QUESTION = (
+    b"\x12\x34\x01\x00\x00\x01\x00\x00\x00\x00\x00\x01\x03web\x07service\x06consul\x00\x00\x01\x00\x01"
+    b"\x00\x00\x29\x10\x00\x00\x00\x00\x00\x00\x00"
+)
 
 
 def ask(port):
@@ -294,11 +343,28 @@ def ask(port):
 
 
 def dnsperf(port, seconds):
-    command = ["dnsperf", "-s", "127.0.0.1", "-p", str(port), "-e", "-c", "8", "-T", "1", "-q", "200", "-l", str(seconds)]
+    command = [
+        "dnsperf",
+        "-s",
+        "127.0.0.1",
+        "-p",
+        str(port),
+        "-e",
+        "-c",
+        "8",
+        "-T",
+        "1",
+        "-q",
+        "200",
+        "-l",
+        str(seconds),
+    ]
     with tempfile.NamedTemporaryFile("w") as questions:
         questions.write("web.service.consul A\n")
         questions.flush()
-        out = subprocess.run([*command, "-d", questions.name], capture_output=True, text=True, timeout=seconds + 60).stdout
+        out = subprocess.run(
+            [*command, "-d", questions.name], capture_output=True, text=True, timeout=seconds + 60
+        ).stdout
     if not re.search(r"NOERROR \d+ \(100.00%\)", out):
         sys.exit("wrong answers under load:\n" + out)
     rate = float(re.search(r"Queries per second:\s+([\d.]+)", out)[1])
@@ -332,8 +398,12 @@ def through_client(args):
         fill_service(server, 50)
         sides = {"": client, "server": server}
         for name, query in (("client health", "passing"), ("client cached", "passing&cached")):
-            alternate(args, name, sides, lambda side, seconds: wrk(side.port, seconds, "/v1/health/service/web?" + query))
-        alternate(args, "client dns50", sides, lambda side, seconds: dnsperf(side.ports["dns"], seconds), latency="mean")
+            alternate(
+                args, name, sides, lambda side, seconds: wrk(side.port, seconds, "/v1/health/service/web?" + query)
+            )
+        alternate(
+            args, "client dns50", sides, lambda side, seconds: dnsperf(side.ports["dns"], seconds), latency="mean"
+        )
         alternate(args, "client register", sides, lambda side, seconds: wrk(side.port, seconds, lua=REGISTER_LUA))
     finally:
         client.close()
@@ -355,31 +425,61 @@ end
 def journal(args):
     """The journal's costliest setting: all values are kept, and with access control each write names its author."""
     check = """'{"Node":"n%d-%d","Address":"10.0.0.1","Service":{"Service":"api"},"Check":{"CheckID":"up","ServiceID":"api","Status":"%s"}}'"""
-    loads = {"journal kv": ('"/v1/kv/bench/" .. id .. "/" .. n % 10000', 'string.format("%099d", n + os.time())'),
-             "journal check": ('"/v1/catalog/register"', 'string.format(%s, id, n %% 999, n %% 2 == 0 and "passing" or "critical")' % check)}
+    loads = {
+        "journal kv": ('"/v1/kv/bench/" .. id .. "/" .. n % 10000', 'string.format("%099d", n + os.time())'),
+        "journal check": (
+            '"/v1/catalog/register"',
+            'string.format(%s, id, n %% 999, n %% 2 == 0 and "passing" or "critical")' % check,
+        ),
+    }
     acl = {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": "root", "default": "root"}}
-    with contextlib.closing(Agent(args.binary, acl=acl, journal={"keep_values": [""]}).start()) as agent, \
-            contextlib.closing(Agent(args.binary, acl=acl, journal={"max_size_mb": 0}).start()) as without:
+    with (
+        contextlib.closing(Agent(args.binary, acl=acl, journal={"keep_values": [""]}).start()) as agent,
+        contextlib.closing(Agent(args.binary, acl=acl, journal={"max_size_mb": 0}).start()) as without,
+    ):
         agent.ready()
         without.ready()
         for name, request in loads.items():
-            alternate(args, name, {"": agent, "server without": without}, lambda side, seconds: wrk(side.port, seconds, lua=CHANGE_LUA % request))
+            alternate(
+                args,
+                name,
+                {"": agent, "server without": without},
+                lambda side, seconds: wrk(side.port, seconds, lua=CHANGE_LUA % request),
+            )
 
 
 def beside(args):
     """The hot paths of two builds in turn. The machine's speed changes by more from minute to minute than most changes of the code do."""
-    loads = {"kv_get": {"path": "/v1/kv/ready"}, "kv_put": {"lua": PUT_LUA % (10000, VALUE)}, "health (50)": {"path": "/v1/health/service/web?passing"}}
-    with contextlib.closing(Agent(args.binary).start()) as agent, contextlib.closing(Agent(args.beside).start()) as other:
+    loads = {
+        "kv_get": {"path": "/v1/kv/ready"},
+        "kv_put": {"lua": PUT_LUA % (10000, VALUE)},
+        "health (50)": {"path": "/v1/health/service/web?passing"},
+    }
+    with (
+        contextlib.closing(Agent(args.binary).start()) as agent,
+        contextlib.closing(Agent(args.beside).start()) as other,
+    ):
         sides = {"": agent, "other": other}
         for instances in (3, 50):
             for side in sides.values():
                 side.ready()
                 fill_service(side, instances)
-            alternate(args, "dns%d" % instances, sides, lambda side, seconds: dnsperf(side.ports["dns"], seconds), latency="mean")
+            alternate(
+                args,
+                "dns%d" % instances,
+                sides,
+                lambda side, seconds: dnsperf(side.ports["dns"], seconds),
+                latency="mean",
+            )
         for name, load in loads.items():
             alternate(args, name, sides, lambda side, seconds: wrk(side.port, seconds, **load))
     with three_servers(args.binary) as group, three_servers(args.beside) as other:
-        alternate(args, "kv_put3", {"": group[0], "other": other[0]}, lambda side, seconds: wrk(side.port, seconds, **loads["kv_put"]))
+        alternate(
+            args,
+            "kv_put3",
+            {"": group[0], "other": other[0]},
+            lambda side, seconds: wrk(side.port, seconds, **loads["kv_put"]),
+        )
 
 
 def startup(args):
@@ -393,7 +493,12 @@ def startup(args):
             times.append(time.monotonic() - start)
         finally:
             agent.close()
-    report(args, "startup", "%.3f s" % statistics.median(times), "exec to the first accepted write; %d starts, worst %.3f s" % (len(times), max(times)))
+    report(
+        args,
+        "startup",
+        "%.3f s" % statistics.median(times),
+        "exec to the first accepted write; %d starts, worst %.3f s" % (len(times), max(times)),
+    )
 
 
 def idle_rss(args):
@@ -411,8 +516,16 @@ def restart(args):
     try:
         agent.ready()
         for first in range(0, 200_000, 64):
-            ops = [{"KV": {"Verb": "set", "Key": "fill/%06d" % k, "Value": "eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4"}}
-                   for k in range(first, min(first + 64, 200_000))]
+            ops = [
+                {
+                    "KV": {
+                        "Verb": "set",
+                        "Key": "fill/%06d" % k,
+                        "Value": "eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4",
+                    }
+                }
+                for k in range(first, min(first + 64, 200_000))
+            ]
             status, text = call(agent.port, "PUT", "/v1/txn", json.dumps(ops))
             if status != 200:
                 sys.exit("filling: %d %s" % (status, text[:200]))
@@ -420,7 +533,12 @@ def restart(args):
         start = time.monotonic()
         agent.start()
         until("a key is read again", lambda: call(agent.port, "GET", "/v1/kv/fill/199999?raw")[0] == 200)
-        report(args, "restart", "%.3f s" % (time.monotonic() - start), "kill -9 with 200,000 keys, exec to the first read; then %.1f MiB" % agent.rss())
+        report(
+            args,
+            "restart",
+            "%.3f s" % (time.monotonic() - start),
+            "kill -9 with 200,000 keys, exec to the first read; then %.1f MiB" % agent.rss(),
+        )
     finally:
         agent.close()
 
@@ -430,8 +548,16 @@ def snapshot_p99(args):
         agent = Agent(args.binary, **raft).start()
         agent.ready()
         for first in range(0, 200_000, 64):
-            ops = [{"KV": {"Verb": "set", "Key": "fill/%06d" % k, "Value": "eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4"}}
-                   for k in range(first, min(first + 64, 200_000))]
+            ops = [
+                {
+                    "KV": {
+                        "Verb": "set",
+                        "Key": "fill/%06d" % k,
+                        "Value": "eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4eHh4",
+                    }
+                }
+                for k in range(first, min(first + 64, 200_000))
+            ]
             call(agent.port, "PUT", "/v1/txn", json.dumps(ops))
         return agent
 
@@ -444,23 +570,63 @@ def snapshot_p99(args):
             for agent in (quiet, busy):
                 p99[agent].append(wrk(agent.port, args.seconds, lua=PUT_LUA % (10000, VALUE))[1])
         with_, without = statistics.median(p99[busy]), statistics.median(p99[quiet])
-        report(args, "snapshot_p99", "%.2f ms" % with_, "p99 write latency with a snapshot every second, compared with %.2f ms without snapshots (ratio %.1f). Rounds with snapshots, in ms: %s. Rounds without: %s" % (
-            without, with_ / without,
-            " ".join("%.1f" % p for p in p99[busy]), " ".join("%.1f" % p for p in p99[quiet])))
+        report(
+            args,
+            "snapshot_p99",
+            "%.2f ms" % with_,
+            "p99 write latency with a snapshot every second, compared with %.2f ms without snapshots (ratio %.1f). Rounds with snapshots, in ms: %s. Rounds without: %s"
+            % (
+                without,
+                with_ / without,
+                " ".join("%.1f" % p for p in p99[busy]),
+                " ".join("%.1f" % p for p in p99[quiet]),
+            ),
+        )
     finally:
         quiet.close()
         busy.close()
 
 
-CASES = {f.__name__: f for f in (startup, idle_rss, kv_get, kv_put, kv_put3, kv_get3, consistent3, failover, health, dns3, dns50, through_client, journal, restart, snapshot_p99)}
+CASES = {
+    f.__name__: f
+    for f in (
+        startup,
+        idle_rss,
+        kv_get,
+        kv_put,
+        kv_put3,
+        kv_get3,
+        consistent3,
+        failover,
+        health,
+        dns3,
+        dns50,
+        through_client,
+        journal,
+        restart,
+        snapshot_p99,
+    )
+}
 
 
 def conditions(args):
-    commit = subprocess.run(["git", "-C", HERE, "rev-parse", "--short=8", "HEAD"], capture_output=True, text=True, check=True).stdout.strip()
+    commit = subprocess.run(
+        ["git", "-C", HERE, "rev-parse", "--short=8", "HEAD"], capture_output=True, text=True, check=True
+    ).stdout.strip()
     only = "" if args.only == ",".join(CASES) else " --only " + args.only
-    return ("One run of `bench/run.py --rounds %d --seconds %d%s` on %s, in a checkout of commit `%s`, with an executable of %.0f MB. The machine has %d cores, which all "
-            "agents share with the load generator. Before the run, the load average was %.1f. Figures are medians of alternating rounds.") % (
-        args.rounds, args.seconds, only, time.strftime("%Y-%m-%d"), commit, os.path.getsize(args.binary) / 1e6, os.cpu_count(), os.getloadavg()[0])
+    return (
+        "One run of `bench/run.py --rounds %d --seconds %d%s` on %s, in a checkout of commit `%s`, with an executable of %.0f MB. The machine has %d cores, which all "
+        "agents share with the load generator. Before the run, the load average was %.1f. Figures are medians of alternating rounds."
+    ) % (
+        args.rounds,
+        args.seconds,
+        only,
+        time.strftime("%Y-%m-%d"),
+        commit,
+        os.path.getsize(args.binary) / 1e6,
+        os.cpu_count(),
+        os.getloadavg()[0],
+    )
 
 
 def main():

@@ -6,6 +6,7 @@
 A development agent on 127.N.0.1 has the services, each with an instance and a check on each node. A change counts from the request
 that makes it until the file on disk is replaced; the template has no wait.
 """
+
 import argparse
 import contextlib
 import http.client
@@ -50,8 +51,18 @@ def main():
 
     def register(service, node, port):
         name = f"service-{service}"
-        entry = {"Node": f"node-{node}", "Address": f"10.0.{node // 250}.{node % 250 + 1}", "Service": {"Service": name, "Port": port, "Tags": ["http"]},
-                 "Check": {"CheckID": name, "Name": "http", "ServiceID": name, "Status": "passing", "Output": f"GET /{name}/{node}: 200 OK"}}
+        entry = {
+            "Node": f"node-{node}",
+            "Address": f"10.0.{node // 250}.{node % 250 + 1}",
+            "Service": {"Service": name, "Port": port, "Tags": ["http"]},
+            "Check": {
+                "CheckID": name,
+                "Name": "http",
+                "ServiceID": name,
+                "Status": "passing",
+                "Output": f"GET /{name}/{node}: 200 OK",
+            },
+        }
         if not ask("PUT", "/v1/catalog/register", entry):
             raise SystemExit("the agent refused a registration")
 
@@ -63,8 +74,16 @@ def main():
             stack.callback(process.kill)
             return process
 
-        start(os.path.abspath(options.agent or options.binary), "agent", "-dev", "-log-level=err", f"-bind={host}", f"-client={host}",
-              "-hcl", f"limits {{ http_max_conns_per_client = {options.services + 100} }}")
+        start(
+            os.path.abspath(options.agent or options.binary),
+            "agent",
+            "-dev",
+            "-log-level=err",
+            f"-bind={host}",
+            f"-client={host}",
+            "-hcl",
+            f"limits {{ http_max_conns_per_client = {options.services + 100} }}",
+        )
         until("the agent leads", lambda: b"serfHealth" in ask("GET", "/v1/health/state/passing"))
         for service in range(options.services):
             for node in range(options.instances):
@@ -73,7 +92,13 @@ def main():
             file.write(TEMPLATE)
 
         out, began = f"{folder}/out.conf", time.monotonic()
-        renderer = start(os.path.abspath(options.binary), "template", "-log-level=err", f"-consul-addr={host}:8500", "-template=in.tpl:out.conf")
+        renderer = start(
+            os.path.abspath(options.binary),
+            "template",
+            "-log-level=err",
+            f"-consul-addr={host}:8500",
+            "-template=in.tpl:out.conf",
+        )
         until("the first render", lambda: os.path.exists(out))
         print(f"first render: {time.monotonic() - began:.2f} s")
 
@@ -88,8 +113,14 @@ def main():
         for when, pause in (("after the changes", 0), ("8 s later", 8)):
             time.sleep(pause)
             with open(f"/proc/{renderer.pid}/status", encoding="utf-8") as status:
-                sizes = {line.split(":")[0]: int(line.split()[1]) // 1024 for line in status if line.startswith(("VmHWM", "VmRSS", "RssAnon"))}
-            print(f"memory {when}: {sizes['VmRSS']} MiB resident, of which {sizes['RssAnon']} anonymous; {sizes['VmHWM']} MiB at most")
+                sizes = {
+                    line.split(":")[0]: int(line.split()[1]) // 1024
+                    for line in status
+                    if line.startswith(("VmHWM", "VmRSS", "RssAnon"))
+                }
+            print(
+                f"memory {when}: {sizes['VmRSS']} MiB resident, of which {sizes['RssAnon']} anonymous; {sizes['VmHWM']} MiB at most"
+            )
 
 
 if __name__ == "__main__":

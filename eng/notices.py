@@ -5,6 +5,7 @@
 
 It reads the packages in NuGet's cache, so restore them first. It needs no network.
 """
+
 import collections
 import json
 import os
@@ -34,8 +35,10 @@ def describe(name, version):
     if not licences:
         licence = manifest.findtext(".//{*}license")
         if licence not in STANDARD_TEXTS:
-            sys.exit(f"{name} {version} has no text for its licence {licence}. "
-                     "Check that Praetor may ship the package, and add the text to eng/licenses.")
+            sys.exit(
+                f"{name} {version} has no text for its licence {licence}. "
+                "Check that Praetor may ship the package, and add the text to eng/licenses."
+            )
         licences = [STANDARD_TEXTS[licence]]
     return f"{name} {version}, {owner}", licences + notices
 
@@ -52,7 +55,9 @@ def main(lock_file):
     users[read(ROOT / "ui/dist/licenses.txt")].append("The web UI")
 
     sys.stdout.reconfigure(encoding="utf-8")
-    print("Praetor contains third-party software. Each section lists components, and then a licence or notice for them.")
+    print(
+        "Praetor contains third-party software. Each section lists components, and then a licence or notice for them."
+    )
     for text, lines in users.items():
         print("", "=" * 80, *lines, "-" * 80, text, sep="\n")
 

@@ -2,6 +2,7 @@
 
 Everything that the case starts ends with it. A case is called like those of tests/end-to-end/field, whose module it uses.
 """
+
 import glob
 import os
 import subprocess
@@ -11,8 +12,28 @@ ROOT = os.path.abspath(os.path.join(os.path.dirname(__file__), "../../.."))
 if "CONTROL_GROUP" not in os.environ:
     group = f"praetor-containers-{os.getpid()}"
     # The shell is process 1, which collects the processes that a killed engine leaves.
-    ended = subprocess.run(["unshare", "--net", "--mount", "--pid", "--uts", "--ipc", "--cgroup", "--fork", "--mount-proc", "--kill-child",
-                            "bash", "-c", '"$@"; exit', "-", sys.executable, "-B", *sys.argv], env={**os.environ, "CONTROL_GROUP": group})
+    ended = subprocess.run(
+        [
+            "unshare",
+            "--net",
+            "--mount",
+            "--pid",
+            "--uts",
+            "--ipc",
+            "--cgroup",
+            "--fork",
+            "--mount-proc",
+            "--kill-child",
+            "bash",
+            "-c",
+            '"$@"; exit',
+            "-",
+            sys.executable,
+            "-B",
+            *sys.argv,
+        ],
+        env={**os.environ, "CONTROL_GROUP": group},
+    )
     for folder in sorted(glob.glob(f"/sys/fs/cgroup/**/{group}/**/", recursive=True), reverse=True):
         os.rmdir(folder)
     sys.exit(ended.returncode)
@@ -47,7 +68,9 @@ class Program:
         self.start()
 
     def start(self):
-        self.process = subprocess.Popen(self.command, stdout=open(self.log, "ab"), stderr=subprocess.STDOUT, env={**os.environ, **self.variables})
+        self.process = subprocess.Popen(
+            self.command, stdout=open(self.log, "ab"), stderr=subprocess.STDOUT, env={**os.environ, **self.variables}
+        )
 
     def stop(self, how=signal.SIGKILL):
         self.process.send_signal(how)
@@ -65,7 +88,9 @@ def await_engine():
 def start_engine(*flags):
     """Starts the engine, with an image tiny:1 whose containers serve HTTP."""
     global engine
-    engine = Program("dockerd", "--cgroup-parent", os.environ["CONTROL_GROUP"], "-H", "unix:///var/run/docker.sock", *flags)
+    engine = Program(
+        "dockerd", "--cgroup-parent", os.environ["CONTROL_GROUP"], "-H", "unix:///var/run/docker.sock", *flags
+    )
     await_engine()
     import_tiny("docker")
     return engine

@@ -1,4 +1,5 @@
 """Agents with the memory of a container, the cluster that the hostile loads run against, and the probe."""
+
 import base64
 import collections
 from concurrent.futures import ThreadPoolExecutor
@@ -33,9 +34,13 @@ def within(seconds, condition):
 def call(agent, method, path, body=None, token=ROOT, source="127.0.0.1"):
     """Sends a request over a connection that the thread keeps. The status is 0 if the connection breaks."""
     key = (agent.process.pid, source)
-    connection = vars(_connections).setdefault(key, http.client.HTTPConnection(agent.host, 8500, timeout=100, source_address=(source, 0)))
+    connection = vars(_connections).setdefault(
+        key, http.client.HTTPConnection(agent.host, 8500, timeout=100, source_address=(source, 0))
+    )
     try:
-        connection.request(method, path, body if body is None or isinstance(body, (bytes, str)) else json.dumps(body), token)
+        connection.request(
+            method, path, body if body is None or isinstance(body, (bytes, str)) else json.dumps(body), token
+        )
         return Answer(connection.getresponse())
     except (OSError, http.client.HTTPException) as broken:
         connection.close()
@@ -51,8 +56,17 @@ def all_succeed(send, items, threads=16):
 def start(which, mib, config=None, role=ALONE, wait=True):
     """Starts an agent with the heap limit that .NET derives from a container of this size. The agent joins agent 0."""
     config = {**GRPC_PORT, "telemetry": {"prometheus_retention_time": "1h", "disable_hostname": True}, **(config or {})}
-    return AclAgent("-retry-join", address(0), "-retry-interval", "1s", which=which, role=role, config=config, wait=wait,
-                    env={"DOTNET_GCHeapHardLimit": f"{(mib << 20) * 3 // 4:x}"})
+    return AclAgent(
+        "-retry-join",
+        address(0),
+        "-retry-interval",
+        "1s",
+        which=which,
+        role=role,
+        config=config,
+        wait=wait,
+        env={"DOTNET_GCHeapHardLimit": f"{(mib << 20) * 3 // 4:x}"},
+    )
 
 
 def resident_mib(agent, field="VmHWM"):
@@ -65,24 +79,38 @@ def metrics(agent):
 
 
 def rejections(agent):
-    return {reason for reason, count in re.findall(r'overload_rejected\w*\{.*?reason="(\w+)".*?\} (\S+)', metrics(agent)) if float(count)}
+    return {
+        reason
+        for reason, count in re.findall(r'overload_rejected\w*\{.*?reason="(\w+)".*?\} (\S+)', metrics(agent))
+        if float(count)
+    }
 
 
 def register(agent, node, service, token=ROOT, **more):
-    return call(agent, "PUT", "/v1/catalog/register", {"Node": node, "Address": "10.0.0.1", "Service": service, **more}, token)
+    return call(
+        agent, "PUT", "/v1/catalog/register", {"Node": node, "Address": "10.0.0.1", "Service": service, **more}, token
+    )
 
 
 def proxy_of(name, upstreams=(), **more):
     listed = [{"DestinationName": it, "LocalBindPort": 9000 + n} for n, it in enumerate(upstreams)]
-    return {"Kind": "connect-proxy", "Service": f"{name}-proxy", "Port": 20000, "Proxy": {"DestinationServiceName": name, "Upstreams": listed, **more}}
+    return {
+        "Kind": "connect-proxy",
+        "Service": f"{name}-proxy",
+        "Port": 20000,
+        "Proxy": {"DestinationServiceName": name, "Upstreams": listed, **more},
+    }
 
 
 @functools.cache
 def security():
     pki.issue("root", "root", pki.AUTHORITY)
     pki.issue("agent", "agent", "subjectAltName=DNS:server.dc1.consul", issuer="root")
-    return {"tls": {"defaults": {**pki.files("agent"), "verify_incoming": True, "verify_outgoing": True}},
-            "encrypt": base64.b64encode(os.urandom(32)).decode(), "ports": {"grpc": 8502, "https": pki.HTTPS}}
+    return {
+        "tls": {"defaults": {**pki.files("agent"), "verify_incoming": True, "verify_outgoing": True}},
+        "encrypt": base64.b64encode(os.urandom(32)).decode(),
+        "ports": {"grpc": 8502, "https": pki.HTTPS},
+    }
 
 
 class Cluster:
@@ -109,7 +137,11 @@ class Cluster:
             return [got.text]
         # The loads register services and nodes with failing checks, which say nothing about the agents.
         of_agents = [it for it in got.json["Findings"] if "Service" not in it and "Node" not in it]
-        return [it["Problem"] for it in of_agents if it["Kind"] in ("overload", "memory", "state-quota") or it["Severity"] == "critical"]
+        return [
+            it["Problem"]
+            for it in of_agents
+            if it["Kind"] in ("overload", "memory", "state-quota") or it["Severity"] == "critical"
+        ]
 
     def rejections(self):
         return sorted(set().union(*map(rejections, self.agents)))
@@ -119,7 +151,9 @@ class Cluster:
             it.stop(signal.SIGKILL)
         for it in self.servers:
             it.start(wait=False)
-        return within(180, lambda: all(call(it, "GET", "/v1/kv/probe/key?consistent").status == 200 for it in self.servers))
+        return within(
+            180, lambda: all(call(it, "GET", "/v1/kv/probe/key?consistent").status == 200 for it in self.servers)
+        )
 
 
 class QuickEnvoy(Envoy):
@@ -132,11 +166,15 @@ class QuickEnvoy(Envoy):
 
 class Probe:
     """Writes, reads and renews a session at the leader and at the client agent, and follows a proxy at the leader."""
+
     SOURCE, SECONDS_MAX = "127.9.2.1", 2
 
     def __init__(self, cluster):
         self.cluster, self.calls, self.failures, self.slowest, self.stopping = cluster, 0, [], 0, threading.Event()
-        self.token = cluster.token(READ_ALL + 'key_prefix "probe/" { policy = "write" }\nsession_prefix "" { policy = "write" }\nservice_prefix "probe" { policy = "write" }')
+        self.token = cluster.token(
+            READ_ALL
+            + 'key_prefix "probe/" { policy = "write" }\nsession_prefix "" { policy = "write" }\nservice_prefix "probe" { policy = "write" }'
+        )
         cluster.leader.manage("PUT", "/v1/kv/probe/key", "0" * 16)
         self.session = cluster.client.manage("PUT", "/v1/session/create", {"TTL": "30s"})["ID"]
         self.write_intentions({"*": "allow"})
@@ -146,7 +184,9 @@ class Probe:
         need(within(60, lambda: self.proxy.listener("public_listener")), "the probe's proxy got no listener")
 
     def start(self):
-        self.threads = [background(lambda agent=agent: self.repeat(agent)) for agent in (self.cluster.leader, self.cluster.client)]
+        self.threads = [
+            background(lambda agent=agent: self.repeat(agent)) for agent in (self.cluster.leader, self.cluster.client)
+        ]
 
     def stop(self):
         self.stopping.set()
@@ -155,24 +195,34 @@ class Probe:
 
     def repeat(self, agent):
         while not self.stopping.wait(0.2):
-            for request in ("PUT", "/v1/kv/probe/key", os.urandom(16)), ("GET", "/v1/kv/probe/key", None), ("PUT", f"/v1/session/renew/{self.session}", None):
+            for request in (
+                ("PUT", "/v1/kv/probe/key", os.urandom(16)),
+                ("GET", "/v1/kv/probe/key", None),
+                ("PUT", f"/v1/session/renew/{self.session}", None),
+            ):
                 began = time.monotonic()
                 got = call(agent, *request, self.token, self.SOURCE)
                 took = time.monotonic() - began
                 self.calls, self.slowest = self.calls + 1, max(self.slowest, took)
                 if got.status != 200 or took > self.SECONDS_MAX:
-                    self.failures.append(f"{request[0]} {request[1][:17]} at {agent.node} after {took:.1f} s: {got.status} {got.text[:150]}")
+                    self.failures.append(
+                        f"{request[0]} {request[1][:17]} at {agent.node} after {took:.1f} s: {got.status} {got.text[:150]}"
+                    )
 
     def share(self):
         return 1 - len(self.failures) / self.calls
 
     def write_intentions(self, sources):
         listed = [{"Name": name, "Action": action} for name, action in sources.items()]
-        return call(self.cluster.leader, "PUT", "/v1/config", {"Kind": "service-intentions", "Name": "probe", "Sources": listed})
+        return call(
+            self.cluster.leader, "PUT", "/v1/config", {"Kind": "service-intentions", "Name": "probe", "Sources": listed}
+        )
 
     def gets_deny(self, seconds):
         self.write_intentions({"*": "allow", "intruder": "deny"})
         return within(seconds, lambda: "intruder" in str(self.proxy.listener("public_listener")))
 
     def grows_state(self):
-        return call(self.cluster.client, "PUT", "/v1/kv/probe/new", "x" * 100_000, self.token, self.SOURCE).status == 200
+        return (
+            call(self.cluster.client, "PUT", "/v1/kv/probe/new", "x" * 100_000, self.token, self.SOURCE).status == 200
+        )

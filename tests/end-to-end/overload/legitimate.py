@@ -1,4 +1,5 @@
 """Large but legitimate workloads, each of which a limit once rejected or changed. A function may return a note for its row."""
+
 import selectors
 
 from harness import *
@@ -16,22 +17,45 @@ def register_like_nomad(agent, name, n, token=ROOT):
     """An instance with 12 tags for Traefik and two checks. Each node has 20 instances."""
     id = f"_nomad-task-{n:036}-group-{name}-http"
     tags = [f"traefik.http.routers.frontend-{it}.rule=Host(`shop{it}.example.com`)" for it in range(12)]
-    checks = [{"CheckID": f"_nomad-check-{kind}{n:032}", "Name": kind, "ServiceID": id, "Status": "passing", "Output": "200 OK " * 10} for kind in ("live", "ready")]
-    return register(agent, f"host{n // 20}", {"ID": id, "Service": name, "Tags": tags, "Port": 8080}, token, Checks=checks)
+    checks = [
+        {
+            "CheckID": f"_nomad-check-{kind}{n:032}",
+            "Name": kind,
+            "ServiceID": id,
+            "Status": "passing",
+            "Output": "200 OK " * 10,
+        }
+        for kind in ("live", "ready")
+    ]
+    return register(
+        agent, f"host{n // 20}", {"ID": id, "Service": name, "Tags": tags, "Port": 8080}, token, Checks=checks
+    )
 
 
 def node_with_450_instances():
     agent, meta = start(0, 1024), {f"label_{n}": f"value-of-label-{n}" for n in range(30)}
-    register(agent, "big", None, NodeMeta=meta, Checks=[{"CheckID": it, "Status": "passing", "Output": "x" * 4000} for it in "ab"])
+    register(
+        agent,
+        "big",
+        None,
+        NodeMeta=meta,
+        Checks=[{"CheckID": it, "Status": "passing", "Output": "x" * 4000} for it in "ab"],
+    )
     all_succeed(lambda n: register(agent, "big", {"Service": f"app{n}"}, NodeMeta=meta), range(450))
     found = agent.manage("GET", "/v1/health/service/app0")[0]
-    need(found["Node"]["Meta"] == meta and len(found["Checks"]) == 2, "the response lacks the metadata or the checks of the node")
+    need(
+        found["Node"]["Meta"] == meta and len(found["Checks"]) == 2,
+        "the response lacks the metadata or the checks of the node",
+    )
 
 
 def node_with_300_checks():
     agent = start(0, 1024, acl_config())
     local = start(1, 1024, acl_config({"agent": (token := agent.token(NOMAD))["SecretID"]}), role=())
-    all_succeed(lambda n: call(local, "PUT", "/v1/agent/check/register", {"Name": f"c{n}", "TTL": "1h"}, header(token)), range(300))
+    all_succeed(
+        lambda n: call(local, "PUT", "/v1/agent/check/register", {"Name": f"c{n}", "TTL": "1h"}, header(token)),
+        range(300),
+    )
     need(within(40, lambda: len(agent.manage("GET", "/v1/health/node/n1")) == 301), "the catalog lacks checks")
 
 
@@ -45,13 +69,22 @@ def agent_with_300_sidecars():
     token = header(start(0, 1024, acl_config()).token(NOMAD))
     local = start(1, 256, {**acl_config(), "ports": {"sidecar_max_port": 29000}}, role=())
     own = {"Proxy": {"Upstreams": proxy_of("", "abcde")["Proxy"]["Upstreams"]}, "Check": {"TTL": "1h"}}
-    service = lambda n: {"ID": f"{n}", "Name": f"app{n % 50}", "Port": 80, "Check": {"TTL": "1h"}, "Connect": {"SidecarService": own}}
+    service = lambda n: {
+        "ID": f"{n}",
+        "Name": f"app{n % 50}",
+        "Port": 80,
+        "Check": {"TTL": "1h"},
+        "Connect": {"SidecarService": own},
+    }
     all_succeed(lambda n: call(local, "PUT", "/v1/agent/service/register", service(n), token), range(300), threads=4)
 
 
 def proxy_with_1200_services():
     agent = start(0, 512)
-    all_succeed(lambda n: register(agent, f"host{n // 40}", proxy_of(f"app{n // 2}") if n % 2 else {"Service": f"app{n // 2}"}), range(2400))
+    all_succeed(
+        lambda n: register(agent, f"host{n // 40}", proxy_of(f"app{n // 2}") if n % 2 else {"Service": f"app{n // 2}"}),
+        range(2400),
+    )
     proxy = Envoy(agent, sidecar(agent, "web", proxy={"Mode": "transparent"}))
     need(within(90, lambda: sum(it.startswith("app") for it in proxy.clusters) == 1200), "the proxy lacks clusters")
 
@@ -63,7 +96,9 @@ def watcher_of_2000_services():
     with selectors.DefaultSelector() as waiting:
         for n in range(2000):
             connection = waiting.register(socket.create_connection((local.host, 8500)), selectors.EVENT_READ).fileobj
-            connection.sendall(f"GET /v1/health/service/app{n}?stale&index={index} HTTP/1.1\r\nHost: x\r\n\r\n".encode())
+            connection.sendall(
+                f"GET /v1/health/service/app{n}?stale&index={index} HTTP/1.1\r\nHost: x\r\n\r\n".encode()
+            )
         need(not waiting.select(10), "a blocking query has returned")
 
 
@@ -84,10 +119,17 @@ def restore_of_130_mib():
     archive = call(old, "GET", "/v1/snapshot").body
     old.stop(signal.SIGKILL)
     small = start(0, 256)
-    need("exceeds the quota" in call(small, "PUT", "/v1/snapshot", archive).text, "a server that is too small did not reject the snapshot")
+    need(
+        "exceeds the quota" in call(small, "PUT", "/v1/snapshot", archive).text,
+        "a server that is too small did not reject the snapshot",
+    )
     small.stop(signal.SIGKILL)
     new = start(0, 512)
-    all_succeed(lambda it: call(new, "PUT", *it), [("/v1/snapshot", archive), ("/v1/session/create", {}), ("/v1/kv/new", "x")], threads=1)
+    all_succeed(
+        lambda it: call(new, "PUT", *it),
+        [("/v1/snapshot", archive), ("/v1/session/create", {}), ("/v1/kv/new", "x")],
+        threads=1,
+    )
 
 
 def throughput_of_a_limited_token():
@@ -95,8 +137,21 @@ def throughput_of_a_limited_token():
     agent = start(0, 512, acl_config())
     secrets, shares = [agent.token(VAULT)["SecretID"], "root"], {}
     for method in "PUT", "GET":
-        script = write(f"{temp()}/request.lua", f'wrk.method = "{method}"' + '\nwrk.body = tostring(math.random())' * (method == "PUT"))
-        command = lambda secret: ["wrk", "-t1", "-c64", "-d2s", "-s", script, "-H", f"X-Consul-Token: {secret}", f"http://{agent.host}:8500/v1/kv/vault/a"]
+        script = write(
+            f"{temp()}/request.lua",
+            f'wrk.method = "{method}"' + "\nwrk.body = tostring(math.random())" * (method == "PUT"),
+        )
+        command = lambda secret: [
+            "wrk",
+            "-t1",
+            "-c64",
+            "-d2s",
+            "-s",
+            script,
+            "-H",
+            f"X-Consul-Token: {secret}",
+            f"http://{agent.host}:8500/v1/kv/vault/a",
+        ]
         outputs = [subprocess.run(command(it), capture_output=True, text=True, check=True).stdout for it in secrets * 5]
         need(not any("Non-2xx" in it for it in outputs), "requests failed")
         rates = [float(re.search(r"Requests/sec:\s*(\S+)", it)[1]) for it in outputs]
@@ -114,14 +169,22 @@ def server_with_200_mib():
     def note(step):
         time.sleep(12)
         mib = lambda name: float(re.search(rf"^\w*{name}\w*(?:\{{.*\}})? (\S+)", metrics(agent), re.M)[1]) / (1 << 20)
-        notes.append(f"\n       {step}: state {mib('state_size'):.1f} MiB, heap {mib('heap_alloc_bytes'):.1f} MiB, anonymous RSS {resident_mib(agent, 'RssAnon')} MiB, peak RSS {resident_mib(agent)} MiB")
+        notes.append(
+            f"\n       {step}: state {mib('state_size'):.1f} MiB, heap {mib('heap_alloc_bytes'):.1f} MiB, anonymous RSS {resident_mib(agent, 'RssAnon')} MiB, peak RSS {resident_mib(agent)} MiB"
+        )
 
     note("empty")
     all_succeed(lambda n: register_like_nomad(agent, f"app{n % 100}", n, header(token)), range(1000))
     note("1,000 instances")
-    all_succeed(lambda n: register(agent, f"pod{n}", proxy_of(f"app{n % 100}", [f"app{(n + it) % 100}" for it in range(1, 6)])), range(200))
+    all_succeed(
+        lambda n: register(agent, f"pod{n}", proxy_of(f"app{n % 100}", [f"app{(n + it) % 100}" for it in range(1, 6)])),
+        range(200),
+    )
     proxies = [Envoy(agent, f"app{n % 100}-proxy", f"pod{n}", token["SecretID"]) for n in range(200)]
-    need(within(120, lambda: all(len(it.endpoints) == 5 and it.listener("public_listener") for it in proxies)), "a proxy lacks its configuration")
+    need(
+        within(120, lambda: all(len(it.endpoints) == 5 and it.listener("public_listener") for it in proxies)),
+        "a proxy lacks its configuration",
+    )
     note("and 200 xDS streams")
     put_keys(agent, 10_000, 1024)
     note("and 10,000 KV entries of 1 KiB")
@@ -129,5 +192,16 @@ def server_with_200_mib():
     return "".join(notes)
 
 
-WORKLOADS = [node_with_450_instances, node_with_300_checks, service_with_5000_instances, agent_with_300_sidecars, proxy_with_1200_services,
-             watcher_of_2000_services, parallel_writes_of_vault, export_of_70_mib, restore_of_130_mib, throughput_of_a_limited_token, server_with_200_mib]
+WORKLOADS = [
+    node_with_450_instances,
+    node_with_300_checks,
+    service_with_5000_instances,
+    agent_with_300_sidecars,
+    proxy_with_1200_services,
+    watcher_of_2000_services,
+    parallel_writes_of_vault,
+    export_of_70_mib,
+    restore_of_130_mib,
+    throughput_of_a_limited_token,
+    server_with_200_mib,
+]

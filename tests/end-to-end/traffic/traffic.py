@@ -1,4 +1,5 @@
 """The runner, and what a scenario gets as `t`: agents, services, proxies, gateways and checks."""
+
 import argparse
 import base64
 import concurrent.futures
@@ -30,10 +31,12 @@ os.environ["PATH"] += ":/usr/sbin:/sbin"
 def scenario(function=None, needs=(), beyond=None, seconds=120):
     """needs: h2, root, or programs. beyond: what keeps its t.better() checks from holding on the reference:
     "agent" (Consul 1.16.4), "proxy" (Envoy), or "nothing". seconds: how long it may take beside its waits."""
+
     def add(function):
         function.needs, function.beyond, function.seconds = needs, beyond, seconds
         SCENARIOS[function.__name__.replace("_", "-")] = function
         return function
+
     return add(function) if function else add
 
 
@@ -47,14 +50,35 @@ class Agent:
     def __init__(self, t, datacenter="dc1", acl=False, lasting=False, ca=(), **config):
         self.t, self.datacenter, self.acl, self.ip = t, datacenter, acl, f"10.77.0.{next(t.numbers)}"
         self.node = config.get("node_name", f"node-{datacenter}")
-        config = {"datacenter": datacenter, "node_name": self.node, "bind_addr": self.ip, "client_addr": self.ip, "log_level": "info",
-                  "ports": {"grpc": 8502, "grpc_tls": 8503}, "peering": {"enabled": True}, "disable_update_check": True,
-                  "connect": {"enabled": True, "ca_config": {"csr_max_per_second": 0, **dict(ca)}}, **config}
+        config = {
+            "datacenter": datacenter,
+            "node_name": self.node,
+            "bind_addr": self.ip,
+            "client_addr": self.ip,
+            "log_level": "info",
+            "ports": {"grpc": 8502, "grpc_tls": 8503},
+            "peering": {"enabled": True},
+            "disable_update_check": True,
+            "connect": {"enabled": True, "ca_config": {"csr_max_per_second": 0, **dict(ca)}},
+            **config,
+        }
         if acl:
-            config["acl"] = {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": ROOT_TOKEN, "agent": ROOT_TOKEN}}
+            config["acl"] = {
+                "enabled": True,
+                "default_policy": "deny",
+                "tokens": {"initial_management": ROOT_TOKEN, "agent": ROOT_TOKEN},
+            }
         if lasting:
-            config = {"server": True, "bootstrap": True, "data_dir": t.path(self.node), "performance": {"raft_multiplier": 1}, **config}
-        self.command = [t.options.agent, "agent", "-config-file", t.write(f"{self.node}.json", json.dumps(config))] + ["-dev"] * (not lasting)
+            config = {
+                "server": True,
+                "bootstrap": True,
+                "data_dir": t.path(self.node),
+                "performance": {"raft_multiplier": 1},
+                **config,
+            }
+        self.command = [t.options.agent, "agent", "-config-file", t.write(f"{self.node}.json", json.dumps(config))] + [
+            "-dev"
+        ] * (not lasting)
         self.start()
 
     def start(self):
@@ -66,7 +90,12 @@ class Agent:
     def ask(self, method, path, body=None):
         link = http.client.HTTPConnection(self.ip, 8500, timeout=40)
         try:
-            link.request(method, path, None if body is None else json.dumps(body), {"X-Consul-Token": ROOT_TOKEN} if self.acl else {})
+            link.request(
+                method,
+                path,
+                None if body is None else json.dumps(body),
+                {"X-Consul-Token": ROOT_TOKEN} if self.acl else {},
+            )
             response = link.getresponse()
             text = response.read().decode()
             self.t.refusal = f"{method} {path} gave {response.status} {text}" if response.status != 200 else None
@@ -89,22 +118,41 @@ class Agent:
 
     def intentions(self, destination, sources, **fields):
         """sources: {name: "allow", "deny" or a list of permissions}. A name may be "name@peer"."""
-        self.config("service-intentions", destination, **fields, Sources=[
-            {**dict(zip(["Name", "Peer"], name.split("@"))), "Action" if isinstance(rule, str) else "Permissions": rule} for name, rule in sources.items()])
+        self.config(
+            "service-intentions",
+            destination,
+            **fields,
+            Sources=[
+                {
+                    **dict(zip(["Name", "Peer"], name.split("@"))),
+                    "Action" if isinstance(rule, str) else "Permissions": rule,
+                }
+                for name, rule in sources.items()
+            ],
+        )
 
     def routes(self, name, *routes):
         """Each route is (HTTP match, destination)."""
-        self.config("service-router", name, Routes=[{"Match": {"HTTP": match}, "Destination": destination} for match, destination in routes])
+        self.config(
+            "service-router",
+            name,
+            Routes=[{"Match": {"HTTP": match}, "Destination": destination} for match, destination in routes],
+        )
 
     def spiffe(self, name):
         return f"spiffe://{self.domain}/ns/default/dc/{self.datacenter}/svc/{name}"
 
     def roots(self):
-        return self.t.write(f"roots-{next(self.t.numbers)}.pem", "\n".join(r["RootCert"] for r in self.api("GET", "/v1/connect/ca/roots")["Roots"]))
+        return self.t.write(
+            f"roots-{next(self.t.numbers)}.pem",
+            "\n".join(r["RootCert"] for r in self.api("GET", "/v1/connect/ca/roots")["Roots"]),
+        )
 
     def leaf(self, name):
         leaf, number = self.api("GET", f"/v1/agent/connect/ca/leaf/{name}"), next(self.t.numbers)
-        return self.t.write(f"leaf-{number}.pem", leaf["CertPEM"]), self.t.write(f"leaf-{number}.key", leaf["PrivateKeyPEM"])
+        return self.t.write(f"leaf-{number}.pem", leaf["CertPEM"]), self.t.write(
+            f"leaf-{number}.key", leaf["PrivateKeyPEM"]
+        )
 
     def service(self, name, upstreams=(), **named):
         """An instance with a backend and a sidecar."""
@@ -126,20 +174,44 @@ class Agent:
         if not options.envoy:
             return self.t.spawn(name, [options.binary, "connect", "proxy", *flags])
         script = 'e=$1 f=$2; shift 2; "$@" >"$f" && exec "$e" -c "$f" --concurrency 1 --disable-hot-restart -l warn'
-        return self.t.spawn(name, ["sh", "-c", script, "sh", options.envoy, self.t.path(f"{name}.json"), options.binary, "connect", "envoy", "-bootstrap", *flags])
+        return self.t.spawn(
+            name,
+            [
+                "sh",
+                "-c",
+                script,
+                "sh",
+                options.envoy,
+                self.t.path(f"{name}.json"),
+                options.binary,
+                "connect",
+                "envoy",
+                "-bootstrap",
+                *flags,
+            ],
+        )
 
     def gateway(self, kind, name=None):
         """A gateway that registers itself. Gives its address; a mesh gateway has the next address as its WAN address. The port is 8443."""
         name, number = name or f"{kind}-gateway", next(self.t.numbers)
         ip, wan = f"10.77.2.{number}", f"10.77.3.{number}"
-        self.t.sh("ip", "-batch", "-", input=f"addr add {ip}/32 dev lo\naddr add {wan}/32 dev lo\n")  # -register looks for them
-        flags = ["-gateway", kind, "-register", "-service", name, "-address", f"{ip}:8443"] + ["-wan-address", f"{wan}:8443"] * (kind == "mesh")
+        self.t.sh(
+            "ip", "-batch", "-", input=f"addr add {ip}/32 dev lo\naddr add {wan}/32 dev lo\n"
+        )  # -register looks for them
+        flags = ["-gateway", kind, "-register", "-service", name, "-address", f"{ip}:8443"] + [
+            "-wan-address",
+            f"{wan}:8443",
+        ] * (kind == "mesh")
         gateway = Gateway(ip, wan, self.proxy(f"{name}-{self.datacenter}", flags, ROOT_TOKEN if self.acl else None))
         self.t.until(lambda: self.api("GET", f"/v1/catalog/service/{name}"), f"{name} has registered itself")
         if kind in ("mesh", "terminating"):
             # Its own check runs every 10 s, and callers wait for it. The same registration without the check is healthy at once.
             entry = self.api("GET", f"/v1/agent/service/{name}")
-            again = {key: entry[key] for key in ("Kind", "ID", "Address", "Port", "TaggedAddresses", "Proxy", "Meta") if entry.get(key)}
+            again = {
+                key: entry[key]
+                for key in ("Kind", "ID", "Address", "Port", "TaggedAddresses", "Proxy", "Meta")
+                if entry.get(key)
+            }
             self.api("PUT", "/v1/agent/service/register?replace-existing-checks=true", {**again, "Name": name})
         return gateway
 
@@ -156,20 +228,42 @@ class Service:
     """id: the instance's name in answers. upstreams: names, or definitions without a port. tcp: see Backend. tls: the backend's context.
     proxy: more fields of the sidecar's Proxy. config: its Proxy.Config. Other fields go into the registration."""
 
-    def __init__(self, agent, name, upstreams=(), kind="sidecar", id=None, tcp=None, tls=None, proxy=(), config=(), local=None, start=True, **fields):
+    def __init__(
+        self,
+        agent,
+        name,
+        upstreams=(),
+        kind="sidecar",
+        id=None,
+        tcp=None,
+        tls=None,
+        proxy=(),
+        config=(),
+        local=None,
+        start=True,
+        **fields,
+    ):
         t = agent.t
         self.agent, self.name, self.id, self.kind, self.ip = agent, name, id or name, kind, f"10.77.1.{next(t.numbers)}"
         if kind == "native":
             tls = tls or context(True, agent.leaf(name), agent.roots())
-        self.backend = Backend(self.id, local or ("127.0.0.1" if kind == "sidecar" else self.ip, 8000 + next(t.numbers)), tcp, tls)
+        self.backend = Backend(
+            self.id, local or ("127.0.0.1" if kind == "sidecar" else self.ip, 8000 + next(t.numbers)), tcp, tls
+        )
         self.port = 0 if isinstance(local, str) else self.backend.address[1]
         self.public = (self.ip, 21000 if kind == "sidecar" else self.port)
-        self.token = agent.api("PUT", "/v1/acl/token", {"ServiceIdentities": [{"ServiceName": name}]})["SecretID"] if agent.acl else None
+        self.token = (
+            agent.api("PUT", "/v1/acl/token", {"ServiceIdentities": [{"ServiceName": name}]})["SecretID"]
+            if agent.acl
+            else None
+        )
         check = {"CheckID": f"{self.id}-health", "Name": "health", "TTL": "1h", "Status": "passing"}
         self.registration = {"ID": self.id, "Name": name, "Address": self.ip, "Port": self.port, **fields}
         if kind == "sidecar":
             self.proxy = {"Config": {"bind_address": self.ip, **dict(config)}, **dict(proxy)}
-            self.registration["Connect"] = {"SidecarService": {"Address": self.ip, "Port": 21000, "Checks": [check], "Proxy": self.proxy}}
+            self.registration["Connect"] = {
+                "SidecarService": {"Address": self.ip, "Port": 21000, "Checks": [check], "Proxy": self.proxy}
+            }
         else:
             self.registration.update(Check=check, Connect={"Native": kind == "native"})
         self.targets = {}
@@ -186,14 +280,18 @@ class Service:
             if "LocalBindSocketPath" in one:
                 self.targets[key] = Target(one["LocalBindSocketPath"])
             else:
-                one["LocalBindPort"] = self.targets.setdefault(key, Target(("127.0.0.1", 9000 + next(self.agent.t.numbers)))).address[1]
+                one["LocalBindPort"] = self.targets.setdefault(
+                    key, Target(("127.0.0.1", 9000 + next(self.agent.t.numbers)))
+                ).address[1]
             definitions.append(one)
         if self.kind == "sidecar":
             self.proxy["Upstreams"] = definitions
         self.agent.api("PUT", "/v1/agent/service/register", self.registration)
 
     def start(self, flags=None):
-        self.process = self.agent.proxy(f"{self.id}-sidecar-{self.agent.datacenter}", flags or ["-sidecar-for", self.id], self.token)
+        self.process = self.agent.proxy(
+            f"{self.id}-sidecar-{self.agent.datacenter}", flags or ["-sidecar-for", self.id], self.token
+        )
 
     def to(self, upstream):
         """The port on which this instance reaches an upstream."""
@@ -229,19 +327,28 @@ class Run:
         """A check of a `beyond` scenario that asks for more than Consul 1.16 promises."""
         self.worse += not held
         if self.excused:
-            print(("ok    " if held else "known ") + what + ("" if seen is None else f": saw {seen!r}"[:500]), flush=True)
+            print(
+                ("ok    " if held else "known ") + what + ("" if seen is None else f": saw {seen!r}"[:500]), flush=True
+            )
         else:
             self.check(held, what, seen)
 
     def shares(self, counts, expected, what):
         """Each share within five standard deviations, and no other outcome."""
         total, whole = sum(counts.values()), sum(expected.values())
-        fits = all(abs(counts[k] - total * w / whole) <= 5 * math.sqrt(total * w / whole * (1 - w / whole)) for k, w in expected.items())
+        fits = all(
+            abs(counts[k] - total * w / whole) <= 5 * math.sqrt(total * w / whole * (1 - w / whole))
+            for k, w in expected.items()
+        )
         return self.check(fits and set(counts) <= set(expected), f"{what} (expected {expected})", dict(counts))
 
     def timed(self, reply, status, seconds, what):
         """This status, not before its time, and at most 4 s after it."""
-        return self.check(reply.status == status and seconds * 0.9 <= reply.seconds <= seconds + 4, f"{what} (expected {status} after {seconds} s)", reply)
+        return self.check(
+            reply.status == status and seconds * 0.9 <= reply.seconds <= seconds + 4,
+            f"{what} (expected {status} after {seconds} s)",
+            reply,
+        )
 
     def until(self, function, what, expected=..., times=1):
         """Polls until function() is true, or equals `expected`. Ends the scenario when the time is up or a process has ended."""
@@ -256,17 +363,35 @@ class Run:
                 value = isinstance(error, TypeError) and self.refusal or error
             self.alive()
             if time.monotonic() > end:
-                raise Stop(f"never: {what}" + ("" if expected is ... else f" (expected {expected!r})") + f": saw {value!r}"[:500])
+                raise Stop(
+                    f"never: {what}"
+                    + ("" if expected is ... else f" (expected {expected!r})")
+                    + f": saw {value!r}"[:500]
+                )
             time.sleep(pause)
             pause = min(0.3, pause * 1.2)
 
     def reaches(self, target, outcomes, *args, what=None, times=1, **named):
         """Waits until a row of requests has just these outcomes: a backend's name, a status, 0 for no answer, or a set of these."""
         outcomes = outcomes if isinstance(outcomes, set) else {outcomes}
+
         def row():
             first = target.who(*args, **named)
-            return {first, *(target.count(4 if len(outcomes) == 1 else 10 * len(outcomes), *args, **named) if first in outcomes else ())}
-        self.until(row, what or f"requests{''.join(f' {a}' for a in args)} end at {sorted(map(str, outcomes))}", outcomes, times)
+            return {
+                first,
+                *(
+                    target.count(4 if len(outcomes) == 1 else 10 * len(outcomes), *args, **named)
+                    if first in outcomes
+                    else ()
+                ),
+            }
+
+        self.until(
+            row,
+            what or f"requests{''.join(f' {a}' for a in args)} end at {sorted(map(str, outcomes))}",
+            outcomes,
+            times,
+        )
 
     def table(self, target, rows):
         """Each row is (outcome, path[, headers[, method]])."""
@@ -333,19 +458,42 @@ class Run:
 
     def peer(self, west, east):
         """west dials east. Each knows the other by the name of its datacenter."""
-        token = self.until(lambda: east.ask("POST", "/v1/peering/token", {"PeerName": west.datacenter})[1]["PeeringToken"], "a peering token is made")
-        self.until(lambda: west.ask("POST", "/v1/peering/establish", {"PeerName": east.datacenter, "PeeringToken": token})[0], "the peering is established", 200, times=2)
-        self.until(lambda: west.api("GET", f"/v1/peering/{east.datacenter}")["State"], "the peering is active", "ACTIVE", times=2)
+        token = self.until(
+            lambda: east.ask("POST", "/v1/peering/token", {"PeerName": west.datacenter})[1]["PeeringToken"],
+            "a peering token is made",
+        )
+        self.until(
+            lambda: west.ask("POST", "/v1/peering/establish", {"PeerName": east.datacenter, "PeeringToken": token})[0],
+            "the peering is established",
+            200,
+            times=2,
+        )
+        self.until(
+            lambda: west.api("GET", f"/v1/peering/{east.datacenter}")["State"],
+            "the peering is active",
+            "ACTIVE",
+            times=2,
+        )
 
     def exported(self, west, east, address, name="web"):
         """A client with the certificate of a service of west, which asks a mesh gateway for east's api.
         Wait on this first: five failures make a sidecar leave a peer's gateway out for 30 s."""
-        return Target((address, 8443), tls=context(pair=west.leaf(name)), sni=f"api.default.default.{west.datacenter}.external.{east.domain}")
+        return Target(
+            (address, 8443),
+            tls=context(pair=west.leaf(name)),
+            sni=f"api.default.default.{west.datacenter}.external.{east.domain}",
+        )
 
     def nft(self, *rules, kind="nat"):
         """Rules for the packets that leave a socket. A second call replaces the rules of its kind."""
-        self.sh("nft", "-f", "-", input=f"add table ip t{kind}\nflush table ip t{kind}\n"
-                f"add chain ip t{kind} out {{ type {kind} hook output priority -100; }}\n" + "".join(f"add rule ip t{kind} out {r}\n" for r in rules))
+        self.sh(
+            "nft",
+            "-f",
+            "-",
+            input=f"add table ip t{kind}\nflush table ip t{kind}\n"
+            f"add chain ip t{kind} out {{ type {kind} hook output priority -100; }}\n"
+            + "".join(f"add rule ip t{kind} out {r}\n" for r in rules),
+        )
 
     def capture(self, port=15001):
         """Sends the connections of clients with mark=1 to a transparent proxy. Gives a function (ip, port) for such a client."""
@@ -353,17 +501,45 @@ class Run:
         return lambda ip, port: Target((ip, port), mark=1)
 
     def virtual(self, agent, name, query=""):
-        return self.until(lambda: agent.api("GET", f"/v1/health/connect/{name}{query}")[0]["Service"]["TaggedAddresses"]["consul-virtual"]["Address"], f"{name} has a virtual IP")
+        return self.until(
+            lambda: agent.api("GET", f"/v1/health/connect/{name}{query}")[0]["Service"]["TaggedAddresses"][
+                "consul-virtual"
+            ]["Address"],
+            f"{name} has a virtual IP",
+        )
 
     def certificate(self, name, names=None, issuer=None, rsa=False, days=2, more=()):
         """(certificate file, key file). Without an issuer it is a root. names: as openssl writes them, "DNS:a,URI:b"."""
         pem, key = self.path(f"{name}.pem"), self.path(f"{name}.key")
-        self.sh("openssl", "genrsa", "-traditional", "-out", key, "2048") if rsa else self.sh("openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key)
-        extensions = ["basicConstraints=critical,CA:" + ("FALSE" if issuer else "TRUE"), "subjectKeyIdentifier=hash", *more]
-        extensions += ["extendedKeyUsage=serverAuth,clientAuth"] if issuer else ["keyUsage=critical,digitalSignature,keyCertSign,cRLSign"]
+        self.sh("openssl", "genrsa", "-traditional", "-out", key, "2048") if rsa else self.sh(
+            "openssl", "ecparam", "-name", "prime256v1", "-genkey", "-noout", "-out", key
+        )
+        extensions = [
+            "basicConstraints=critical,CA:" + ("FALSE" if issuer else "TRUE"),
+            "subjectKeyIdentifier=hash",
+            *more,
+        ]
+        extensions += (
+            ["extendedKeyUsage=serverAuth,clientAuth"]
+            if issuer
+            else ["keyUsage=critical,digitalSignature,keyCertSign,cRLSign"]
+        )
         self.write(f"{name}.ext", "\n".join(extensions + [f"subjectAltName={names}"] * bool(names)))
-        self.sh("openssl", "x509", "-req", "-days", str(days), "-extfile", f"{name}.ext", "-out", pem, "-set_serial", str(1000 + next(self.numbers)),
-                *(["-CA", issuer[0], "-CAkey", issuer[1]] if issuer else ["-key", key]), input=self.sh("openssl", "req", "-new", "-key", key, "-subj", f"/CN={name}"))
+        self.sh(
+            "openssl",
+            "x509",
+            "-req",
+            "-days",
+            str(days),
+            "-extfile",
+            f"{name}.ext",
+            "-out",
+            pem,
+            "-set_serial",
+            str(1000 + next(self.numbers)),
+            *(["-CA", issuer[0], "-CAkey", issuer[1]] if issuer else ["-key", key]),
+            input=self.sh("openssl", "req", "-new", "-key", key, "-subj", f"/CN={name}"),
+        )
         return pem, key
 
 
@@ -376,7 +552,9 @@ def deny(**http):
 
 
 def b64(data):
-    return base64.urlsafe_b64encode(data if isinstance(data, bytes) else json.dumps(data).encode()).rstrip(b"=").decode()
+    return (
+        base64.urlsafe_b64encode(data if isinstance(data, bytes) else json.dumps(data).encode()).rstrip(b"=").decode()
+    )
 
 
 def jwt_key(t, name):
@@ -388,7 +566,16 @@ def jwt_key(t, name):
 
     def sign(**claims):
         text = b64({"alg": "RS256", "typ": "JWT", "kid": "one"}) + "." + b64({"exp": int(time.time()) + 3600, **claims})
-        return text + "." + b64(subprocess.run(["openssl", "dgst", "-sha256", "-sign", key], input=text.encode(), capture_output=True, check=True).stdout)
+        return (
+            text
+            + "."
+            + b64(
+                subprocess.run(
+                    ["openssl", "dgst", "-sha256", "-sign", key], input=text.encode(), capture_output=True, check=True
+                ).stdout
+            )
+        )
+
     return {"Local": {"JWKS": base64.b64encode(json.dumps(keys).encode()).decode()}}, sign
 
 
@@ -397,7 +584,12 @@ def inside(options, name, folder):
     t, function = Run(options, folder), SCENARIOS[name]
     t.excused = {"agent": options.consul, "proxy": bool(options.envoy)}.get(function.beyond)
     try:
-        t.sh("ip", "-batch", "-", input="link set lo up\naddr add 10.77.0.254/16 dev lo\nroute add default dev lo src 10.77.0.254\n")
+        t.sh(
+            "ip",
+            "-batch",
+            "-",
+            input="link set lo up\naddr add 10.77.0.254/16 dev lo\nroute add default dev lo src 10.77.0.254\n",
+        )
         function(t)
         t.alive()
     except Stop as stop:
@@ -413,14 +605,33 @@ def inside(options, name, folder):
 def one(options, name):
     function, start = SCENARIOS[name], time.monotonic()
     have = {"h2": wire.h2, "root": os.getuid() == 0 and open("/proc/self/uid_map").read().split()[2] != "1"}
-    missing = [{"h2": "python3-h2"}.get(n, n) for n in function.needs if not (have[n] if n in have else shutil.which(n))]
+    missing = [
+        {"h2": "python3-h2"}.get(n, n) for n in function.needs if not (have[n] if n in have else shutil.which(n))
+    ]
     if missing:
         return "FAILED", f"FAILED {name}: it needs {', '.join(missing)}"
     folder = tempfile.mkdtemp(prefix=f"traffic-{name[:24]}-")
     with open(f"{folder}/checks.txt", "w+") as out:
-        process = subprocess.Popen(["unshare", "--net", *["--map-root-user"] * (os.getuid() != 0), sys.executable, "-B", sys.argv[0],
-                                    "--inside", json.dumps([vars(options), name, folder])], stdout=out, stderr=out, start_new_session=True,
-                                   env={k: v for k, v in os.environ.items() if not k.upper().startswith("CONSUL_") and not k.upper().endswith("_PROXY")})
+        process = subprocess.Popen(
+            [
+                "unshare",
+                "--net",
+                *["--map-root-user"] * (os.getuid() != 0),
+                sys.executable,
+                "-B",
+                sys.argv[0],
+                "--inside",
+                json.dumps([vars(options), name, folder]),
+            ],
+            stdout=out,
+            stderr=out,
+            start_new_session=True,
+            env={
+                k: v
+                for k, v in os.environ.items()
+                if not k.upper().startswith("CONSUL_") and not k.upper().endswith("_PROXY")
+            },
+        )
         RUNNING.add(process.pid)
         try:
             code = process.wait(function.seconds + 6 * options.wait)
@@ -437,7 +648,9 @@ def one(options, name):
         lines.append(f"files in {folder}")
     else:
         shutil.rmtree(folder, ignore_errors=True)
-    return verdict, "\n    ".join([f"{verdict} {name}{' (beyond)' * bool(function.beyond)} {time.monotonic() - start:.0f} s", *lines])
+    return verdict, "\n    ".join(
+        [f"{verdict} {name}{' (beyond)' * bool(function.beyond)} {time.monotonic() - start:.0f} s", *lines]
+    )
 
 
 def last_log_lines(directory):
@@ -476,11 +689,20 @@ def main(here):
     if sys.argv[1:2] == ["--inside"]:
         options, name, folder = json.loads(sys.argv[2])
         inside(argparse.Namespace(**options), name, folder)
-    parser = argparse.ArgumentParser(description="Sends traffic through a service mesh and compares with what Consul 1.16.4 and Envoy do.")
+    parser = argparse.ArgumentParser(
+        description="Sends traffic through a service mesh and compares with what Consul 1.16.4 and Envoy do."
+    )
     program = lambda path: os.path.abspath(shutil.which(path) or parser.error(f"cannot run {path}"))
     parser.add_argument("binary", type=program, help="gives the proxies, and the agents unless --agent does")
-    parser.add_argument("names", nargs="*", help="scenarios, beginnings of their names, or files of scenarios/ without .py")
-    parser.add_argument("--envoy", type=program, metavar="PATH", help="the proxies are this Envoy, with the bootstrap that BINARY writes")
+    parser.add_argument(
+        "names", nargs="*", help="scenarios, beginnings of their names, or files of scenarios/ without .py"
+    )
+    parser.add_argument(
+        "--envoy",
+        type=program,
+        metavar="PATH",
+        help="the proxies are this Envoy, with the bootstrap that BINARY writes",
+    )
     parser.add_argument("--agent", type=program, metavar="OTHER_BINARY")
     parser.add_argument("--wait", type=float, default=30, metavar="SECONDS", help="how long to wait for a state (30)")
     parser.add_argument("-j", "--jobs", type=int, default=1, help="scenarios at a time (1)")
@@ -489,11 +711,20 @@ def main(here):
     parser.add_argument("--without", metavar="BEGINNING", help="leave out the scenarios whose names begin so")
     parser.add_argument("--list", action="store_true")
     options = parser.parse_intermixed_args()
-    chosen = lambda word: [word] if word in SCENARIOS else [n for n, f in SCENARIOS.items() if n.startswith(word) or f.group == word]
-    names = list(dict.fromkeys(n for word in options.names or [""] for n in chosen(word) or parser.error(f"no scenario {word}")))
+    chosen = lambda word: (
+        [word] if word in SCENARIOS else [n for n, f in SCENARIOS.items() if n.startswith(word) or f.group == word]
+    )
+    names = list(
+        dict.fromkeys(n for word in options.names or [""] for n in chosen(word) or parser.error(f"no scenario {word}"))
+    )
     names = [n for n in names if not (options.without and n.startswith(options.without))]
     if options.list:
-        return print("\n".join(f"{n}{f' (beyond: {SCENARIOS[n].beyond})' * bool(SCENARIOS[n].beyond)}: {SCENARIOS[n].__doc__}" for n in names))
+        return print(
+            "\n".join(
+                f"{n}{f' (beyond: {SCENARIOS[n].beyond})' * bool(SCENARIOS[n].beyond)}: {SCENARIOS[n].__doc__}"
+                for n in names
+            )
+        )
     says = lambda *command: subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True).stdout
     options.agent = options.agent or options.binary
     options.consul = "praetor" not in says(options.agent, "version").lower()

@@ -1,6 +1,7 @@
 #!/usr/bin/env python3
 """Stands for systemctl on the machines of guides.bash: starts, stops and reloads a service. A service gets the user, the credential and the
 command of its installed unit. The agent's start ends with its READY=1, as under systemd. The output goes to the file in SERVICE_LOG."""
+
 import contextlib
 import os
 import pathlib
@@ -13,15 +14,27 @@ import zlib
 
 # As Debian's units run them.
 OTHERS = {
-    "dnsmasq": {"User": "root", "Type": "forking", "ExecStart": "dnsmasq --conf-dir=/etc/dnsmasq.d --pid-file=/run/dnsmasq.pid"},
-    "prometheus": {"User": "prometheus", "Type": "simple", "ExecStart": "prometheus --config.file=/etc/prometheus/prometheus.yml"},
+    "dnsmasq": {
+        "User": "root",
+        "Type": "forking",
+        "ExecStart": "dnsmasq --conf-dir=/etc/dnsmasq.d --pid-file=/run/dnsmasq.pid",
+    },
+    "prometheus": {
+        "User": "prometheus",
+        "Type": "simple",
+        "ExecStart": "prometheus --config.file=/etc/prometheus/prometheus.yml",
+    },
 }
 TIMEOUT_SECONDS = 90  # systemd's default
 
 
 def installed(name):
     template, at, instance = name.partition("@")
-    path = next(it for root in ("/etc", "/usr/lib") if (it := pathlib.Path(f"{root}/systemd/system/{template}{at}.service")).exists())
+    path = next(
+        it
+        for root in ("/etc", "/usr/lib")
+        if (it := pathlib.Path(f"{root}/systemd/system/{template}{at}.service")).exists()
+    )
     credentials = pathlib.Path(f"/run/credentials/{name}")
     text = path.read_text().replace("%i", instance).replace("%d", str(credentials)).replace("$OPTIONS", "")
     unit = dict(line.split("=", 1) for line in text.splitlines() if "=" in line)
@@ -29,7 +42,9 @@ def installed(name):
         # As without libnss-systemd: a number that follows from the name, and no account.
         unit["User"] = unit["Group"] = 61184 + zlib.crc32(unit["User"].encode()) % 4336
         credential, source = unit["LoadCredential"].split(":")
-        subprocess.run(["install", "-D", "-m", "0400", "-o", str(unit["User"]), source, credentials / credential], check=True)
+        subprocess.run(
+            ["install", "-D", "-m", "0400", "-o", str(unit["User"]), source, credentials / credential], check=True
+        )
     return unit
 
 
@@ -38,12 +53,23 @@ def start(name, pid_file):
     with socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM) as notices, open(os.environ["SERVICE_LOG"], "a") as log:
         notices.bind("\0notify")
         notices.settimeout(TIMEOUT_SECONDS)
-        process = subprocess.Popen(unit["ExecStart"].split(), user=unit["User"], group=unit.get("Group"), extra_groups=[], cwd="/",
-                                   env={"PATH": "/usr/sbin:/usr/bin", "NOTIFY_SOCKET": "@notify"}, stdin=subprocess.DEVNULL, stdout=log, stderr=log)
+        process = subprocess.Popen(
+            unit["ExecStart"].split(),
+            user=unit["User"],
+            group=unit.get("Group"),
+            extra_groups=[],
+            cwd="/",
+            env={"PATH": "/usr/sbin:/usr/bin", "NOTIFY_SOCKET": "@notify"},
+            stdin=subprocess.DEVNULL,
+            stdout=log,
+            stderr=log,
+        )
         if unit["Type"] == "forking":
             sys.exit(process.wait())
         pid_file.write_text(str(process.pid))
-        if unit["Type"] == "notify" and select.select([notices, os.pidfd_open(process.pid)], [], [], TIMEOUT_SECONDS)[0] != [notices]:
+        if unit["Type"] == "notify" and select.select([notices, os.pidfd_open(process.pid)], [], [], TIMEOUT_SECONDS)[
+            0
+        ] != [notices]:
             sys.exit(f"{name} did not start")
 
 

@@ -4,6 +4,7 @@
 who.py serve NAME PORT...             answers NAME:PORT on each port, by TCP and UDP, and by TCP over IPv6
 who.py tcp|udp ADDRESS PORT [USER]    prints the answer that a user gets
 """
+
 import os
 import select
 import socket
@@ -22,7 +23,10 @@ if sys.argv[1] != "serve":
 
 sockets = []
 for port in map(int, sys.argv[3:]):
-    sockets += [socket.socket(type=KINDS["udp"]), socket.create_server(("", port), family=socket.AF_INET6, dualstack_ipv6=True)]
+    sockets += [
+        socket.socket(type=KINDS["udp"]),
+        socket.create_server(("", port), family=socket.AF_INET6, dualstack_ipv6=True),
+    ]
     sockets[-2].bind(("", port))
 while True:
     for ready in select.select(sockets, [], [])[0]:

@@ -9,6 +9,7 @@ and --raise-floor writes more. A step named in divergences.tsv is meant to diffe
 docs/compatibility/; it counts as a miss all the same. The last line is `N passed, N failed`, a step of a checked owner each
 up to the floor.
 """
+
 import argparse
 import collections
 import os
@@ -52,9 +53,22 @@ def main():
 
     golden = os.path.join(HERE, "recordings-1.16")
     out = args.out or tempfile.mkdtemp(prefix="praetor-golden-")
-    record = [sys.executable, os.path.join(HERE, "record.py"), "--binary", args.binary, "--scenarios",
-              os.path.join(HERE, "scenarios"), "--out", out, "--as-version", "1.16.4", "--fixtures",
-              os.path.join(golden, "fixtures"), "--jobs", str(args.jobs)]
+    record = [
+        sys.executable,
+        os.path.join(HERE, "record.py"),
+        "--binary",
+        args.binary,
+        "--scenarios",
+        os.path.join(HERE, "scenarios"),
+        "--out",
+        out,
+        "--as-version",
+        "1.16.4",
+        "--fixtures",
+        os.path.join(golden, "fixtures"),
+        "--jobs",
+        str(args.jobs),
+    ]
     for scenario in scenarios:
         record += ["--only", scenario]
     subprocess.run(record, check=True)
@@ -90,7 +104,9 @@ def main():
 
     print("golden steps that match, by owner:")
     for owner in sorted(total):
-        print("  %-10s %4d of %4d  %5.1f %%" % (owner, matched[owner], total[owner], 100 * matched[owner] / total[owner]))
+        print(
+            "  %-10s %4d of %4d  %5.1f %%" % (owner, matched[owner], total[owner], 100 * matched[owner] / total[owner])
+        )
 
     floors = {owner: int(count) for owner, count in table("floor.tsv")}
     failed = 0

@@ -1,5 +1,6 @@
 #!/usr/bin/env python3
 """record.py EXECUTABLE: stores a data directory and a snapshot of that Praetor version in a new directory beside this script. See README.md."""
+
 import json
 import pathlib
 import socket
@@ -27,7 +28,9 @@ def free_ports(*names):
 
 def call(method, path, body=None):
     data = body if body is None or isinstance(body, bytes) else json.dumps(body).encode()
-    request = urllib.request.Request(f"http://127.0.0.1:{ports['http']}{path}", data, {"X-Consul-Token": MANAGEMENT}, method=method)
+    request = urllib.request.Request(
+        f"http://127.0.0.1:{ports['http']}{path}", data, {"X-Consul-Token": MANAGEMENT}, method=method
+    )
     return urllib.request.build_opener(urllib.request.ProxyHandler({})).open(request, timeout=60).read()
 
 
@@ -53,9 +56,18 @@ def wait_for_ca():
 
 def write_records(name):
     """Writes one record of each kind, and returns the paths that read them. No record expires or refers to the server's own node."""
-    put("/v1/catalog/register", {
-        "Node": name, "Address": "192.0.2.1", "Service": {"Service": name, "Tags": ["v1"], "Meta": {"team": "shop"}, "Ports": PORTS},
-        "Checks": [{"CheckID": "up", "ServiceID": name, "Status": "passing"}, {"CheckID": "alive", "Type": "session", "Definition": {"SessionName": name}}]})
+    put(
+        "/v1/catalog/register",
+        {
+            "Node": name,
+            "Address": "192.0.2.1",
+            "Service": {"Service": name, "Tags": ["v1"], "Meta": {"team": "shop"}, "Ports": PORTS},
+            "Checks": [
+                {"CheckID": "up", "ServiceID": name, "Status": "passing"},
+                {"CheckID": "alive", "Type": "session", "Definition": {"SessionName": name}},
+            ],
+        },
+    )
     session = put("/v1/session/create", {"Node": name, "Name": name, "NodeChecks": ["alive"]})["ID"]
     put(f"/v1/kv/{name}/value?flags=7", b"\x00binary\xff")
     put(f"/v1/kv/{name}/lock?acquire={session}", b"held")
@@ -63,13 +75,24 @@ def write_records(name):
     role = put("/v1/acl/role", {"Name": name, "Policies": [{"ID": policy}]})["ID"]
     token = put("/v1/acl/token", {"Roles": [{"ID": role}]})["AccessorID"]
     query = json.loads(call("POST", "/v1/query", {"Name": name, "Service": {"Service": name}}))["ID"]
-    entries = {"service-defaults": {"Protocol": "http"}, "service-resolver": {"RequestTimeout": "-1s"},
-               "service-router": {"Routes": [{"Match": {"HTTP": {"PathPrefix": "/admin", "CaseInsensitive": True}}}]},
-               "service-intentions": {"Sources": [{"Name": "web", "Action": "allow"}]}}
+    entries = {
+        "service-defaults": {"Protocol": "http"},
+        "service-resolver": {"RequestTimeout": "-1s"},
+        "service-router": {"Routes": [{"Match": {"HTTP": {"PathPrefix": "/admin", "CaseInsensitive": True}}}]},
+        "service-intentions": {"Sources": [{"Name": "web", "Action": "allow"}]},
+    }
     for kind, fields in entries.items():
         put("/v1/config", {"Kind": kind, "Name": name, **fields})
-    return [f"/v1/health/service/{name}", f"/v1/session/info/{session}", f"/v1/kv/{name}/?recurse", f"/v1/acl/policy/{policy}", f"/v1/acl/role/{role}",
-            f"/v1/acl/token/{token}", f"/v1/query/{query}", *(f"/v1/config/{kind}/{name}" for kind in entries)]
+    return [
+        f"/v1/health/service/{name}",
+        f"/v1/session/info/{session}",
+        f"/v1/kv/{name}/?recurse",
+        f"/v1/acl/policy/{policy}",
+        f"/v1/acl/role/{role}",
+        f"/v1/acl/token/{token}",
+        f"/v1/query/{query}",
+        *(f"/v1/config/{kind}/{name}" for kind in entries),
+    ]
 
 
 def anonymous(member):
@@ -79,7 +102,9 @@ def anonymous(member):
 
 
 executable = sys.argv[1] if len(sys.argv) == 2 else sys.exit(__doc__)
-version = json.loads(subprocess.check_output([executable, "version", "-format=json"]))["Revision"].removeprefix("praetor-")
+version = json.loads(subprocess.check_output([executable, "version", "-format=json"]))["Revision"].removeprefix(
+    "praetor-"
+)
 target = pathlib.Path(__file__).resolve().parent / version
 if target.exists():
     sys.exit(f"{target} already exists. Never replace the data of a version that has been released.")
@@ -87,11 +112,26 @@ if target.exists():
 with tempfile.TemporaryDirectory() as scratch:
     data, config = pathlib.Path(scratch, "data"), pathlib.Path(scratch, "config.json")
     ports = free_ports("http", "server", "serf_lan", "serf_wan")
-    config.write_text(json.dumps({
-        "server": True, "bootstrap_expect": 1, "node_name": "alpha", "bind_addr": "127.0.0.1", "data_dir": str(data), "log_level": "error",
-        "ports": {**ports, "dns": -1, "grpc_tls": -1}, "raft_logstore": {"wal": {"segment_size_mb": 1}},
-        "connect": {"ca_config": {"root_cert_ttl": CENTURY}},
-        "acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": MANAGEMENT, "agent": MANAGEMENT}}}))
+    config.write_text(
+        json.dumps(
+            {
+                "server": True,
+                "bootstrap_expect": 1,
+                "node_name": "alpha",
+                "bind_addr": "127.0.0.1",
+                "data_dir": str(data),
+                "log_level": "error",
+                "ports": {**ports, "dns": -1, "grpc_tls": -1},
+                "raft_logstore": {"wal": {"segment_size_mb": 1}},
+                "connect": {"ca_config": {"root_cert_ttl": CENTURY}},
+                "acl": {
+                    "enabled": True,
+                    "default_policy": "deny",
+                    "tokens": {"initial_management": MANAGEMENT, "agent": MANAGEMENT},
+                },
+            }
+        )
+    )
     server = subprocess.Popen([executable, "agent", "-config-file", config], stdout=subprocess.DEVNULL)
     try:
         wait_for_ca()
@@ -108,7 +148,9 @@ with tempfile.TemporaryDirectory() as scratch:
         server.wait()
 
     if not raft_snapshots or raft_snapshots != sorted(data.glob("raft/snapshots/*")):
-        sys.exit("The data directory must have a Raft snapshot with the early records, and the late records only in its log.")
+        sys.exit(
+            "The data directory must have a Raft snapshot with the early records, and the late records only in its log."
+        )
     target.mkdir()
     with tarfile.open(target / "data.tar.gz", "w:gz") as archive:
         for path in sorted(data.iterdir()):

@@ -1,8 +1,9 @@
 #!/usr/bin/env python3
 """`BINARY template` with the programs that it serves: Debian's nginx by the guide, haproxy, a real Vault over time, and the machine. Needs root.
 
-    programs.py BINARY [NAME ...]     the tests that `main` lists; by default all
+programs.py BINARY [NAME ...]     the tests that `main` lists; by default all
 """
+
 import base64
 import contextlib
 import http.server
@@ -60,14 +61,30 @@ def nginx(bench, folder, stack):
     for path in ("/etc/nginx/conf.d", "/etc/nginx/sites-enabled", "/run", "/var/log/nginx", "/var/lib/nginx"):
         subprocess.run(["mount", "-t", "tmpfs", "none", path], check=True)
     os.symlink(bench.binary, folder / "praetor")
-    shell = lambda text: folder.start(["sh", "-ec", text], "a", {"PATH": f"{folder.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]})
+    shell = lambda text: folder.start(
+        ["sh", "-ec", text],
+        "a",
+        {"PATH": f"{folder.path}:{os.environ['PATH']}:/usr/sbin", "CONSUL_HTTP_ADDR": cases.ADDRESSES["live"]},
+    )
 
     def run(text):
         if shell(text).wait(cases.TIMEOUT) != 0:
             raise Wrong(f"it failed: {text}")
 
     def start_agent():
-        agent = folder.start([bench.binary, "agent", "-server", "-bootstrap", "-data-dir=data", "-bind=127.0.0.3", "-client=127.0.0.3", "-node=one"], "agent")
+        agent = folder.start(
+            [
+                bench.binary,
+                "agent",
+                "-server",
+                "-bootstrap",
+                "-data-dir=data",
+                "-bind=127.0.0.3",
+                "-client=127.0.0.3",
+                "-node=one",
+            ],
+            "agent",
+        )
         stack.callback(end, agent)
         cases.send("live", {"http": "GET /v1/health/state/passing", "has": "serfHealth"})
         return agent
@@ -101,7 +118,10 @@ def nginx(bench, folder, stack):
 
     def follows(ports, count):
         since = len(answers)
-        expect(f"nginx spreads over {ports}", lambda: len(answers) >= since + 30 and set(answers[-30:]) == set(map(str, ports)))
+        expect(
+            f"nginx spreads over {ports}",
+            lambda: len(answers) >= since + 30 and set(answers[-30:]) == set(map(str, ports)),
+        )
         expect(f"{count} reloads", lambda: reloads() == count)
 
     def reloads():
@@ -153,7 +173,9 @@ def vault(line, body=None, token="root-for-tests", **headers):
 
 def render(bench, folder, stack, template, *args, **env):
     folder.write("in.tpl", template)
-    process = folder.start(bench.program + ["-template", "in.tpl:out.txt", *args], "a", {**cases.PARTNER_ENV["vault"], **env})
+    process = folder.start(
+        bench.program + ["-template", "in.tpl:out.txt", *args], "a", {**cases.PARTNER_ENV["vault"], **env}
+    )
     stack.callback(end, process)
     return process
 
@@ -162,7 +184,15 @@ def lease(bench, folder, stack):
     """Vault issues tokens of the agent for 6 s, up to 20 s. The renderer's own token, whose end would revoke them, lasts 6 s too."""
     bench.load("vault")
     root = {"X-Consul-Token": "root-token"}
-    stack.callback(end, bench.agent("live", folder, ["-hcl", 'acl { enabled = true default_policy = "deny" tokens { initial_management = "root-token" } }'], root))
+    stack.callback(
+        end,
+        bench.agent(
+            "live",
+            folder,
+            ["-hcl", 'acl { enabled = true default_policy = "deny" tokens { initial_management = "root-token" } }'],
+            root,
+        ),
+    )
     vault("POST /v1/sys/mounts/consul", {"type": "consul"})
     vault("POST /v1/consul/config/access", {"address": cases.ADDRESSES["live"], "token": "root-token"})
     vault("POST /v1/consul/roles/app", {"consul_policies": ["global-management"], "ttl": "6s", "max_ttl": "20s"})
@@ -173,14 +203,21 @@ def lease(bench, folder, stack):
     works = lambda token: cases.request("live", "GET /v1/acl/token/self", None, {"X-Consul-Token": token})[0] == 200
     expect("the secret ends or is replaced", lambda: not works(first) or folder.read("out.txt") != first)
     if folder.read("out.txt") == first or time.monotonic() - began < 12 or not works(folder.read("out.txt")):
-        raise Wrong(f"after {time.monotonic() - began:.0f} s the first secret was {'revoked' if folder.read('out.txt') == first else 'replaced'}")
+        raise Wrong(
+            f"after {time.monotonic() - began:.0f} s the first secret was {'revoked' if folder.read('out.txt') == first else 'replaced'}"
+        )
 
 
 def certificate(bench, folder, stack):
     """A restart keeps a young certificate, which is replaced before it ends."""
     bench.load("vault")
-    vault("POST /v1/pki/roles/short", {"allow_any_name": True, "key_type": "ec", "key_bits": 256, "not_before_duration": "1s"})
-    template = '{{ with pkiCert "pki/issue/short" "common_name=a.test" "ttl=25s" }}{{ .Cert }}{{ .Key }}{{ .CA }}{{ end }}'
+    vault(
+        "POST /v1/pki/roles/short",
+        {"allow_any_name": True, "key_type": "ec", "key_bits": 256, "not_before_duration": "1s"},
+    )
+    template = (
+        '{{ with pkiCert "pki/issue/short" "common_name=a.test" "ttl=25s" }}{{ .Cert }}{{ .Key }}{{ .CA }}{{ end }}'
+    )
     texts = []
     for _ in range(2):
         if render(bench, folder, stack, template, "-once").wait(cases.TIMEOUT) != 0:
@@ -188,7 +225,11 @@ def certificate(bench, folder, stack):
         texts.append(folder.read("out.txt"))
     if texts[0] != texts[1]:
         raise Wrong("a restart issued another certificate")
-    ends = ssl.cert_time_to_seconds(subprocess.check_output(["openssl", "x509", "-noout", "-enddate"], input=texts[0], text=True).strip().split("=")[1])
+    ends = ssl.cert_time_to_seconds(
+        subprocess.check_output(["openssl", "x509", "-noout", "-enddate"], input=texts[0], text=True)
+        .strip()
+        .split("=")[1]
+    )
     render(bench, folder, stack, template, CT_LOCAL_CONFIG="vault { lease_renewal_threshold = 0.7 }")
     expect("a new certificate", lambda: folder.read("out.txt") != texts[0])
     if not ends - 10 < time.time() < ends:
@@ -204,11 +245,30 @@ def logins(bench, folder, stack):
     serve(6443, lambda _: json.dumps({"status": {"authenticated": True, "user": user}}))
     vault("POST /v1/sys/auth/kubernetes", {"type": "kubernetes"})
     authority = vault("GET /v1/pki/cert/ca")["data"]["certificate"]
-    vault("POST /v1/auth/kubernetes/config", {"kubernetes_host": "http://127.0.0.1:6443", "kubernetes_ca_cert": authority, "disable_local_ca_jwt": True})
-    vault("POST /v1/auth/kubernetes/role/web", {"bound_service_account_names": "web", "bound_service_account_namespaces": "shop", "token_policies": "old"})
-    claims = {"sub": user["username"], "iat": int(time.time()), "exp": int(time.time()) + 600, "kubernetes.io": {"namespace": "shop", "serviceaccount": {"name": "web", "uid": "1"}}}
-    folder.write("jwt", ".".join(base64.urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=") for part in ({"alg": "RS256"}, claims, "signature")))
-    wrapped = lambda: vault("POST /v1/auth/token/create", {"policies": ["old"]}, **{"X-Vault-Wrap-TTL": "5m"})["wrap_info"]
+    vault(
+        "POST /v1/auth/kubernetes/config",
+        {"kubernetes_host": "http://127.0.0.1:6443", "kubernetes_ca_cert": authority, "disable_local_ca_jwt": True},
+    )
+    vault(
+        "POST /v1/auth/kubernetes/role/web",
+        {"bound_service_account_names": "web", "bound_service_account_namespaces": "shop", "token_policies": "old"},
+    )
+    claims = {
+        "sub": user["username"],
+        "iat": int(time.time()),
+        "exp": int(time.time()) + 600,
+        "kubernetes.io": {"namespace": "shop", "serviceaccount": {"name": "web", "uid": "1"}},
+    }
+    folder.write(
+        "jwt",
+        ".".join(
+            base64.urlsafe_b64encode(json.dumps(part).encode()).decode().rstrip("=")
+            for part in ({"alg": "RS256"}, claims, "signature")
+        ),
+    )
+    wrapped = lambda: vault("POST /v1/auth/token/create", {"policies": ["old"]}, **{"X-Vault-Wrap-TTL": "5m"})[
+        "wrap_info"
+    ]
     folder.write("sink", json.dumps(wrapped()))
     for args, env in (
         (["-vault-unwrap-token"], {"VAULT_TOKEN": wrapped()["token"]}),
@@ -216,12 +276,22 @@ def logins(bench, folder, stack):
         ([], {"VAULT_TOKEN": "", "VAULT_K8S_AUTH_ROLE_NAME": "web", "VAULT_K8S_SERVICE_ACCOUNT_TOKEN_PATH": "jwt"}),
     ):
         folder.write("out.txt", "")
-        template = '{{ with secret "old/shop" }}{{ .Data.user }}{{ end }}{{ with secret "old/team/a" }}{{ .Data.k }}{{ end }}'
+        template = (
+            '{{ with secret "old/shop" }}{{ .Data.user }}{{ end }}{{ with secret "old/team/a" }}{{ .Data.k }}{{ end }}'
+        )
         render(bench, folder, stack, template, "-once", "-vault-retry=false", *args, **env).wait(cases.TIMEOUT)
         if folder.read("out.txt") != "shopa":
             raise Wrong(f"no secret with {args} and {list(env)}")
 
-    process = render(bench, folder, stack, template + "1", "-vault-unwrap-token", "-vault-retry=false", VAULT_TOKEN=wrapped()["token"])
+    process = render(
+        bench,
+        folder,
+        stack,
+        template + "1",
+        "-vault-unwrap-token",
+        "-vault-retry=false",
+        VAULT_TOKEN=wrapped()["token"],
+    )
     expect("the secret is read", lambda: folder.read("out.txt") == "shopa1")
     folder.write("in.tpl", template + "2")
     process.send_signal(signal.SIGHUP)
@@ -230,35 +300,70 @@ def logins(bench, folder, stack):
 
 def machine(bench, folder, stack):
     """Owners of files, syslog, and the notification of systemd."""
-    sockets = {name: stack.enter_context(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)) for name in ("syslog", "notify")}
+    sockets = {
+        name: stack.enter_context(socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)) for name in ("syslog", "notify")
+    }
     for name, receiver in sockets.items():
         receiver.bind(folder / name)
         receiver.settimeout(cases.TIMEOUT)
     for name, text in (("kept", "old"), ("given", "new")):
         folder.write(name, text)
         os.chown(folder / name, 7, 8)
-    folder.write("c.hcl", '''log_level = "info"
+    folder.write(
+        "c.hcl",
+        """log_level = "info"
         syslog { facility = "DAEMON" name = "renderer" }
         template { contents = "new" destination = "kept" }
-        template { contents = "new" destination = "given" user = "daemon" }''')
+        template { contents = "new" destination = "given" user = "daemon" }""",
+    )
     devices = 'mount -t tmpfs none /dev; mknod /dev/null c 1 3; mknod /dev/urandom c 1 9; ln -s "$PWD/syslog" /dev/log; exec "$@"'
-    stack.callback(end, folder.start(["unshare", "--mount", "sh", "-ec", devices, "sh", *bench.program, "-config=c.hcl"], "a", {"NOTIFY_SOCKET": folder / "notify"}))
+    stack.callback(
+        end,
+        folder.start(
+            ["unshare", "--mount", "sh", "-ec", devices, "sh", *bench.program, "-config=c.hcl"],
+            "a",
+            {"NOTIFY_SOCKET": folder / "notify"},
+        ),
+    )
     ready, line = sockets["notify"].recv(4096), sockets["syslog"].recv(4096).decode()
     owners = [(status.st_uid, status.st_gid) for status in (os.stat(folder / "kept"), os.stat(folder / "given"))]
-    if ready != b"READY=1" or owners != [(7, 8), (1, 8)] or not re.match(r"<29>.* renderer\[\d+\]: \(runner\) rendered", line):
+    if (
+        ready != b"READY=1"
+        or owners != [(7, 8), (1, 8)]
+        or not re.match(r"<29>.* renderer\[\d+\]: \(runner\) rendered", line)
+    ):
         raise Wrong(f"systemd got {ready}, syslog got {line}, and the owners are {owners}")
 
 
 def tls(bench, folder, stack):
     """An agent that verifies its clients, with the authority as a file and as text, and with one that is not the agent's."""
-    for command in ("ca create", "ca create -domain=other", "cert create -server -additional-ipaddress=127.0.0.3", "cert create -cli"):
+    for command in (
+        "ca create",
+        "ca create -domain=other",
+        "cert create -server -additional-ipaddress=127.0.0.3",
+        "cert create -cli",
+    ):
         folder.start([bench.binary, "tls", *command.split()], "tls").wait(cases.TIMEOUT)
-    files = 'ca_file = "consul-agent-ca.pem" cert_file = "dc1-server-consul-0.pem" key_file = "dc1-server-consul-0-key.pem"'
-    stack.callback(end, bench.agent("live", folder, ["-https-port=8501", "-hcl", f"tls {{ https {{ {files} verify_incoming = true }} }}"]))
+    files = (
+        'ca_file = "consul-agent-ca.pem" cert_file = "dc1-server-consul-0.pem" key_file = "dc1-server-consul-0-key.pem"'
+    )
+    stack.callback(
+        end,
+        bench.agent(
+            "live", folder, ["-https-port=8501", "-hcl", f"tls {{ https {{ {files} verify_incoming = true }} }}"]
+        ),
+    )
     folder.write("own.pem", folder.read("dc1-cli-consul-0.pem") + folder.read("dc1-cli-consul-0-key.pem"))
-    for authority, code in (('ca_cert = "consul-agent-ca.pem"', 0), (f"ca_cert_bytes = {json.dumps(folder.read('consul-agent-ca.pem'))}", 0), ('ca_cert = "other-agent-ca.pem"', 14)):
+    for authority, code in (
+        ('ca_cert = "consul-agent-ca.pem"', 0),
+        (f"ca_cert_bytes = {json.dumps(folder.read('consul-agent-ca.pem'))}", 0),
+        ('ca_cert = "other-agent-ca.pem"', 14),
+    ):
         settings = f'consul {{ address = "127.0.0.3:8501" retry {{ enabled = false }} ssl {{ cert = "own.pem" {authority} }} }}'
-        if render(bench, folder, stack, "{{ datacenters }}", "-once", CT_LOCAL_CONFIG=settings).wait(cases.TIMEOUT) != code:
+        if (
+            render(bench, folder, stack, "{{ datacenters }}", "-once", CT_LOCAL_CONFIG=settings).wait(cases.TIMEOUT)
+            != code
+        ):
             raise Wrong(f"the exit code is not {code} with {authority[:40]}")
 
 
@@ -268,7 +373,9 @@ def staleness(bench, folder, stack):
     entry = lambda request: json.dumps([{"Value": base64.b64encode(b"old" if is_stale(request) else b"new").decode()}])
     serve(8600, entry, lambda request: {"X-Consul-Index": 1, "X-Consul-LastContact": 3000 if is_stale(request) else 0})
     for limit, expected in (("2s", "new"), ("4s", "old"), ("0", "new")):
-        render(bench, folder, stack, '{{ key "k" }}', "-once", "-consul-addr=127.0.0.1:8600", f"-max-stale={limit}").wait(cases.TIMEOUT)
+        render(
+            bench, folder, stack, '{{ key "k" }}', "-once", "-consul-addr=127.0.0.1:8600", f"-max-stale={limit}"
+        ).wait(cases.TIMEOUT)
         if folder.read("out.txt") != expected:
             raise Wrong(f"with -max-stale={limit} the file is {folder.read('out.txt')}")
 
@@ -278,13 +385,27 @@ def syncs(bench, folder, stack):
 
     def traced(*options):
         folder.write("out.txt", "old")
-        command = ["strace", "-fy", "-o", "calls", *options, *bench.program, "-once", "-template", "in.tpl:out.txt:touch ran"]
+        command = [
+            "strace",
+            "-fy",
+            "-o",
+            "calls",
+            *options,
+            *bench.program,
+            "-once",
+            "-template",
+            "in.tpl:out.txt:touch ran",
+        ]
         stack.callback(end, process := folder.start(command, "a"))
         return process.wait(cases.TIMEOUT)
 
     folder.write("in.tpl", "new")
     for call, text in (("fdatasync", "old"), ("fsync", "new")):
-        seen = traced("-e", f"trace={call}", "-e", f"inject={call}:error=EIO"), folder.read("out.txt"), folder.read("ran")
+        seen = (
+            traced("-e", f"trace={call}", "-e", f"inject={call}:error=EIO"),
+            folder.read("out.txt"),
+            folder.read("ran"),
+        )
         if seen != (14, text, None):
             raise Wrong(f"after a failed {call} the exit code, the file and the command's file are {seen}")
     order = r'fdatasync\(\d+<@DIR@/\.praetor-.*rename.*/out\.txt".*fsync\(\d+<@DIR@>.*execve.*touch'
@@ -292,7 +413,12 @@ def syncs(bench, folder, stack):
         raise Wrong(f"the calls are {folder.read('calls')}")
     # The first sync of each thread fails.
     failing = ["strace", "-fo", "calls", "-e", "trace=fsync", "-e", "inject=fsync:error=EIO:when=1"]
-    stack.callback(end, folder.start([*failing, *bench.program, "-template-error-fatal=false", "-template", "in.tpl:new.txt:touch later"], "b"))
+    stack.callback(
+        end,
+        folder.start(
+            [*failing, *bench.program, "-template-error-fatal=false", "-template", "in.tpl:new.txt:touch later"], "b"
+        ),
+    )
     expect("the command runs after the write is repeated", lambda: folder.read("later") is not None)
 
 
@@ -314,14 +440,22 @@ def certificate_parts(bench, folder, stack):
     ):
         own, texts = Folder(folder.path), []
         for _ in range(2):
-            code = render(bench, own, stack, '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}' + body + "{{ end }}", "-once").wait(cases.TIMEOUT)
+            code = render(
+                bench,
+                own,
+                stack,
+                '{{ with pkiCert "pki/issue/web" "common_name=a.example.test" }}' + body + "{{ end }}",
+                "-once",
+            ).wait(cases.TIMEOUT)
             texts.append(own.read("out.txt"))
             if code != 0 or "CERTIFICATE" not in texts[-1] or text_apart not in (own.read("apart") or ""):
                 raise Wrong(f"{body}: the files are {texts} and {own.read('apart')!r}; {own.read('.a.err')}")
         if (texts[0] == texts[1]) != is_kept:
             raise Wrong(f"{body}: a restart {'changed' if is_kept else 'kept'} the file")
         if "Key |" in body:
-            ssl.create_default_context().load_cert_chain(own / "out.txt", own / "apart")  # fails unless the key is the certificate's
+            ssl.create_default_context().load_cert_chain(
+                own / "out.txt", own / "apart"
+            )  # fails unless the key is the certificate's
 
 
 def certificate_names(bench, folder, stack):
@@ -329,7 +463,11 @@ def certificate_names(bench, folder, stack):
     One changes while the process runs, and one between two processes."""
     bench.load("vault")
     template = '{{ with pkiCert "pki/issue/web" (printf "common_name=%sx.example.test" (file "name")) (printf "alt_names=%sx.example.test" (file "other")) }}{{ .Cert }}{{ end }}'
-    shown = lambda: subprocess.run(["openssl", "x509", "-noout", "-text", "-in", folder / "out.txt"], capture_output=True, text=True).stdout
+    shown = lambda: (
+        subprocess.run(
+            ["openssl", "x509", "-noout", "-text", "-in", folder / "out.txt"], capture_output=True, text=True
+        ).stdout
+    )
     issued = lambda: len(vault("GET /v1/pki/certs?list=true")["data"]["keys"])
     before = issued()
     folder.write("name", "a")
@@ -350,23 +488,49 @@ def certificate_names(bench, folder, stack):
 def haproxy(bench, folder, stack):
     """https://github.com/hashicorp/consul-template/issues/442: Debian's haproxy is reloaded with -sf, and the old processes end."""
     stack.callback(end, bench.agent("live", folder))
-    folder.write("in.tpl", 'defaults\n mode http\n timeout client 5s\n timeout connect 5s\n timeout server 5s\n'
-                           'frontend f\n bind 127.0.0.1:8088\n http-request return status 200 content-type text/plain string {{ key "k" }}\n')
+    folder.write(
+        "in.tpl",
+        "defaults\n mode http\n timeout client 5s\n timeout connect 5s\n timeout server 5s\n"
+        'frontend f\n bind 127.0.0.1:8088\n http-request return status 200 content-type text/plain string {{ key "k" }}\n',
+    )
     command = "/usr/sbin/haproxy -f out.txt -D -q -p pid -sf $(cat pid 2>/dev/null) && cat pid >> pids"
-    stack.callback(end, folder.start(bench.program + ["-consul-addr", cases.ADDRESSES["live"], "-template", f"in.tpl:out.txt:{command}"], "a"))
+    stack.callback(
+        end,
+        folder.start(
+            bench.program + ["-consul-addr", cases.ADDRESSES["live"], "-template", f"in.tpl:out.txt:{command}"], "a"
+        ),
+    )
     pids = lambda: (folder.read("pids") or "").split()
     runs = lambda pid: subprocess.run(["grep", "-qs", "^State:.[^Z]", f"/proc/{pid}/status"]).returncode == 0
     stack.callback(lambda: [os.kill(int(pid), signal.SIGKILL) for pid in pids() if runs(pid)])
     for count in 1, 2, 3:
         cases.send("live", {"http": "PUT /v1/kv/k", "body": f"v{count}"})
         expect("one process, the newest", lambda: len(pids()) == count and list(filter(runs, pids())) == pids()[-1:])
-        if urllib.request.build_opener(urllib.request.ProxyHandler({})).open("http://127.0.0.1:8088").read().decode() != f"v{count}":
+        if (
+            urllib.request.build_opener(urllib.request.ProxyHandler({})).open("http://127.0.0.1:8088").read().decode()
+            != f"v{count}"
+        ):
             raise Wrong("haproxy has the old file")
 
 
 def main():
     cases.enter_namespaces()
-    tests = {test.__name__: test for test in (nginx, haproxy, lease, certificate, certificate_parts, certificate_names, logins, machine, syncs, tls, staleness)}
+    tests = {
+        test.__name__: test
+        for test in (
+            nginx,
+            haproxy,
+            lease,
+            certificate,
+            certificate_parts,
+            certificate_names,
+            logins,
+            machine,
+            syncs,
+            tls,
+            staleness,
+        )
+    }
     names, failed = sys.argv[2:] or list(tests), 0
     with tempfile.TemporaryDirectory(prefix="templates-") as root:
         bench = cases.Bench(os.path.abspath(sys.argv[1]), None, {"vault": shutil.which("vault")}, root)

@@ -1,4 +1,5 @@
 """A worker as people write it with python-consul: one of its kind leads, and all follow a setting and each other."""
+
 import sys
 import threading
 

@@ -3,6 +3,7 @@ https://github.com/istio-ecosystem/authservice/issues/110 , https://github.com/j
 https://github.com/sebadob/rauthy/issues/1123 , and issues 977 and 1150 of https://github.com/AzureAD/azure-activedirectory-identitymodel-extensions-for-dotnet
 Providers rotate their keys, and publish them in forms that libraries refuse. Expected: each key that Go reads verifies, and no other key of a set prevents it.
 """
+
 # full: it makes several keys and signs some sixty tokens with openssl.
 import base64
 
@@ -23,17 +24,24 @@ def encode(data):
 def rsa(name, bits, prefix=b""):
     openssl("genrsa", "-out", name, str(bits))
     modulus = int(openssl("rsa", "-in", name, "-noout", "-modulus").split(b"=")[1], 16)
-    return {"kty": "RSA", "kid": name, "e": "AQAB", "n": encode(prefix + modulus.to_bytes((modulus.bit_length() + 7) // 8, "big"))}
+    return {
+        "kty": "RSA",
+        "kid": name,
+        "e": "AQAB",
+        "n": encode(prefix + modulus.to_bytes((modulus.bit_length() + 7) // 8, "big")),
+    }
 
 
 def elliptic(name, size):
     openssl("genpkey", "-algorithm", "EC", "-pkeyopt", f"ec_paramgen_curve:{name}", "-out", name)
-    point = openssl("pkey", "-in", name, "-pubout", "-outform", "DER")[-2 * size:]
+    point = openssl("pkey", "-in", name, "-pubout", "-outform", "DER")[-2 * size :]
     return {"kty": "EC", "kid": name, "crv": name, "x": encode(point[:size]), "y": encode(point[size:])}
 
 
 def jwt(key, algorithm="RS256"):
-    signed = ".".join(encode(json.dumps(it).encode()) for it in ({"alg": algorithm, "kid": key}, {"nbf": 1, "exp": 4_000_000_000}))
+    signed = ".".join(
+        encode(json.dumps(it).encode()) for it in ({"alg": algorithm, "kid": key}, {"nbf": 1, "exp": 4_000_000_000})
+    )
     padding = ("-sigopt", "rsa_padding_mode:pss", "-sigopt", "rsa_pss_saltlen:digest") if algorithm[0] == "P" else ()
     signature = openssl("dgst", f"-sha{algorithm[2:]}", "-sign", key, *padding, input=signed.encode())
     if algorithm[0] == "E":
@@ -77,7 +85,14 @@ method("rotating", "new", curves[1])
 accepts("rotating", jwt("P-384", "ES384"), "9912: a changed URL is used at once")
 refuses("rotating", jwt("first"), "9912: and the keys of the old URL are not")
 
-method("sizes", "sizes", rsa("small", 1024), rsa("odd", 2028), *curves, {**first, "x5c": ["bm8gY2VydGlmaWNhdGU="], "key_ops": ["verify"], "use": "sig", "alg": "RS256"})
+method(
+    "sizes",
+    "sizes",
+    rsa("small", 1024),
+    rsa("odd", 2028),
+    *curves,
+    {**first, "x5c": ["bm8gY2VydGlmaWNhdGU="], "key_ops": ["verify"], "use": "sig", "alg": "RS256"},
+)
 accepts("sizes", jwt("small"), "578: a key of 1024 bits")
 accepts("sizes", jwt("odd"), "1123: a key of 2028 bits")
 accepts("sizes", jwt("P-521", "ES512"), "a key on P-521")
@@ -86,13 +101,34 @@ refuses("sizes", jwt("first", "PS256"), "a key is used only for its algorithm")
 refuses("sizes", jwt("P-384", "ES256"), "and a curve only with its hash")
 for token in jwt("first"), jwt("P-256", "ES256"):
     for signature in b"", b"\0", bytes(64), bytes(256), b"\xff" * 256, bytes(5000):
-        refuses("sizes", f"{token.rsplit('.', 1)[0]}.{encode(signature)}", f"a wrong signature of {len(signature)} bytes")
+        refuses(
+            "sizes", f"{token.rsplit('.', 1)[0]}.{encode(signature)}", f"a wrong signature of {len(signature)} bytes"
+        )
 
 unnamed, point = {**first, "kid": ""}, {**curves[0], "kid": ""}
-for number, broken in enumerate([
-        None, 5, {}, {"kty": "oct", "k": "c2VjcmV0"}, {"kty": "OKP", "crv": "Ed25519", "x": encode(bytes(32))}, {**unnamed, "n": ""}, {**unnamed, "n": "AA"},
-        {**unnamed, "n": "AQ"}, {**unnamed, "n": None}, {**unnamed, "n": "***"}, {**unnamed, "e": "AA"}, {**unnamed, "e": 65537}, {**unnamed, "n": encode(b"\xff" * 5000)},
-        {**point, "x": point["y"]}, {**point, "x": "AQ"}, {**point, "y": ""}, {**point, "crv": "P-384"}, {**point, "crv": "secp256k1"}, {**point, "x": encode(b"\1" * 99)}]):
+for number, broken in enumerate(
+    [
+        None,
+        5,
+        {},
+        {"kty": "oct", "k": "c2VjcmV0"},
+        {"kty": "OKP", "crv": "Ed25519", "x": encode(bytes(32))},
+        {**unnamed, "n": ""},
+        {**unnamed, "n": "AA"},
+        {**unnamed, "n": "AQ"},
+        {**unnamed, "n": None},
+        {**unnamed, "n": "***"},
+        {**unnamed, "e": "AA"},
+        {**unnamed, "e": 65537},
+        {**unnamed, "n": encode(b"\xff" * 5000)},
+        {**point, "x": point["y"]},
+        {**point, "x": "AQ"},
+        {**point, "y": ""},
+        {**point, "crv": "P-384"},
+        {**point, "crv": "secp256k1"},
+        {**point, "x": encode(b"\1" * 99)},
+    ]
+):
     method(f"broken{number}", f"broken{number}", broken, first, curves[0])
     for token in jwt("first"), jwt("P-256", "ES256"):
         accepts(f"broken{number}", token, f"the other keys work beside {str(broken)[:70]}")

@@ -2,6 +2,7 @@
 Nomad uses one auth method for services and tasks. Its binding rules tell them apart by whether the JWT has the claim nomad_service.
 Expected: a mapped claim that the JWT lacks is not "in value".
 """
+
 import base64
 
 from acl import *
@@ -18,30 +19,55 @@ def encode(data):
 
 
 def login(**claims):
-    signed = b".".join(encode(json.dumps(it).encode()) for it in ({"alg": "RS256"}, {"nbf": 1, "exp": 4_000_000_000, **claims}))
+    signed = b".".join(
+        encode(json.dumps(it).encode()) for it in ({"alg": "RS256"}, {"nbf": 1, "exp": 4_000_000_000, **claims})
+    )
     jwt = signed + b"." + encode(openssl("dgst", "-sha256", "-sign", key, input=signed))
     return a.request("POST", "/v1/acl/login", {"AuthMethod": "nomad", "BearerToken": jwt.decode()})
 
 
 def bind(selector, kind, name):
-    a.manage("PUT", "/v1/acl/binding-rule", {"AuthMethod": "nomad", "Selector": selector, "BindType": kind, "BindName": name})
+    a.manage(
+        "PUT", "/v1/acl/binding-rule", {"AuthMethod": "nomad", "Selector": selector, "BindType": kind, "BindName": name}
+    )
 
 
 openssl("genrsa", "-out", key, "2048")
 a = AclAgent(config=acl_config())
-a.manage("PUT", "/v1/acl/auth-method", {"Name": "nomad", "Type": "jwt", "Config": {
-    "JWTValidationPubKeys": [openssl("rsa", "-in", key, "-pubout").decode()],
-    "ClaimMappings": {"nomad_service": "nomad_service", "admin": "admin"}}})
+a.manage(
+    "PUT",
+    "/v1/acl/auth-method",
+    {
+        "Name": "nomad",
+        "Type": "jwt",
+        "Config": {
+            "JWTValidationPubKeys": [openssl("rsa", "-in", key, "-pubout").decode()],
+            "ClaimMappings": {"nomad_service": "nomad_service", "admin": "admin"},
+        },
+    },
+)
 role = a.manage("PUT", "/v1/acl/role", {"Name": "tasks"})
 bind('"nomad_service" in value', "service", "${value.nomad_service}")
 bind('"nomad_service" not in value', "role", "tasks")
 
 got = login(nomad_service="web")
-check(got.status == 200 and got.json["ServiceIdentities"][0]["ServiceName"] == "web", "a service gets its service identity", got)
+check(
+    got.status == 200 and got.json["ServiceIdentities"][0]["ServiceName"] == "web",
+    "a service gets its service identity",
+    got,
+)
 got = login()
-check(got.status == 200 and [it["ID"] for it in got.json.get("Roles", [])] == [role["ID"]], "a task gets the role for tasks", got)
+check(
+    got.status == 200 and [it["ID"] for it in got.json.get("Roles", [])] == [role["ID"]],
+    "a task gets the role for tasks",
+    got,
+)
 
 bind('"admin" in value', "policy", "global-management")
 got = login(nomad_service="web")
-check(got.status == 200 and not got.json.get("Policies"), "a rule that requires a claim gives nothing to a JWT without it", got)
+check(
+    got.status == 200 and not got.json.get("Policies"),
+    "a rule that requires a claim gives nothing to a JWT without it",
+    got,
+)
 done()

@@ -1,11 +1,14 @@
 """https://github.com/hashicorp/consul-k8s/pull/887
 A token that was created a moment ago got "ACL not found" from a follower, and programs that log in and then register failed to start.
 """
+
 from field import *
 
 ROOT = {"X-Consul-Token": "root"}
 # The default token is for the wait until an agent is ready.
-config = {"acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": "root", "default": "root"}}}
+config = {
+    "acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": "root", "default": "root"}}
+}
 leader = Agent(config=config)
 follower = Agent("-retry-join", leader.host, config=config, which=1, role=("-server",))
 until(lambda: follower.get("/v1/agent/self").status == 200)

@@ -1,4 +1,5 @@
 """Reports about the rule language and the rights to keys."""
+
 from acl import *
 
 a = AclAgent(config=acl_config(enable_key_list_policy=True))
@@ -11,7 +12,11 @@ exact = header(a.token('key "app/" { policy = "write" }'))
 got = a.request("DELETE", "/v1/kv/app/?recurse", headers=exact)
 check(got.status == 403, "5888: the right to one key does not delete the keys below it", got)
 got = a.put("/v1/txn", [{"KV": {"Verb": "delete-tree", "Key": "app/"}}], headers=exact)
-check(got.status == 409 and a.manage("GET", "/v1/kv/?keys") == KEYS, "5888: a transaction does not delete them either", got)
+check(
+    got.status == 409 and a.manage("GET", "/v1/kv/?keys") == KEYS,
+    "5888: a transaction does not delete them either",
+    got,
+)
 
 # https://github.com/hashicorp/consul/issues/3511
 got = [a.get(f"/v1/kv/{path}").status for path in ("app/one", "missing", "app/?recurse", "missing/?recurse", "?keys")]
@@ -25,7 +30,11 @@ check(got.status == 200 and got.json == ["foo/bar/data"], "4324: a token lists i
 # https://github.com/hashicorp/consul/pull/22995
 for path in ("../secret", "%2e%2e/secret", "..%2fsecret"):
     got = a.put(f"/v1/kv/foo/bar/{path}", "changed", headers=nested)
-    check(a.get("/v1/kv/foo/secret?raw", headers=ROOT).text == "value", f"22995: {path} does not leave the permitted folder", got)
+    check(
+        a.get("/v1/kv/foo/secret?raw", headers=ROOT).text == "value",
+        f"22995: {path} does not leave the permitted folder",
+        got,
+    )
 
 # https://github.com/hashicorp/consul/issues/5493
 reader = header(a.token(json.dumps({"key_prefix": {"": {"policy": "read"}, "foo/": {"policy": "deny"}}})))
@@ -34,21 +43,43 @@ check(got == [200, 403, 403], "5493: rules in JSON apply as rules in HCL do", go
 
 # https://github.com/hashicorp/consul/issues/4770
 got = a.cli("validate", write(f"{temp()}/rules.hcl", 'key "" { policy = "read" }\nkey "foo/" { policy = "write" }'))
-check(got.returncode == 1 and "invalid config key key" in got.out + got.err, "4770: rules in a configuration file get an error, not a crash", got)
+check(
+    got.returncode == 1 and "invalid config key key" in got.out + got.err,
+    "4770: rules in a configuration file get an error, not a crash",
+    got,
+)
 
 # https://github.com/hashicorp/consul/pull/21592
-old = header(a.token('identity "web" { policy = "write" } identity_prefix "" { policy = "write" } key "app/one" { policy = "read" }'))
-check(a.get("/v1/kv/app/one", headers=old).status == 200, "21592: a policy with the removed identity rules keeps its other rules")
+old = header(
+    a.token(
+        'identity "web" { policy = "write" } identity_prefix "" { policy = "write" } key "app/one" { policy = "read" }'
+    )
+)
+check(
+    a.get("/v1/kv/app/one", headers=old).status == 200,
+    "21592: a policy with the removed identity rules keeps its other rules",
+)
 got = a.put("/v1/agent/service/register", {"Name": "web"}, headers=old)
 check(got.status == 403, "21592: an identity rule gives no right to a service", got)
-got = a.request("POST", "/v1/internal/acl/authorize", [{"Resource": "identity", "Segment": "web", "Access": "read"}], headers=old)
-check((got.status, got.text) == (400, 'Invalid ACL resource requested: "identity"'), "21592: identity is not a resource", got)
+got = a.request(
+    "POST", "/v1/internal/acl/authorize", [{"Resource": "identity", "Segment": "web", "Access": "read"}], headers=old
+)
+check(
+    (got.status, got.text) == (400, 'Invalid ACL resource requested: "identity"'),
+    "21592: identity is not a resource",
+    got,
+)
 
 # https://github.com/hashicorp/consul/issues/4929
-check(a.get("/v1/kv/?keys", headers=reader).status == 403, "4929: with enable_key_list_policy the right to read does not list")
+check(
+    a.get("/v1/kv/?keys", headers=reader).status == 403,
+    "4929: with enable_key_list_policy the right to read does not list",
+)
 a.stop(signal.SIGKILL)
 a.configure(acl_config(enable_key_list_policy=False))
 a.start()
 got = a.get("/v1/kv/?keys", headers=reader)
-check(got.status == 200 and got.json == ["app/one"], "4929: the right to read lists after the setting is turned off", got)
+check(
+    got.status == 200 and got.json == ["app/one"], "4929: the right to read lists after the setting is turned off", got
+)
 done()

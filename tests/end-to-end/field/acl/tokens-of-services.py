@@ -1,11 +1,17 @@
 """Reports about tokens and registration. The numbers are those of https://github.com/hashicorp/consul/issues/."""
+
 from field import *
 
 # 2401: a management token that is no UUID.
 SECRET = "c2VjcmV0+w=="
 ROOT = {"X-Consul-Token": SECRET}
 WEB = {"Name": "web", "Check": {"TTL": "10m"}}
-a = Agent(config={"acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": SECRET, "agent": SECRET}}}, wait=False)
+a = Agent(
+    config={
+        "acl": {"enabled": True, "default_policy": "deny", "tokens": {"initial_management": SECRET, "agent": SECRET}}
+    },
+    wait=False,
+)
 
 
 def checks():
@@ -30,9 +36,15 @@ a.stop(signal.SIGKILL)
 a.start(wait=False)
 until(checks)
 got = a.put("/v1/agent/check/pass/service:web", headers=own)
-check(until(lambda: checks().get("service:web") == "passing"), "391, 1285: the token works after a crash and an election", got)
+check(
+    until(lambda: checks().get("service:web") == "passing"),
+    "391, 1285: the token works after a crash and an election",
+    got,
+)
 
 a.request("DELETE", f"/v1/acl/token/{token['AccessorID']}", headers=ROOT)
 got = a.put("/v1/agent/service/deregister/web", headers=ROOT)
-check(until(lambda: list(checks()) == ["serfHealth"]), "3157, 8078: a service whose token was deleted can be removed", got)
+check(
+    until(lambda: list(checks()) == ["serfHealth"]), "3157, 8078: a service whose token was deleted can be removed", got
+)
 done()

@@ -1,4 +1,5 @@
 """Reports about which token an agent uses for its own work, and about replacing that token."""
+
 from acl import *
 
 folder = temp()
@@ -15,7 +16,10 @@ def reload(tokens, **keys):
 
 # https://github.com/hashicorp/consul/issues/4025
 reload({"config_file_service_registration": web}, service={"name": "web"})
-check(until(lambda: a.manage("GET", "/v1/catalog/service/web")), "4025: a service from a file is registered without a default token")
+check(
+    until(lambda: a.manage("GET", "/v1/catalog/service/web")),
+    "4025: a service from a file is registered without a default token",
+)
 got = a.put("/v1/agent/service/register", {"Name": "web"})
 check(got.status == 403, "4025: clients do not get the rights of the token for files", got)
 

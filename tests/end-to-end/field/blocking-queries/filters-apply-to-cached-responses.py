@@ -1,4 +1,5 @@
 """Reports about filters that were lost when a client agent answered from its cache or from a subscription."""
+
 from urllib.parse import quote
 from field import *
 
@@ -7,7 +8,10 @@ client = Agent("-retry-join", address(), which=1, role=(), config={"dns_config":
 
 
 def register(node, host, zone, tags):
-    server.put("/v1/catalog/register", {"Node": node, "Address": host, "NodeMeta": {"zone": zone}, "Service": {"Service": "Web", "Tags": tags}})
+    server.put(
+        "/v1/catalog/register",
+        {"Node": node, "Address": host, "NodeMeta": {"zone": zone}, "Service": {"Service": "Web", "Tags": tags}},
+    )
 
 
 def nodes(query):
@@ -43,6 +47,11 @@ blue = "Web?filter=" + quote("blue in Service.Tags")
 before = client.get(f"/v1/health/service/{blue}&index=1")
 register("one", "10.0.0.1", "east", ["red"])
 got = nodes(f"{blue}&index={before.index}")
-check(len(before.json) == 1 and got == [], "12640: an instance that no longer matches the filter leaves the answer", got)
-check(until(lambda: nodes("wEB?cached&tag=red") == ["one"]), "9703: a change reaches a query that spells the name differently")
+check(
+    len(before.json) == 1 and got == [], "12640: an instance that no longer matches the filter leaves the answer", got
+)
+check(
+    until(lambda: nodes("wEB?cached&tag=red") == ["one"]),
+    "9703: a change reaches a query that spells the name differently",
+)
 done()

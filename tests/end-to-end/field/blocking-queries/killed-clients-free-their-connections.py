@@ -2,6 +2,7 @@
 Clients killed in the middle of a blocking query left their descriptors and goroutines until the wait ended (up to ten minutes), and kept
 counting against http_max_conns_per_client, so that the next client got 429. Expected: all free within seconds, a new client is served.
 """
+
 from field import *
 import socket
 import struct

@@ -3,23 +3,34 @@ Watching one service: changes of other services made the query return, and a cli
 Expected: neither a change of another service on another node nor a pause wakes it; a service that is gone blocks too, through changes of
 others, and answers as soon as it is registered again.
 """
+
 from field import *
 import threading
 
 a = Agent()
+
+
 def register(node, service, port):
     a.put("/v1/catalog/register", {"Node": node, "Address": "10.0.0.1", "Service": {"Service": service, "Port": port}})
+
+
 register("m1", "mine", 1)
 register("m2", "other", 1)
 register("m9", "gone", 1)
 a.put("/v1/catalog/deregister", {"Node": "m9"})
-indexes = {p: a.get(p).index for p in ("/v1/health/service/mine", "/v1/catalog/service/mine", "/v1/health/service/gone")}
+indexes = {
+    p: a.get(p).index for p in ("/v1/health/service/mine", "/v1/catalog/service/mine", "/v1/health/service/gone")
+}
 register("m2", "other", 2)
 register("m3", "another", 2)
 for path, index in indexes.items():
     begin = time.monotonic()
     answer = a.get(f"{path}?index={index}&wait=1s")
-    check(time.monotonic() - begin > 0.9, path + " still blocks after changes of others", (index, answer.index, time.monotonic() - begin))
+    check(
+        time.monotonic() - begin > 0.9,
+        path + " still blocks after changes of others",
+        (index, answer.index, time.monotonic() - begin),
+    )
 threading.Timer(0.3, lambda: register("m2", "other", 3)).start()
 threading.Timer(1.3, lambda: register("m9", "gone", 3)).start()
 answer = a.get(f"/v1/health/service/gone?index={indexes['/v1/health/service/gone']}&wait=10m")

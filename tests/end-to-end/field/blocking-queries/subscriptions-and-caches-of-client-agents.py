@@ -1,6 +1,7 @@
 """Reports about the subscriptions and caches of client agents. The numbers are of https://github.com/hashicorp/consul/issues.
 Expected: what a client agent answers from a view or from a shared call is what its server answers.
 """
+
 # full: it waits for many confirmations of a view.
 from cluster import *
 
@@ -14,8 +15,16 @@ def put(path, body=None):
 
 
 def register(node, number, health="passing", name="web", tags=("a",), **more):
-    put("catalog/register", {"Node": node, "Address": f"10.0.0.{number}", "Service": {"ID": "web", "Service": name, "Tags": tags, "Port": 80},
-                             "Check": {"Name": "c", "ServiceID": "web", "Status": health}, **more})
+    put(
+        "catalog/register",
+        {
+            "Node": node,
+            "Address": f"10.0.0.{number}",
+            "Service": {"ID": "web", "Service": name, "Tags": tags, "Port": 80},
+            "Check": {"Name": "c", "ServiceID": "web", "Status": health},
+            **more,
+        },
+    )
 
 
 def same(what, query="web?stale", from_view=True):
@@ -23,6 +32,7 @@ def same(what, query="web?stale", from_view=True):
         got, want = (it.get(f"/v1/health/service/{query}") for it in (agent, head))
         is_view = got.headers["X-Consul-Query-Backend"] == "streaming"
         return (got.status, got.index, is_view or not from_view, got.text), (200, want.index, True, want.text)
+
     check(until(lambda: len(set(answers())) == 1), f"{what}: {query}", answers())
 
 
@@ -37,12 +47,18 @@ for meta in "os:linux", "os:other", "os":
     same("9730: the metadata of nodes selects", f"web?stale&node-meta={meta}")
 for tags in "a&tag=B", "b", "a&tag=x", "":
     same("3483: tags select", f"web?stale&tag={tags}")
-check(agent.short("b.wEb.service.consul") == ["10.0.0.1"] and status(agent.dig("x.web.service.consul")) == "NXDOMAIN", "9695: also in DNS")
+check(
+    agent.short("b.wEb.service.consul") == ["10.0.0.1"] and status(agent.dig("x.web.service.consul")) == "NXDOMAIN",
+    "9695: also in DNS",
+)
 for query in "web?stale&passing", "web?stale":
     same("5038: a filter leaves the view as it is", query)
 same("5961: an expression selects", "web?stale&filter=Node.Node==w1", from_view=False)
 same("21548: the cache shares the view", "web?cached")
-check(int(agent.get("/v1/health/service/web?max_stale=1ms").headers["X-Consul-LastContact"]) <= 1, "4541: max_stale bounds the age")
+check(
+    int(agent.get("/v1/health/service/web?max_stale=1ms").headers["X-Consul-LastContact"]) <= 1,
+    "4541: max_stale bounds the age",
+)
 
 put("catalog/register", {"Node": "W2", "Address": "10.0.0.22"})
 same("5450: a node has a new address")

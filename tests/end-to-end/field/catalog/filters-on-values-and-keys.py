@@ -3,16 +3,38 @@ https://github.com/hashicorp/consul/issues/17992 (open) , https://github.com/has
 Filters that found too much, too little, or an error that does not help: names with hyphens, tags and keys with dots, slashes and hyphens. Expected: in quotes all
 of them work, in an index too; what is no expression is an error that shows where.
 """
+
 from field import *
 from urllib.parse import quote
 
 a = Agent()
 for node in ("pricing01", "pricing02", "host-name"):
-    a.put("/v1/catalog/register", {"Node": node, "Address": "10.7.0.1", "NodeMeta": {"env": node[-2:]}, "Check": {"CheckID": "c", "Name": "c", "ServiceID": "cell-001/api", "Status": "critical"},
-        "Service": {"ID": "cell-001/api", "Service": "api", "Tags": ["public-test.example.com/foo/bar", "v1"], "Meta": {"pod-name": f"pod-{node}", "k8s_ns": "shop"}}})
+    a.put(
+        "/v1/catalog/register",
+        {
+            "Node": node,
+            "Address": "10.7.0.1",
+            "NodeMeta": {"env": node[-2:]},
+            "Check": {"CheckID": "c", "Name": "c", "ServiceID": "cell-001/api", "Status": "critical"},
+            "Service": {
+                "ID": "cell-001/api",
+                "Service": "api",
+                "Tags": ["public-test.example.com/foo/bar", "v1"],
+                "Meta": {"pod-name": f"pod-{node}", "k8s_ns": "shop"},
+            },
+        },
+    )
+
+
 def nodes(path, text):
     answer = a.get(f"{path}?filter={quote(text)}")
-    return [x["Node"]["Node"] if isinstance(x["Node"], dict) else x["Node"] for x in answer.json] if answer.status == 200 else answer
+    return (
+        [x["Node"]["Node"] if isinstance(x["Node"], dict) else x["Node"] for x in answer.json]
+        if answer.status == 200
+        else answer
+    )
+
+
 every = ["host-name", "pricing01", "pricing02"]
 for path, text, expected in (
     ("/v1/health/state/critical", "Node == pricing02", ["pricing02"]),
@@ -28,8 +50,19 @@ for path, text, expected in (
     ("/v1/catalog/nodes", 'Meta.env == "me"', ["host-name"]),
 ):
     check(nodes(path, text) == expected, f"{path} {text}: {expected}", nodes(path, text))
-for text, where in {"foo": "1:4", "Node == host-name": "1:13", "Node ==": "1:8", "Nonsense == 1": '"Nonsense"', "(Node == a": "parentheses", 'Node == "a': "Unterminated"}.items():
+for text, where in {
+    "foo": "1:4",
+    "Node == host-name": "1:13",
+    "Node ==": "1:8",
+    "Nonsense == 1": '"Nonsense"',
+    "(Node == a": "parentheses",
+    'Node == "a': "Unterminated",
+}.items():
     for path in ("/v1/catalog/nodes", "/v1/agent/services"):
         answer = a.get(f"{path}?filter={quote(text)}")
-        check(answer.status == 500 and where in answer.text or "agent" in path and "Selector" in answer.text, f"{path} {text}: an error that shows where", answer)
+        check(
+            answer.status == 500 and where in answer.text or "agent" in path and "Selector" in answer.text,
+            f"{path} {text}: an error that shows where",
+            answer,
+        )
 done()

@@ -1,37 +1,90 @@
 """Compared with Consul 1.16.4. Expected: a transaction keeps all of a service's Proxy and Connect; the catalog refuses metadata over 512 characters; the
 console's node has the version of the member at its address; Consul's log lines for services and checks; only the names of metrics that such an agent of Consul lists.
 """
+
 from field import *
 
 telemetry = {"telemetry": {"prometheus_retention_time": "1m", "disable_hostname": True}}
 a = Agent(config=telemetry)
 
-proxy = {"DestinationServiceName": "ledger", "DestinationServiceID": "ledger-2", "LocalServiceAddress": "127.0.0.9", "LocalServicePort": 6100, "Mode": "transparent",
-         "TransparentProxy": {"DialedDirectly": True}, "Config": {"protocol": "http"}, "MeshGateway": {"Mode": "local"}, "AccessLogs": {"Enabled": True},
-         "Expose": {"Checks": True, "Paths": [{"ListenerPort": 21500, "Path": "/m", "LocalPathPort": 1, "Protocol": "http"}]},
-         "Upstreams": [{"DestinationType": "service", "DestinationName": "db", "Datacenter": "dc2", "LocalBindPort": 7001, "MeshGateway": {"Mode": "none"}}]}
-services = [{"ID": "side", "Service": "side", "Kind": "connect-proxy", "Port": 21900, "Proxy": proxy}, {"ID": "own", "Service": "own", "Port": 1, "Connect": {"Native": True}}]
-got = a.put("/v1/txn", [{"Node": {"Verb": "set", "Node": {"Node": "twin", "Address": a.host}}}] + [{"Service": {"Verb": "set", "Node": "twin", "Service": it}} for it in services])
+proxy = {
+    "DestinationServiceName": "ledger",
+    "DestinationServiceID": "ledger-2",
+    "LocalServiceAddress": "127.0.0.9",
+    "LocalServicePort": 6100,
+    "Mode": "transparent",
+    "TransparentProxy": {"DialedDirectly": True},
+    "Config": {"protocol": "http"},
+    "MeshGateway": {"Mode": "local"},
+    "AccessLogs": {"Enabled": True},
+    "Expose": {
+        "Checks": True,
+        "Paths": [{"ListenerPort": 21500, "Path": "/m", "LocalPathPort": 1, "Protocol": "http"}],
+    },
+    "Upstreams": [
+        {
+            "DestinationType": "service",
+            "DestinationName": "db",
+            "Datacenter": "dc2",
+            "LocalBindPort": 7001,
+            "MeshGateway": {"Mode": "none"},
+        }
+    ],
+}
+services = [
+    {"ID": "side", "Service": "side", "Kind": "connect-proxy", "Port": 21900, "Proxy": proxy},
+    {"ID": "own", "Service": "own", "Port": 1, "Connect": {"Native": True}},
+]
+got = a.put(
+    "/v1/txn",
+    [{"Node": {"Verb": "set", "Node": {"Node": "twin", "Address": a.host}}}]
+    + [{"Service": {"Verb": "set", "Node": "twin", "Service": it}} for it in services],
+)
 check(got.status == 200, "a transaction sets a proxy and a native service", got)
 stored = a.get("/v1/catalog/node/twin").json["Services"]
-check(stored["side"]["Proxy"] == proxy and stored["own"]["Connect"] == {"Native": True}, "the catalog has all their fields", stored)
+check(
+    stored["side"]["Proxy"] == proxy and stored["own"]["Connect"] == {"Native": True},
+    "the catalog has all their fields",
+    stored,
+)
 
-got = a.put("/v1/catalog/register", {"Node": "far", "Address": "192.0.2.5", "Service": {"Service": "web", "Meta": {"k": "x" * 513}}})
-check(got.status == 500 and "Value is too long" in got.text and a.get("/v1/catalog/node/far").json is None, "metadata over 512 characters is refused", got)
+got = a.put(
+    "/v1/catalog/register",
+    {"Node": "far", "Address": "192.0.2.5", "Service": {"Service": "web", "Meta": {"k": "x" * 513}}},
+)
+check(
+    got.status == 500 and "Value is too long" in got.text and a.get("/v1/catalog/node/far").json is None,
+    "metadata over 512 characters is refused",
+    got,
+)
 
 a.put("/v1/catalog/register", {"Node": "far", "Address": "192.0.2.5"})
 listed = {node["Node"]: list(node["Meta"] or {}) for node in a.get("/v1/internal/ui/nodes").json}
-check((listed["twin"], listed["far"]) == (["consul-version"], []), "only the node at a member's address has its version", listed)
+check(
+    (listed["twin"], listed["far"]) == (["consul-version"], []),
+    "only the node at a member's address has its version",
+    listed,
+)
 check(list(a.get("/v1/internal/ui/node/twin").json["Meta"]) == ["consul-version"], "also when it is read alone")
 
-for path, body, line in [("service/register", {"Name": "winch"}, "Synced service: service=winch"), ("check/register", {"Name": "rope", "TTL": "1h"}, "Synced check: check=rope"),
-                         ("service/deregister/winch", None, "Deregistered service: service=winch"), ("check/deregister/rope", None, "Deregistered check: check=rope")]:
+for path, body, line in [
+    ("service/register", {"Name": "winch"}, "Synced service: service=winch"),
+    ("check/register", {"Name": "rope", "TTL": "1h"}, "Synced check: check=rope"),
+    ("service/deregister/winch", None, "Deregistered service: service=winch"),
+    ("check/deregister/rope", None, "Deregistered check: check=rope"),
+]:
     a.put(f"/v1/agent/{path}", body)
     check(until(lambda: line in a.output()), f"the log says: {line}")
 
 metrics = a.get("/v1/agent/metrics?format=prometheus").text
-names = [name for name in ("consul_autopilot_healthy", "consul_rpc_server_call", "consul_raft_logstore_verifier") if name in metrics]
+names = [
+    name
+    for name in ("consul_autopilot_healthy", "consul_rpc_server_call", "consul_raft_logstore_verifier")
+    if name in metrics
+]
 check(names == ["consul_autopilot_healthy"], "a server lists no metric that it is not configured for", names)
-metrics = Agent("-retry-join", a.host, which=1, role=(), config=telemetry).get("/v1/agent/metrics?format=prometheus").text
+metrics = (
+    Agent("-retry-join", a.host, which=1, role=(), config=telemetry).get("/v1/agent/metrics?format=prometheus").text
+)
 check("consul_client_rpc" in metrics and "consul_autopilot" not in metrics, "a client lists no metric of autopilot")
 done()

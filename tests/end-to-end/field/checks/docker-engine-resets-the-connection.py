@@ -1,6 +1,7 @@
 """https://github.com/hashicorp/consul/issues/3576 , https://github.com/hashicorp/consul/pull/3621
 Now and then the engine resets the connection after a command's whole output, and the check flaps. Expected: the exit code decides, as in Consul 1.7.3.
 """
+
 # full: the fast run has no time left for one rare answer.
 import fcntl
 import socket
@@ -18,5 +19,7 @@ def resets(request):
 
 
 seen = run_in(docker_agent({"web": (resets, {"ExitCode": 0, "Running": False})}), "web")["web"]
-check(seen[0] == "passing" and seen[1].endswith("fine\n"), "3576: a reset after the output does not fail the check", seen)
+check(
+    seen[0] == "passing" and seen[1].endswith("fine\n"), "3576: a reset after the output does not fail the check", seen
+)
 done()

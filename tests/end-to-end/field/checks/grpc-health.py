@@ -3,6 +3,7 @@ https://github.com/hashicorp/consul/pull/17481 , https://github.com/hashicorp/co
 https://github.com/grpc/grpc-rust/issues/963 , https://github.com/grpc/grpc-dotnet/issues/955 , https://github.com/hashicorp/nomad/pull/4251
 gRPC checks meet servers of many languages, proxies and TLS. Expected: the status and the server's own words, as Consul 1.7.3 reports them.
 """
+
 from http2 import *
 from pki import *
 
@@ -22,11 +23,17 @@ FAILS = {
     "down": (reply(message(b"\x08\x02")), f"gRPC {HOST}:9000/down serving status: NOT_SERVING"),
     "empty": (reply(message(b"")), f"gRPC {HOST}:9000/empty serving status: UNKNOWN"),
     "missing": (refusal(5, "unknown service"), "rpc error: code = NotFound desc = unknown service"),
-    "no-health": (refusal(12, "unknown service grpc.health.v1.Health"), "rpc error: code = Unimplemented desc = unknown service grpc.health.v1.Health"),
+    "no-health": (
+        refusal(12, "unknown service grpc.health.v1.Health"),
+        "rpc error: code = Unimplemented desc = unknown service grpc.health.v1.Health",
+    ),
     "escaped": (refusal(14, "d%C3%A9j%C3%A0 100%25 a+b %zz"), "rpc error: code = Unavailable desc = déjà 100% a+b %zz"),
     "cancels": (refusal(1, "bye"), "rpc error: code = Canceled desc = bye"),
     "own-deadline": (refusal(4, "slow database"), "rpc error: code = DeadlineExceeded desc = slow database"),
-    "late-error": (headers(GRPC) + data(SERVING) + headers({"grpc-status": "13", "grpc-message": "late"}, True), "rpc error: code = Internal desc = late"),
+    "late-error": (
+        headers(GRPC) + data(SERVING) + headers({"grpc-status": "13", "grpc-message": "late"}, True),
+        "rpc error: code = Internal desc = late",
+    ),
     "no-trailers": (headers(GRPC) + data(SERVING, True), None),
     "no-message": (headers(GRPC) + OK, None),
     "html": (headers({":status": "200", "content-type": "text/html"}) + data(b"<html>", True), None),
@@ -51,25 +58,60 @@ server = grpc_server(answer, (HOST, 9000))
 grpc_server(answer, (HOST, 9001), tls)
 web(lambda _: (200, "HTTP/1"), (HOST, 9002))
 proxy = f"http://{HOST}:9"
-a = Agent(config={"ca_file": f"{PKI}/root.pem", "enable_agent_tls_for_checks": True}, env={"http_proxy": proxy, "https_proxy": proxy, "no_proxy": ""})
+a = Agent(
+    config={"ca_file": f"{PKI}/root.pem", "enable_agent_tls_for_checks": True},
+    env={"http_proxy": proxy, "https_proxy": proxy, "no_proxy": ""},
+)
 secure = {"GRPC": f"{HOST}:9001", "GRPCUseTLS": True}
 targets = {f"c{number}": f"{HOST}:9000/{name}".rstrip("/") for number, name in enumerate(PASSES)}
-seen = results(a, {
-    **{name: {"GRPC": target} for name, target in targets.items()}, **{name: {"GRPC": f"{HOST}:9000/{name}"} for name in FAILS},
-    "silent": {"GRPC": f"{HOST}:9000/silent", "Timeout": "200ms"}, "refused": {"GRPC": f"{HOST}:9"}, "no-port": {"GRPC": HOST}, "http1": {"GRPC": f"{HOST}:9002"},
-    "tls-address": secure, "tls-name": {**secure, "TLSServerName": "service.test"}, "tls-skip": {**secure, "TLSSkipVerify": True},
-    "tls-forgotten": {"GRPC": f"{HOST}:9001"}})
+seen = results(
+    a,
+    {
+        **{name: {"GRPC": target} for name, target in targets.items()},
+        **{name: {"GRPC": f"{HOST}:9000/{name}"} for name in FAILS},
+        "silent": {"GRPC": f"{HOST}:9000/silent", "Timeout": "200ms"},
+        "refused": {"GRPC": f"{HOST}:9"},
+        "no-port": {"GRPC": HOST},
+        "http1": {"GRPC": f"{HOST}:9002"},
+        "tls-address": secure,
+        "tls-name": {**secure, "TLSServerName": "service.test"},
+        "tls-skip": {**secure, "TLSSkipVerify": True},
+        "tls-forgotten": {"GRPC": f"{HOST}:9001"},
+    },
+)
 
 for name, target in targets.items():
-    check(seen[name] == ("passing", f"gRPC check {target}: success"), f"{target[:60]} passes, without the proxy of the environment", seen[name])
+    check(
+        seen[name] == ("passing", f"gRPC check {target}: success"),
+        f"{target[:60]} passes, without the proxy of the environment",
+        seen[name],
+    )
 for name, (_, output) in FAILS.items():
     check(seen[name][0] == "critical" and output in (None, seen[name][1]), f"{name} is critical: {output}", seen[name])
 check(b"Consul Health Check" in requests[""], "the user agent is that of checks", requests[""])
-check(seen["silent"] == ("critical", "rpc error: code = DeadlineExceeded desc = context deadline exceeded"), "the timeout ends a call", seen["silent"])
-for name, words in ("refused", f"dial tcp {HOST}:9: connect: connection refused"), ("no-port", "missing port"), ("http1", ""), ("tls-forgotten", ""), ("tls-address", "x509"):
+check(
+    seen["silent"] == ("critical", "rpc error: code = DeadlineExceeded desc = context deadline exceeded"),
+    "the timeout ends a call",
+    seen["silent"],
+)
+for name, words in (
+    ("refused", f"dial tcp {HOST}:9: connect: connection refused"),
+    ("no-port", "missing port"),
+    ("http1", ""),
+    ("tls-forgotten", ""),
+    ("tls-address", "x509"),
+):
     status, output = seen[name]
-    check(status == "critical" and output.startswith("rpc error: code = Unavailable") and words in output, f"{name} is Unavailable: {words}", output)
-check(seen["tls-name"][0] == "passing" and "service.test" in names, "17481, 5086: the name is sent, and verified with the agent's authority", seen["tls-name"])
+    check(
+        status == "critical" and output.startswith("rpc error: code = Unavailable") and words in output,
+        f"{name} is Unavailable: {words}",
+        output,
+    )
+check(
+    seen["tls-name"][0] == "passing" and "service.test" in names,
+    "17481, 5086: the name is sent, and verified with the agent's authority",
+    seen["tls-name"],
+)
 check(seen["tls-skip"][0] == "passing", "154: TLSSkipVerify applies", seen["tls-skip"])
 check(until(lambda: not server.open), "no connection outlives its check")
 check("this is a bug" not in a.output(), "the log has no unexpected exception", a.output()[-1500:])

@@ -2,12 +2,17 @@
 https://github.com/protobuf-net/protobuf-net.Grpc/issues/16
 A proxy answers instead of the service, or the answer is more than the usual two bytes. Expected: what Consul 1.7.3 reports.
 """
+
 # full: CI covers the usual responses with checks/grpc-health.py.
 from http2 import *
 
 HOST = address(1)
 ANSWERS = {
-    "redirect": (headers({":status": "307", "location": f"http://{HOST}:9001/grpc.health.v1.Health/Check"}, True), "critical", "307"),
+    "redirect": (
+        headers({":status": "307", "location": f"http://{HOST}:9001/grpc.health.v1.Health/Check"}, True),
+        "critical",
+        "307",
+    ),
     "gateway": (headers({":status": "502", "content-type": "text/html"}) + data(b"<html>", True), "critical", "502"),
     "no-route": (headers({":status": "404"}, True), "critical", "404"),
     "no-type": (headers({":status": "200"}) + data(SERVING) + OK, "critical", "content-type"),
@@ -22,6 +27,12 @@ grpc_server(lambda *_: reply(SERVING), (HOST, 9001))
 a = Agent()
 seen = results(a, {**{name: {"GRPC": f"{HOST}:9000/{name}"} for name in ANSWERS}, "space": {"GRPC": "a b:90"}})
 for name, (_, status, words) in ANSWERS.items():
-    check(seen[name][0] == status and words in seen[name][1].replace(HOST, ""), f"{name} is {status}: {words}", seen[name])
-check(seen["space"][1].startswith("rpc error: code = Unavailable") and "this is a bug" not in a.output(), "a malformed host is no bug of the agent", seen["space"])
+    check(
+        seen[name][0] == status and words in seen[name][1].replace(HOST, ""), f"{name} is {status}: {words}", seen[name]
+    )
+check(
+    seen["space"][1].startswith("rpc error: code = Unavailable") and "this is a bug" not in a.output(),
+    "a malformed host is no bug of the agent",
+    seen["space"],
+)
 done()

@@ -1,4 +1,5 @@
 """Reports about what an HTTP check sends, and about the size of the output of checks."""
+
 import http.server
 import threading
 from field import *
@@ -30,7 +31,12 @@ URL = f"http://{address()}:{web.server_port}/"
 a = Agent("-enable-script-checks")
 for name, definition in {
     "head": {"HTTP": URL, "Method": "HEAD"},
-    "body": {"HTTP": URL, "Method": "POST", "Body": '{"city": "Köln"}', "Header": {"Content-Type": ["application/json"]}},
+    "body": {
+        "HTTP": URL,
+        "Method": "POST",
+        "Body": '{"city": "Köln"}',
+        "Header": {"Content-Type": ["application/json"]},
+    },
     "large": {"HTTP": URL},
     "lowered": {"HTTP": URL, "OutputMaxSize": 100},
     "raised": {"HTTP": URL, "OutputMaxSize": 50_000},
@@ -47,7 +53,9 @@ def output(name):
 
 # https://github.com/hashicorp/consul/issues/2473
 got = output("head")
-check("200 OK" in got and "@" not in got, "2473: a HEAD check passes without the body that Content-Length announces", got)
+check(
+    "200 OK" in got and "@" not in got, "2473: a HEAD check passes without the body that Content-Length announces", got
+)
 
 # https://github.com/hashicorp/consul/pull/6602
 got = output("body")

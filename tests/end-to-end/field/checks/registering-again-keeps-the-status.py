@@ -2,6 +2,7 @@
 Registering a healthy service or check again (as many clients do every minute) made it critical until its next run. Expected: it stays passing, for
 watchers too, whether the check was part of the service or came by itself; its last output stays.
 """
+
 from field import *
 import threading
 
@@ -14,9 +15,13 @@ for c in ("service:web-1", "alone"):
     a.put(f"/v1/agent/check/pass/{c}?note=fine")
 check(until(lambda: len(a.get("/v1/health/service/web?passing").json) == 1), "the service passes")
 seen, stop = set(), []
+
+
 def watch():
     while not stop:
         seen.update(c["Status"] for c in a.get("/v1/health/checks/web").json)
+
+
 thread = threading.Thread(target=watch)
 thread.start()
 for i in range(10):
@@ -28,5 +33,10 @@ stop.append(1)
 thread.join()
 check(seen == {"passing"}, "nobody saw another state", seen)
 found = a.get("/v1/agent/checks").json
-check({c: (found[c]["Status"], found[c]["Output"]) for c in found} == {"service:web-1": ("passing", "fine"), "alone": ("passing", "fine")}, "the output stays", found)
+check(
+    {c: (found[c]["Status"], found[c]["Output"]) for c in found}
+    == {"service:web-1": ("passing", "fine"), "alone": ("passing", "fine")},
+    "the output stays",
+    found,
+)
 done()

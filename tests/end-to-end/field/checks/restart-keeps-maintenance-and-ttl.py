@@ -2,6 +2,7 @@
 A restart of the agent turned passing TTL checks critical, for as long as their period. Expected: they keep state and output if their time is not over;
 maintenance mode of node and service survives with its reason, and can be switched off afterwards.
 """
+
 from field import *
 
 a = Agent()
@@ -15,12 +16,25 @@ a.stop()
 time.sleep(2)
 a.start()
 found = a.get("/v1/agent/checks").json
-check((found["service:web"]["Status"], found["service:web"]["Output"]) == ("passing", "all well"), "a TTL check keeps its state", found["service:web"])
+check(
+    (found["service:web"]["Status"], found["service:web"]["Output"]) == ("passing", "all well"),
+    "a TTL check keeps its state",
+    found["service:web"],
+)
 check(found["service:short"]["Status"] == "critical", "unless its time was over", found["service:short"])
-check(found.get("_service_maintenance:web", {}).get("Notes") == "upgrade #1" and found.get("_node_maintenance", {}).get("Notes") == "disk", "maintenance survives with its reasons", found.keys())
+check(
+    found.get("_service_maintenance:web", {}).get("Notes") == "upgrade #1"
+    and found.get("_node_maintenance", {}).get("Notes") == "disk",
+    "maintenance survives with its reasons",
+    found.keys(),
+)
 check("upgrade #1" in a.cli("maint").out, "consul maint shows them", a.cli("maint").out)
 a.cli("maint", "-disable")
 a.cli("maint", "-disable", "-service", "web")
-check(set(a.get("/v1/agent/checks").json) == {"service:web", "service:short"}, "and can be switched off", a.get("/v1/agent/checks").json.keys())
+check(
+    set(a.get("/v1/agent/checks").json) == {"service:web", "service:short"},
+    "and can be switched off",
+    a.get("/v1/agent/checks").json.keys(),
+)
 check(until(lambda: len(a.get("/v1/health/service/web?passing").json) == 1), "the service is found again")
 done()

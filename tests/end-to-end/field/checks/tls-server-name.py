@@ -3,6 +3,7 @@ the client's handshake to support SNI")
 Services are checked by address, their certificates hold a name. Expected: with tls_server_name a trusted certificate for that name passes, for http and for tcp checks, the name is in the handshake, and
 another name is refused.
 """
+
 from field import *
 import http.server
 import ssl
@@ -10,17 +11,47 @@ import subprocess
 import threading
 
 folder = temp()
-subprocess.run(["openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj", "/CN=web.internal", "-addext", "subjectAltName=DNS:web.internal", "-keyout", folder + "/key", "-out", folder + "/crt"], capture_output=True, check=True)
+subprocess.run(
+    [
+        "openssl",
+        "req",
+        "-x509",
+        "-newkey",
+        "rsa:2048",
+        "-nodes",
+        "-days",
+        "2",
+        "-subj",
+        "/CN=web.internal",
+        "-addext",
+        "subjectAltName=DNS:web.internal",
+        "-keyout",
+        folder + "/key",
+        "-out",
+        folder + "/crt",
+    ],
+    capture_output=True,
+    check=True,
+)
 names = {}
+
+
 class Quiet(http.server.BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response(200)
         self.send_header("Content-Length", "2")
         self.end_headers()
         self.wfile.write(b"ok")
-    def log_message(*_): pass
+
+    def log_message(*_):
+        pass
+
+
 class Server(http.server.ThreadingHTTPServer):
-    def handle_error(*_): pass
+    def handle_error(*_):
+        pass
+
+
 def serve(kind):
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
     context.load_cert_chain(folder + "/crt", folder + "/key")
@@ -29,9 +60,14 @@ def serve(kind):
     server.socket = context.wrap_socket(server.socket, server_side=True, do_handshake_on_connect=False)
     threading.Thread(target=server.serve_forever, daemon=True).start()
     return f"{address(1)}:{server.server_port}"
+
+
 a = Agent(env={"SSL_CERT_FILE": folder + "/crt"})
-for name, body in {"http": {"HTTP": f"https://{serve('http')}/", "TLSServerName": "web.internal"}, "tcp": {"TCP": serve("tcp"), "TCPUseTLS": True, "TLSServerName": "web.internal"},
-                   "wrong": {"HTTP": f"https://{serve('wrong')}/", "TLSServerName": "other.internal"}}.items():
+for name, body in {
+    "http": {"HTTP": f"https://{serve('http')}/", "TLSServerName": "web.internal"},
+    "tcp": {"TCP": serve("tcp"), "TCPUseTLS": True, "TLSServerName": "web.internal"},
+    "wrong": {"HTTP": f"https://{serve('wrong')}/", "TLSServerName": "other.internal"},
+}.items():
     a.put("/v1/agent/check/register", {"Name": name, "Interval": "1s", "Timeout": "30s", **body})
 until(lambda: all(c["Output"] for c in a.get("/v1/agent/checks").json.values()))
 found = {c: (v["Status"], v["Output"]) for c, v in a.get("/v1/agent/checks").json.items()}

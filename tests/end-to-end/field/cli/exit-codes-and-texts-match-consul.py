@@ -1,4 +1,5 @@
 """Flags that are refused, and texts that scripts read. Expected: the exit codes and texts of Consul 1.16.4."""
+
 from field import *
 
 TOKEN = "7b0c51de-44a1-4f0e-9a35-0d6c2f8e1b77"
@@ -13,12 +14,20 @@ for line, code, text in [
     ("services export -name=ledger -consumer-peers=north,,south", 1, 'Invalid peer ""'),
     ("services export -name=ledger -consumer-partitions=,west", 1, 'Invalid partition ""'),
     ("config write defaults.json", 0, "Config entry written: proxy-defaults/global"),
-    ("acl binding-rule delete -id=c0ffee", 1, "Error determining binding rule ID: no such rule ID with prefix: c0ffee: ACL not found"),
+    (
+        "acl binding-rule delete -id=c0ffee",
+        1,
+        "Error determining binding rule ID: no such rule ID with prefix: c0ffee: ACL not found",
+    ),
     ("debug -colour", 1, "Error parsing flags: flag provided but not defined: -colour"),
     # These two have nothing to record over time, and end at once.
     ("debug -capture=members -duration=1h -output=static", 0, "Saved debug archive: static.tar.gz"),
     ("debug -since=2h -output=past", 0, "Saved debug archive: past.tar.gz"),
 ]:
     got = a.cli(*line.split())
-    check(got.returncode == code and text in (got.err if code else got.out).splitlines(), line, (got.returncode, got.out, got.err[:300]))
+    check(
+        got.returncode == code and text in (got.err if code else got.out).splitlines(),
+        line,
+        (got.returncode, got.out, got.err[:300]),
+    )
 done()

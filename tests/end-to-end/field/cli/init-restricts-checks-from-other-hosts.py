@@ -1,4 +1,5 @@
 """After `init` and `join`, a service's token makes an agent open connections only if the request comes from the agent's own host."""
+
 from cluster import *
 from machines import Machine
 
@@ -18,5 +19,7 @@ for agent in (server, worker):
         connection = http.client.HTTPConnection(agent.host, 8500, source_address=(source, 0))
         connection.request("PUT", "/v1/agent/service/register", service, {"X-Consul-Token": token})
         got = connection.getresponse()
-        check(got.status == status, f"{agent.node} responds to a TCP check from {source} with status {status}", got.read())
+        check(
+            got.status == status, f"{agent.node} responds to a TCP check from {source} with status {status}", got.read()
+        )
 done()

@@ -1,6 +1,7 @@
 """https://github.com/hashicorp/consul/issues/12998 (a file whose checks have IDs) , https://github.com/hashicorp/consul/issues/780 (try a lock once)
 Expected: `services register` makes of a file what an agent makes of it; the shortest timeout takes a free lock; an address may lack its host.
 """
+
 from field import *
 
 SERVICES = """

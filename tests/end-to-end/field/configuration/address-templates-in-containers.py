@@ -2,20 +2,36 @@
 The address templates that Consul's maintainers gave in these threads for machines with several addresses, and math and mask, which releases 0.8.4 and 1.0.1 announced. Expected: each is
 understood. Only `consul validate` is run: it evaluates them and listens nowhere.
 """
+
 from field import *
 import subprocess
 
+
 def validate(key, template):
-    path = write(os.path.join(temp(), "a.json"), {"server": True, "bootstrap_expect": 1, "data_dir": temp(), "bind_addr": address(), key: template})
+    path = write(
+        os.path.join(temp(), "a.json"),
+        {"server": True, "bootstrap_expect": 1, "data_dir": temp(), "bind_addr": address(), key: template},
+    )
     got = subprocess.run([BINARY, "validate", path], capture_output=True, text=True)
     return got.returncode == 0, got.stdout + got.stderr
+
+
 lo = '{{ GetAllInterfaces | include "name" "^lo$" | include "type" "IPv4" '
 for key, template in (
     ("bind_addr", '{{ GetInterfaceIP "lo" }}'),
     ("bind_addr", '{{ GetAllInterfaces | include "network" "127.0.0.0/8" | attr "address" }}'),
-    ("bind_addr", '{{ GetAllInterfaces | include "name" "^lo" | include "flags" "loopback|up" | include "type" "IPv4" | attr "address" }}'),
-    ("client_addr", '{{ GetAllInterfaces | include "type" "ip" | sort "type,size,address" | limit 2 | join "address" " " }}'),
-    ("client_addr", '{{GetAllInterfaces | include "type" "ip" | include "flags" "up" | sort "type,size,address" | offset -2 | limit 2 | join "address" " " }}'),
+    (
+        "bind_addr",
+        '{{ GetAllInterfaces | include "name" "^lo" | include "flags" "loopback|up" | include "type" "IPv4" | attr "address" }}',
+    ),
+    (
+        "client_addr",
+        '{{ GetAllInterfaces | include "type" "ip" | sort "type,size,address" | limit 2 | join "address" " " }}',
+    ),
+    (
+        "client_addr",
+        '{{GetAllInterfaces | include "type" "ip" | include "flags" "up" | sort "type,size,address" | offset -2 | limit 2 | join "address" " " }}',
+    ),
     ("bind_addr", lo + '| math "address" "+5" | attr "address" }}'),
     ("bind_addr", lo + '| math "network" "+2" | attr "address" }}'),
     ("bind_addr", lo + '| math "mask" "24" | attr "address" }}'),

@@ -1,11 +1,16 @@
 """Address templates that select by the flags of interfaces, on lo, a bridge and one without multicast. Expected: the addresses that Consul 1.7.3 finds.
 Only `consul validate` is run: it names the text that is no address.
 """
+
 from cluster import *
 
 own_network()
 for name, own, multicast in ("eth0", "10.0.0.5/24", "on"), ("eth1", "10.0.1.5/24", "off"):
-    for command in f"link add {name} type bridge", f"address add {own} dev {name}", f"link set {name} multicast {multicast} up":
+    for command in (
+        f"link add {name} type bridge",
+        f"address add {own} dev {name}",
+        f"link set {name} multicast {multicast} up",
+    ):
         ip(command)
 for step, expected in (
     ('exclude "flags" "loopback|link-local unicast"', "10.0.0.5,10.0.1.5"),
@@ -15,7 +20,9 @@ for step, expected in (
     ('exclude "flags" "loopback" | exclude "rfc" "3927"', "10.0.0.5,10.0.1.5"),
 ):
     template = '<{{ GetAllInterfaces | include "type" "IPv4" | %s | join "address" "," }}>' % step
-    path = write(os.path.join(temp(), "a.json"), {"data_dir": temp(), "bind_addr": address(), "advertise_addr": template})
+    path = write(
+        os.path.join(temp(), "a.json"), {"data_dir": temp(), "bind_addr": address(), "advertise_addr": template}
+    )
     got = subprocess.run([BINARY, "validate", path], capture_output=True, text=True)
     check(f"<{expected}>" in got.stdout + got.stderr, step, got.stdout + got.stderr)
 done()

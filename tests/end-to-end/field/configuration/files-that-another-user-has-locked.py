@@ -1,6 +1,7 @@
 """Any user who may read a file can hold a flock(2) of it, and .NET by default takes its own for each file that it opens.
 Expected: the agent and the commands use such files, and the data directory still has one agent.
 """
+
 # full: it starts two agents and four commands
 import fcntl
 
@@ -19,8 +20,13 @@ def succeeds(what, *command):
 
 folder = temp()
 issue("own", "own", AUTHORITY)
-settings = {"tls": {"https": {"cert_file": locked(f"{PKI}/own.pem"), "key_file": locked(f"{PKI}/own.key")}}, "ports": {"https": HTTPS}}
-agent = Agent("-config-file", locked(write(f"{folder}/agent.json", settings)), "-pid-file", locked(write(f"{folder}/pid", "")))
+settings = {
+    "tls": {"https": {"cert_file": locked(f"{PKI}/own.pem"), "key_file": locked(f"{PKI}/own.key")}},
+    "ports": {"https": HTTPS},
+}
+agent = Agent(
+    "-config-file", locked(write(f"{folder}/agent.json", settings)), "-pid-file", locked(write(f"{folder}/pid", ""))
+)
 succeeds("a token's file is read", "kv", "put", "-token-file", locked(write(f"{folder}/token", "secret")), "k", "new")
 succeeds("a backup is taken", "snapshot", "save", f"{folder}/backup")
 succeeds("and restored", "snapshot", "restore", locked(f"{folder}/backup"))

@@ -2,6 +2,7 @@
 JSON written into a .hcl file with one comma missing: `consul validate` said it is valid, and everything after the comma was silently dropped. Expected: it is refused
 and the file named, or all of it is in force; a .json file like that is refused.
 """
+
 from field import *
 import subprocess
 

@@ -1,13 +1,19 @@
 """A reload changes when a server takes snapshots, and how much of the log it keeps (tests/support/surface/core.tsv). Operators do that when a follower
 cannot catch up, and a restart of the leader would lose the quorum.
 """
+
 from field import *
 
 a = Agent(config={"raft_snapshot_interval": "24h"})
+
+
 def write_until(condition):
     return until(lambda: a.put("/v1/kv/k", os.urandom(400_000)) and condition(), pause=0.01)
+
+
 def segments():
     return {name for _, _, names in os.walk(a.data + "/raft") for name in names if name.endswith(".log")}
+
 
 first = segments()
 check(write_until(lambda: len(segments()) > len(first) + 1), "the log grows", segments())

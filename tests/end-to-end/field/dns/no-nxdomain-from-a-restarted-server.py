@@ -1,6 +1,7 @@
 """https://github.com/hashicorp/consul/issues/1554 , https://github.com/hashicorp/consul/pull/4554
 Expected (docs/compatibility/: "A restarted server answers reads only when it has applied its log"): it does not deny a service that it has in its log.
 """
+
 from cluster import *
 
 servers = group(config={"autopilot": {"min_quorum": 3}})

@@ -1,11 +1,20 @@
 """https://github.com/hashicorp/consul/issues/10963 , https://github.com/hashicorp/consul/pull/4468 , https://github.com/hashicorp/consul/issues/2139 , https://github.com/hashicorp/consul/issues/1998 , https://github.com/hashicorp/consul/issues/10393
 What a warning does to an instance: DNS still names it, with its weight for warnings, unless only_passing is set. And `ADDRESS.addr.consul` answered every type with an A record.
 """
+
 from field import *
 
 a = Agent()
 for i, state in enumerate(("passing", "warning", "critical")):
-    a.put("/v1/catalog/register", {"Node": f"m{i}", "Address": f"10.9.0.{i}", "Service": {"Service": "pg", "Port": 5432, "Weights": {"Passing": 10, "Warning": 5}}, "Check": {"CheckID": "c", "Name": "c", "Status": state}})
+    a.put(
+        "/v1/catalog/register",
+        {
+            "Node": f"m{i}",
+            "Address": f"10.9.0.{i}",
+            "Service": {"Service": "pg", "Port": 5432, "Weights": {"Passing": 10, "Warning": 5}},
+            "Check": {"CheckID": "c", "Name": "c", "Status": state},
+        },
+    )
 srv = lambda: {r.split()[3].split(".")[0]: r.split()[1] for r in a.short("pg.service.consul", "SRV")}
 check(srv() == {"m0": "10", "m1": "5"}, "a warning has its weight", srv())
 check(sorted(a.short("pg.service.consul")) == ["10.9.0.0", "10.9.0.1"], "and its address")

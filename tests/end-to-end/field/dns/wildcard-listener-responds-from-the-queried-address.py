@@ -2,6 +2,7 @@
 answer over UDP comes from the address that was asked, since resolvers drop any other; also where it had to wait for a recursor. Consul gives no answer at
 the link-local IPv6 address.
 """
+
 import socket
 
 from cluster import *
@@ -29,9 +30,21 @@ def source_of_answer(own, asked, recursed=False):
         return client.recvfrom(999)[1][0]
 
 
-for own, asked in ("127.0.0.1", address(5)), ("127.0.0.1", "169.254.1.1"), ("::1", "fd00::53"), ("fd00::53", "fe80::53%lo"):
+for own, asked in (
+    ("127.0.0.1", address(5)),
+    ("127.0.0.1", "169.254.1.1"),
+    ("::1", "fd00::53"),
+    ("fd00::53", "fe80::53%lo"),
+):
     for recursed in False, True:
         source = source_of_answer(own, asked, recursed)
-        check(source == asked.split("%")[0], f"a question to {asked}{' for a recursor' * recursed} is answered from there", source)
-check(source_of_answer("127.0.0.1", "127.255.255.255") == "127.0.0.1", "a broadcast is answered from an address that can be a source")
+        check(
+            source == asked.split("%")[0],
+            f"a question to {asked}{' for a recursor' * recursed} is answered from there",
+            source,
+        )
+check(
+    source_of_answer("127.0.0.1", "127.255.255.255") == "127.0.0.1",
+    "a broadcast is answered from an address that can be a source",
+)
 done()

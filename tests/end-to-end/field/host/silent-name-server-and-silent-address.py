@@ -1,6 +1,7 @@
 """The name server never responds, and the first address of a name in /etc/hosts drops all connections.
 Only the checks that need the name server fail. Other checks, a watch handler and the command line reach the second address.
 """
+
 import http.server
 import socket
 import threading
@@ -44,19 +45,41 @@ def results(prefix):
     return [it for name, it in agent.get("/v1/agent/checks").json.items() if name.startswith(prefix)]
 
 
-threading.Thread(target=http.server.ThreadingHTTPServer(("127.0.0.1", 8080), Application).serve_forever, daemon=True).start()
+threading.Thread(
+    target=http.server.ThreadingHTTPServer(("127.0.0.1", 8080), Application).serve_forever, daemon=True
+).start()
 TARGETS = {"http": "http://{}:8080/", "tcp": "{}:8080", "udp": "{}:8080"}
-agent = Agent(config={
-    "addresses": {"http": f"{address()} 127.0.0.1"},
-    "watches": [{"type": "key", "key": "k", "handler_type": "http", "http_handler_config": {"path": "http://both.test:8080/watch"}}],
-    "checks": [probe(f"silent-{kind}{n}", kind, target.format(f"{kind}{n}.example.test")) for kind, target in TARGETS.items() for n in range(50)],
-})
-check(until(lambda: all(it["Output"] for it in results("silent")), 0.5), "each check that needs the name server has a result")
+agent = Agent(
+    config={
+        "addresses": {"http": f"{address()} 127.0.0.1"},
+        "watches": [
+            {
+                "type": "key",
+                "key": "k",
+                "handler_type": "http",
+                "http_handler_config": {"path": "http://both.test:8080/watch"},
+            }
+        ],
+        "checks": [
+            probe(f"silent-{kind}{n}", kind, target.format(f"{kind}{n}.example.test"))
+            for kind, target in TARGETS.items()
+            for n in range(50)
+        ],
+    }
+)
+check(
+    until(lambda: all(it["Output"] for it in results("silent")), 0.5),
+    "each check that needs the name server has a result",
+)
 check({it["Status"] for it in results("silent")} == {"critical"}, "these checks are critical")
 
 for kind in ("http", "tcp"):
     agent.put("/v1/agent/check/register", probe(f"both-{kind}", kind, TARGETS[kind].format("both.test")))
-check(until(lambda: [it["Status"] for it in results("both")] == ["passing"] * 2, 0.5), "checks of the other name pass", results("both"))
+check(
+    until(lambda: [it["Status"] for it in results("both")] == ["passing"] * 2, 0.5),
+    "checks of the other name pass",
+    results("both"),
+)
 agent.put("/v1/kv/k", "v")
 check(until(lambda: "/watch" in Application.paths), "the watch reaches its handler")
 check(agent.cli("kv", "get", "-http-addr=both.test:8500", "k").out == "v\n", "the command line reaches the agent")

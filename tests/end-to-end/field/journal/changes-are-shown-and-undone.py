@@ -1,4 +1,5 @@
 """An edit and a deletion are found, shown and undone from the command line, as docs/howto/see-what-changed.md says (hashicorp/consul#1402)."""
+
 from field import *
 
 agent = Agent(role=("-dev",))
@@ -10,7 +11,10 @@ def says(command, words, code=0):
 
 
 def holds(value, flags):
-    check(agent.get("/v1/kv/db?raw").text == value and agent.get("/v1/kv/db").json[0]["Flags"] == flags, f"the key holds {value!r}")
+    check(
+        agent.get("/v1/kv/db?raw").text == value and agent.get("/v1/kv/db").json[0]["Flags"] == flags,
+        f"the key holds {value!r}",
+    )
 
 
 agent.put(f"/v1/kv/db?flags={2**64 - 1}", "host=a\npool=10")
@@ -32,9 +36,19 @@ agent.put("/v1/kv/vault/core", "sealed")
 says("kv diff vault/core", "are not kept", 1)
 
 for port, state in ((80, "passing"), (81, "critical")):
-    agent.put("/v1/catalog/register", {"Node": "box", "Address": "10.0.0.1", "Service": {"Service": "web", "Port": port},
-                                       "Check": {"CheckID": "up", "ServiceID": "web", "Status": state, "Output": "connection\nrefused"}})
-says("history -since=10m -service=web -limit=2", r"up +box +critical +connection refused\n.*address: :80 -> :81\nFor older events")
+    agent.put(
+        "/v1/catalog/register",
+        {
+            "Node": "box",
+            "Address": "10.0.0.1",
+            "Service": {"Service": "web", "Port": port},
+            "Check": {"CheckID": "up", "ServiceID": "web", "Status": state, "Output": "connection\nrefused"},
+        },
+    )
+says(
+    "history -since=10m -service=web -limit=2",
+    r"up +box +critical +connection refused\n.*address: :80 -> :81\nFor older events",
+)
 says("history -kind=leader -format=json", '"Action": "elected"')
 says("history -kind=keys", "400 .*kind must be one of", 1)
 done()

@@ -1,4 +1,5 @@
 """The past survives the leader's death and a restart, and begins anew with a restore (hashicorp/consul#461, #1761)."""
+
 # full: waits for three elections
 from cluster import *
 
@@ -27,10 +28,18 @@ check(journal(second, "kind=key&values") == past, "the next leader knows the sam
 check(until(lambda: ("elected", second.node) in happened(other, "kind=leader")), "the election is an event")
 check(until(lambda: ("failed", first.node) in happened(other, "kind=member")), "the failure is an event")
 first.start()
-check(transfer_leader(servers, first) and journal(first, "kind=key&values") == past, "a restarted server knows it from its file and its log")
+check(
+    transfer_leader(servers, first) and journal(first, "kind=key&values") == past,
+    "a restarted server knows it from its file and its log",
+)
 
 check(other.put("/v1/snapshot", archive).status == 200, "the archive is restored")
 for it in servers:
-    check(until(lambda: happened(it, "kind=key,snapshot&stale") == [("restored", None)]), f"{it.node} begins with the restore")
-    check(journal(it, "stale")["KnownSince"] > past["Events"][0]["Time"], f"{it.node} says since when it knows the past")
+    check(
+        until(lambda: happened(it, "kind=key,snapshot&stale") == [("restored", None)]),
+        f"{it.node} begins with the restore",
+    )
+    check(
+        journal(it, "stale")["KnownSince"] > past["Events"][0]["Time"], f"{it.node} says since when it knows the past"
+    )
 done()

@@ -1,4 +1,5 @@
 """A cluster that used `init`, `join`, a command, a backup plan and all of the journal writes only log entries that Consul 1.16 applies or skips, and only Consul's records into an archive."""
+
 import glob
 import io
 import struct
@@ -18,10 +19,10 @@ def commands():
     for segment in glob.glob(f"{agent.data}/raft/log/*"):
         raw = open(segment, "rb").read()
         at = raw.find(b"PREC")
-        while raw[at:at + 4] == b"PREC":
+        while raw[at : at + 4] == b"PREC":
             length, extensions = struct.unpack_from("<II", raw, at + 8)
             if raw[at + 40] == 0:
-                yield raw[at + 56:at + 56 + extensions], raw[at + 56 + extensions:at + 56 + length]
+                yield raw[at + 56 : at + 56 + extensions], raw[at + 56 + extensions : at + 56 + length]
             at += 56 + length
 
 
@@ -30,24 +31,47 @@ _, for_clients = agent.init()
 check((got := worker.set_up("join", for_clients)).returncode == 0, "a client agent joins", got.err)
 worker.start()
 agent.manage("PUT", "/v1/praetor/agent-command", {"Action": "start-maintenance", "Node": worker.node})
-check(until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out a command")
+check(
+    until(lambda: "_node_maintenance" in str(agent.manage("GET", "/v1/health/node/worker"))), "it carries out a command"
+)
 ada = agent.token('key_prefix "" { policy = "write" }')
 agent.manage("PUT", "/v1/praetor/journal/prefixes", {"Keep": ["app/"]})
 agent.manage("PUT", "/v1/praetor/backup-plan", {"Location": temp(), "Interval": "1h"})
-for key, value in (("app/a", "former-value"), ("app/a", "2"), ("app/b", "purged-value"), ("app/b", "2"), ("other", "unnamed-value")):
+for key, value in (
+    ("app/a", "former-value"),
+    ("app/a", "2"),
+    ("app/b", "purged-value"),
+    ("app/b", "2"),
+    ("other", "unnamed-value"),
+):
     agent.put(f"/v1/kv/{key}", value, headers=header(ada))
 agent.manage("DELETE", "/v1/praetor/journal/kv/app/b")
 agent.manage("PUT", "/v1/catalog/register", {"Node": "box", "Address": "10.0.0.1", "Service": {"Service": "db"}})
 agent.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "db", "Protocol": "http"})
-until(lambda: agent.put("/v1/connect/intentions/exact?source=web&destination=db", {"Action": "deny"}, headers=ROOT).status == 200)
+until(
+    lambda: (
+        agent.put("/v1/connect/intentions/exact?source=web&destination=db", {"Action": "deny"}, headers=ROOT).status
+        == 200
+    )
+)
 authored = {it["Kind"] for it in agent.manage("GET", "/v1/praetor/journal")["Events"] if "AccessorID" in it}
-check(authored >= {"token", "policy", "journal", "key", "node", "service", "config-entry", "intention"}, "each kind of write has its author", authored)
+check(
+    authored >= {"token", "policy", "journal", "key", "node", "service", "config-entry", "intention"},
+    "each kind of write has its author",
+    authored,
+)
 archive = agent.get("/v1/snapshot", headers=ROOT).body
 agent.stop(signal.SIGKILL)
 
 log = list(commands())
-check({data[0] for _, data in log if data[0] & ~SAFE_TO_SKIP not in APPLIED} == {JOURNAL | SAFE_TO_SKIP}, "the one type of our own is safe to skip")
-check(not any(extensions for extensions, _ in log), "no entry has extensions, which Consul would take for a part of a command")
+check(
+    {data[0] for _, data in log if data[0] & ~SAFE_TO_SKIP not in APPLIED} == {JOURNAL | SAFE_TO_SKIP},
+    "the one type of our own is safe to skip",
+)
+check(
+    not any(extensions for extensions, _ in log),
+    "no entry has extensions, which Consul would take for a part of a command",
+)
 for _, data in log:
     if b"AuthorID" in data:
         [record] = unpack_all(data[1:])
@@ -60,5 +84,8 @@ check({0, 2, 17, 22, 31} <= types <= RESTORED, "the archive has only Consul's ty
 check(b"former-value" not in state and b"AuthorID" not in state, "the archive has nothing of the past")
 saved = open(f"{agent.data}/raft/journal.bin", "rb").read()
 check(b"former-value" in saved, "the server's own file has the past")
-check(not [it for it in ("purged-value", "unnamed-value", ada["SecretID"], "PRIVATE KEY") if it.encode() in saved], "that file has no secrets")
+check(
+    not [it for it in ("purged-value", "unnamed-value", ada["SecretID"], "PRIVATE KEY") if it.encode() in saved],
+    "that file has no secrets",
+)
 done()

@@ -1,4 +1,5 @@
 """What the cases about access control share: a server that denies by default, and its policies and tokens."""
+
 import uuid
 
 from field import *

@@ -1,21 +1,45 @@
 """What the cases about the cluster share: groups of servers, client agents, and a network of their own to cut ports in."""
+
 import threading
 
 from field import *
 
 # The timeouts of Raft and of the LAN pool stay: with shorter ones a busy machine has elections and failures of its own.
-SHORT = {"gossip_wan": {"probe_interval": "1s", "probe_timeout": "500ms", "gossip_interval": "200ms", "suspicion_mult": 4},
-         "performance": {"leave_drain_time": "1s"}}
+SHORT = {
+    "gossip_wan": {"probe_interval": "1s", "probe_timeout": "500ms", "gossip_interval": "200ms", "suspicion_mult": 4},
+    "performance": {"leave_drain_time": "1s"},
+}
 
 
 def server(which, expect=3, join=0, dc="dc1", config=None, **more):
     role = ("-server", "-bootstrap-expect", str(expect)) if expect else ("-server",)
-    return Agent("-datacenter", dc, "-retry-join", address(join), "-retry-interval", "1s", which=which, role=role,
-                 config={**SHORT, **(config or {})}, **{"wait": False, **more})
+    return Agent(
+        "-datacenter",
+        dc,
+        "-retry-join",
+        address(join),
+        "-retry-interval",
+        "1s",
+        which=which,
+        role=role,
+        config={**SHORT, **(config or {})},
+        **{"wait": False, **more},
+    )
 
 
 def client(which, join=0, dc="dc1", config=None, **more):
-    return Agent("-datacenter", dc, "-retry-join", address(join), "-retry-interval", "1s", which=which, role=(), config={**SHORT, **(config or {})}, **more)
+    return Agent(
+        "-datacenter",
+        dc,
+        "-retry-join",
+        address(join),
+        "-retry-interval",
+        "1s",
+        which=which,
+        role=(),
+        config={**SHORT, **(config or {})},
+        **more,
+    )
 
 
 def group(count=3, first=0, **more):
@@ -44,15 +68,21 @@ def voters(agent):
 
 def leader(servers):
     def find():
-        return next((it for it in servers if it.process.poll() is None and ask(it, "/v1/status/leader") == it.host + ":8300"), None)
+        return next(
+            (it for it in servers if it.process.poll() is None and ask(it, "/v1/status/leader") == it.host + ":8300"),
+            None,
+        )
+
     return until(find)
 
 
 def transfer_leader(servers, to):
     """Makes a server the leader."""
+
     def leads():
         to.request("POST", f"/v1/operator/raft/transfer-leader?id={open(f'{to.data}/node-id').read().strip()}")
         return leader(servers) is to
+
     return until(leads)
 
 
@@ -69,6 +99,7 @@ def background(work):
             result.append(work())
         except Exception as fault:
             result.append(fault)
+
     thread = threading.Thread(target=run, daemon=True)
     thread.start()
     return lambda: (thread.join(), result[0])[1]
@@ -117,7 +148,9 @@ def writes(agent, key="probe", timeout=3):
 
 def connections(agent):
     """The lines of `ss` for the connections that an agent has opened to the port of servers."""
-    return subprocess.run(["ss", "-Htn", "state", "established", f"src {agent.host} and dport = :8300"], capture_output=True, text=True).stdout.splitlines()
+    return subprocess.run(
+        ["ss", "-Htn", "state", "established", f"src {agent.host} and dport = :8300"], capture_output=True, text=True
+    ).stdout.splitlines()
 
 
 def ip(command):

@@ -1,4 +1,5 @@
 """A container engine whose containers are named for how it answers."""
+
 import struct
 
 from peers import *
@@ -18,6 +19,7 @@ def hijack(request, body):
 
 def docker_agent(containers):
     """containers: by name, a function that answers the start of a command, and the answer to its inspection."""
+
     def answer(request):
         name, action = request.path.split("?")[0].split("/")[-2:]
         if name not in containers:

@@ -3,6 +3,7 @@
 A case is a script that ../run starts. `address(0)`, `address(1)`, ... are its addresses, in a subnet of loopback that the runner gives to this case alone.
 The case exits with 0 only if every `check` held. At its exit, it kills the agents that it started.
 """
+
 import atexit
 import http.client
 import json
@@ -30,7 +31,10 @@ def address(which=0):
 
 
 def check(held, what, seen=None):
-    print(("ok    " if held else "WRONG ") + what + ("" if held or seen is None else f"\n      seen: {seen!r}"), flush=True)
+    print(
+        ("ok    " if held else "WRONG ") + what + ("" if held or seen is None else f"\n      seen: {seen!r}"),
+        flush=True,
+    )
     if not held:
         FAILED.append(what)
     return held
@@ -80,7 +84,19 @@ class Answer:
 class Agent:
     """A server of its own, unless role has other flags. More flags as arguments; config: a dict or text written as a file (reloaded with reload())."""
 
-    def __init__(self, *flags, config=None, suffix="json", which=0, data=None, wait=True, env=None, bind=True, node=None, role=ALONE):
+    def __init__(
+        self,
+        *flags,
+        config=None,
+        suffix="json",
+        which=0,
+        data=None,
+        wait=True,
+        env=None,
+        bind=True,
+        node=None,
+        role=ALONE,
+    ):
         self.host, self.data = address(which), data or temp()
         self.files = os.path.join(temp(), "conf")
         os.makedirs(self.files)
@@ -98,8 +114,23 @@ class Agent:
     def start(self, wait=True):
         own = ["-bind", self.host, "-client", self.host] if self.bind else []
         self.process = subprocess.Popen(
-            [BINARY, "agent", *self.role, "-node", self.node, "-data-dir", self.data, "-config-dir", self.files, *own, *self.flags],
-            stdout=open(self.log, "ab"), stderr=subprocess.STDOUT, env={**os.environ, **(self.env or {})})
+            [
+                BINARY,
+                "agent",
+                *self.role,
+                "-node",
+                self.node,
+                "-data-dir",
+                self.data,
+                "-config-dir",
+                self.files,
+                *own,
+                *self.flags,
+            ],
+            stdout=open(self.log, "ab"),
+            stderr=subprocess.STDOUT,
+            env={**os.environ, **(self.env or {})},
+        )
         if wait and not until(self.ready):
             print("the agent did not come up:\n" + self.output()[-3000:])
             sys.exit(2)
@@ -149,7 +180,11 @@ class Agent:
         return self.request("PUT", path, body, **more)
 
     def dig(self, *query):
-        return subprocess.run(["dig", f"@{self.host}", "-p", "8600", f"+time={WAIT_MAX}", "+tries=1", *query], capture_output=True, text=True).stdout
+        return subprocess.run(
+            ["dig", f"@{self.host}", "-p", "8600", f"+time={WAIT_MAX}", "+tries=1", *query],
+            capture_output=True,
+            text=True,
+        ).stdout
 
     def short(self, *query):
         return self.dig("+short", *query).split("\n")[:-1]
@@ -157,8 +192,13 @@ class Agent:
     def cli(self, *command, input=None, env=None):
         if isinstance(input, str):
             input = input.encode()
-        result = subprocess.run([BINARY, *command], input=input or b"", capture_output=True, timeout=WAIT_MAX,
-                                env={**os.environ, "CONSUL_HTTP_ADDR": f"{self.host}:8500", **(env or {})})
+        result = subprocess.run(
+            [BINARY, *command],
+            input=input or b"",
+            capture_output=True,
+            timeout=WAIT_MAX,
+            env={**os.environ, "CONSUL_HTTP_ADDR": f"{self.host}:8500", **(env or {})},
+        )
         result.out, result.err = result.stdout.decode("utf-8", "replace"), result.stderr.decode("utf-8", "replace")
         return result
 
@@ -170,7 +210,11 @@ def status(text):
 def section(text, name):
     """The records of a section of dig's output, as lists of words."""
     found = re.search(rf";; {name} SECTION:\n(.*?)(?:\n\n|\Z)", text, re.S)
-    return [line.split(None, 4) for line in found.group(1).splitlines() if line and not line.startswith(";")] if found else []
+    return (
+        [line.split(None, 4) for line in found.group(1).splitlines() if line and not line.startswith(";")]
+        if found
+        else []
+    )
 
 
 @atexit.register

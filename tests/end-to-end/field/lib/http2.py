@@ -1,4 +1,5 @@
 """gRPC frame by frame, for answers and requests that no library sends. Headers are written as literals."""
+
 import socket
 import struct
 
@@ -23,7 +24,12 @@ def literal(text):
 
 
 def headers(fields, ends=False, stream=1):
-    return frame(HEADERS, END_HEADERS | ends, stream, b"".join(b"\0" + literal(name) + literal(value) for name, value in fields.items()))
+    return frame(
+        HEADERS,
+        END_HEADERS | ends,
+        stream,
+        b"".join(b"\0" + literal(name) + literal(value) for name, value in fields.items()),
+    )
 
 
 def data(payload, ends=False, stream=1):
@@ -67,6 +73,7 @@ def frames(connection):
 
 def grpc_server(answer, where, tls=None, at_first_data=False):
     """Serves one call on each connection. answer(header block, body) gives the frames. `server.open` has the connections that have not ended."""
+
     class Call(socketserver.BaseRequestHandler):
         def handle(self):
             server.open.add(self)

@@ -1,4 +1,5 @@
 """Agents that `init` and `join` set up."""
+
 from acl import *
 
 
@@ -9,13 +10,34 @@ class Machine(AclAgent):
         self.configure({"client_addr": self.host, **(own or {})}, name="server")
 
     def set_up(self, command, *arguments, input=None):
-        return self.cli(command, "-start=false", "-config-dir", self.files, "-data-dir", self.data, "-node", self.node, "-bind", self.bind, *arguments, input=input)
+        return self.cli(
+            command,
+            "-start=false",
+            "-config-dir",
+            self.files,
+            "-data-dir",
+            self.data,
+            "-node",
+            self.node,
+            "-bind",
+            self.bind,
+            *arguments,
+            input=input,
+        )
 
     def start(self):
-        self.process = subprocess.Popen([BINARY, "agent", "-config-dir", self.files], stdout=open(self.log, "ab"), stderr=subprocess.STDOUT,
-                                        env={**os.environ, **self.env})
+        self.process = subprocess.Popen(
+            [BINARY, "agent", "-config-dir", self.files],
+            stdout=open(self.log, "ab"),
+            stderr=subprocess.STDOUT,
+            env={**os.environ, **self.env},
+        )
         AGENTS.append(self)
-        check(until(lambda: self.node in self.cli("catalog", "nodes").out, 0.3), f"{self.node} is in the catalog", self.output()[-600:])
+        check(
+            until(lambda: self.node in self.cli("catalog", "nodes").out, 0.3),
+            f"{self.node} is in the catalog",
+            self.output()[-600:],
+        )
 
     def init(self):
         """Starts a cluster, whose management token all commands and `manage` then use. Gives the join tokens for servers and for clients."""

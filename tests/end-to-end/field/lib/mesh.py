@@ -1,10 +1,16 @@
 """What the cases about the mesh share: entries, sidecars, and a client of xDS that behaves like Envoy and decodes with Envoy's descriptors."""
+
 import functools
 
 from http2 import *
 
 GRPC_PORT = {"ports": {"grpc": 8502}}
-TYPES = {"clusters": "cluster.v3.Cluster", "endpoints": "endpoint.v3.ClusterLoadAssignment", "listeners": "listener.v3.Listener", "routes": "route.v3.RouteConfiguration"}
+TYPES = {
+    "clusters": "cluster.v3.Cluster",
+    "endpoints": "endpoint.v3.ClusterLoadAssignment",
+    "listeners": "listener.v3.Listener",
+    "routes": "route.v3.RouteConfiguration",
+}
 URLS = {kind: "type.googleapis.com/envoy.config." + name for kind, name in TYPES.items()}
 
 
@@ -23,9 +29,19 @@ def entry(agent, kind, name, **fields):
 
 def sidecar(agent, name, upstreams=(), proxy=None, **fields):
     """Registers a service with a healthy sidecar, and returns the sidecar's ID. An upstream is a name or a registration."""
-    listed = [{"LocalBindPort": 9000 + n, **(it if isinstance(it, dict) else {"DestinationName": it})} for n, it in enumerate(upstreams)]
-    own = {"Proxy": {"Upstreams": listed, **(proxy or {})}, "Checks": [{"Name": "up", "TTL": "1h", "Status": "passing"}]}
-    must(agent.put("/v1/agent/service/register", {"Name": name, "Port": 80, "Connect": {"SidecarService": own}, **fields}))
+    listed = [
+        {"LocalBindPort": 9000 + n, **(it if isinstance(it, dict) else {"DestinationName": it})}
+        for n, it in enumerate(upstreams)
+    ]
+    own = {
+        "Proxy": {"Upstreams": listed, **(proxy or {})},
+        "Checks": [{"Name": "up", "TTL": "1h", "Status": "passing"}],
+    }
+    must(
+        agent.put(
+            "/v1/agent/service/register", {"Name": name, "Port": 80, "Connect": {"SidecarService": own}, **fields}
+        )
+    )
     return fields.get("ID", name) + "-sidecar-proxy"
 
 
@@ -36,8 +52,12 @@ def gateway(agent, kind, name):
 
 def run_proxy(agent, *flags):
     """Runs the built-in proxy until the case ends. It logs to the agent's log."""
-    process = subprocess.Popen([BINARY, "connect", "proxy", *flags], stdout=open(agent.log, "ab"), stderr=subprocess.STDOUT,
-                               env={**os.environ, "CONSUL_HTTP_ADDR": f"{agent.host}:8500", "CONSUL_GRPC_ADDR": f"{agent.host}:8502"})
+    process = subprocess.Popen(
+        [BINARY, "connect", "proxy", *flags],
+        stdout=open(agent.log, "ab"),
+        stderr=subprocess.STDOUT,
+        env={**os.environ, "CONSUL_HTTP_ADDR": f"{agent.host}:8500", "CONSUL_GRPC_ADDR": f"{agent.host}:8502"},
+    )
     atexit.register(process.kill)
     return process
 
@@ -45,7 +65,11 @@ def run_proxy(agent, *flags):
 def find(value, key):
     """All values of a key, at any depth."""
     if isinstance(value, dict):
-        return [value[key]] + find([it for name, it in value.items() if name != key], key) if key in value else find(list(value.values()), key)
+        return (
+            [value[key]] + find([it for name, it in value.items() if name != key], key)
+            if key in value
+            else find(list(value.values()), key)
+        )
     return [found for it in value for found in find(it, key)] if isinstance(value, list) else []
 
 
@@ -90,20 +114,31 @@ class Envoy:
     def __init__(self, agent, proxy, node="", token="", source=""):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
-        self.node = text_field(1, text_field(1, proxy) + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))))
+        self.node = text_field(
+            1,
+            text_field(1, proxy)
+            + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))),
+        )
         self.connection = socket.create_connection((agent.host, 8502), source_address=(source, 0))
-        call = {":method": "POST", ":scheme": "http", ":authority": "x",
-                ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources", "content-type": "application/grpc"}
+        call = {
+            ":method": "POST",
+            ":scheme": "http",
+            ":authority": "x",
+            ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
+            "content-type": "application/grpc",
+        }
         call |= {"x-consul-token": token} if token else {}
         window = struct.pack(">I", 1 << 30)
-        self.connection.sendall(PREFACE + frame(SETTINGS, 0, 0, b"\0\4" + window) + frame(WINDOW_UPDATE, 0, 0, window) + headers(call))
+        self.connection.sendall(
+            PREFACE + frame(SETTINGS, 0, 0, b"\0\4" + window) + frame(WINDOW_UPDATE, 0, 0, window) + headers(call)
+        )
         self.ask("clusters")
         threading.Thread(target=self.follow, daemon=True).start()
 
     def ask(self, kind, names=(), dropped=(), nonce=b""):
         listed = b"".join(text_field(3, it) for it in names) + b"".join(text_field(4, it) for it in dropped)
         request = message(self.node + text_field(2, URLS[kind]) + listed + text_field(6, nonce))
-        self.connection.sendall(b"".join(data(request[at:at + 16384]) for at in range(0, len(request), 16384)))
+        self.connection.sendall(b"".join(data(request[at : at + 16384]) for at in range(0, len(request), 16384)))
 
     def follow(self):
         body = b""
@@ -118,10 +153,17 @@ class Envoy:
 
     def take(self, response):
         kind = next(kind for kind, url in URLS.items() if url.encode() == dict(response)[4])
-        sent = {it[3].decode(): decode(".google.protobuf.Any", it[2]) for it in (dict(fields_of(it)) for number, it in response if number == 2)}
+        sent = {
+            it[3].decode(): decode(".google.protobuf.Any", it[2])
+            for it in (dict(fields_of(it)) for number, it in response if number == 2)
+        }
         is_first = not self.received
         self.received.append((kind, sorted(sent)))
-        setattr(self, kind, {name: it for name, it in {**getattr(self, kind), **sent}.items() if (6, name.encode()) not in response})
+        setattr(
+            self,
+            kind,
+            {name: it for name, it in {**getattr(self, kind), **sent}.items() if (6, name.encode()) not in response},
+        )
         if kind == "clusters":
             self.want("endpoints", {name for name, it in self.clusters.items() if "eds_cluster_config" in it})
         if kind == "listeners":
@@ -151,7 +193,11 @@ class Envoy:
         return [it["name"].split(".")[-1] for filters in find(self.listener(start), "filters") for it in filters]
 
     def expect(self, what, condition):
-        check(until(condition), what, {kind: getattr(self, kind) if kind == "routes" else sorted(getattr(self, kind)) for kind in TYPES})
+        check(
+            until(condition),
+            what,
+            {kind: getattr(self, kind) if kind == "routes" else sorted(getattr(self, kind)) for kind in TYPES},
+        )
 
 
 def named(resources, start):

@@ -1,4 +1,5 @@
 """What the cases about foreign servers share: a web server in a thread, and the first result of checks."""
+
 import http.server
 import socketserver
 import threading
@@ -15,18 +16,23 @@ class WebServer(socketserver.ThreadingTCPServer):
 
 def web(answer, where, tls=None):
     """Serves at (host, port). answer(request) gives a status and a body, or None if it has written to the connection itself."""
+
     class Request(http.server.BaseHTTPRequestHandler):
         protocol_version = "HTTP/1.1"
 
         def serve(self):
             self.body = self.rfile.read(int(self.headers.get("Content-Length") or 0))
-            while self.headers.get("Transfer-Encoding") == "chunked" and (chunk := self.rfile.read(int(self.rfile.readline(), 16) + 2)[:-2]):
+            while self.headers.get("Transfer-Encoding") == "chunked" and (
+                chunk := self.rfile.read(int(self.rfile.readline(), 16) + 2)[:-2]
+            ):
                 self.body += chunk
             given = answer(self)
             self.close_connection = given is None
             if given:
                 status, body, *headers = given
-                body = body if isinstance(body, bytes) else (body if isinstance(body, str) else json.dumps(body)).encode()
+                body = (
+                    body if isinstance(body, bytes) else (body if isinstance(body, str) else json.dumps(body)).encode()
+                )
                 self.send_response(status)
                 for name, value in (("Content-Length", len(body)), *headers):
                     self.send_header(name, str(value))
@@ -48,7 +54,9 @@ def web(answer, where, tls=None):
 def results(agent, definitions):
     """Registers checks, by their names. Returns the status and the output of each after it has run, and removes them."""
     for name, definition in definitions.items():
-        got = agent.put("/v1/agent/check/register", {"Name": name, "Interval": "1s", "Timeout": f"{WAIT_MAX}s", **definition})
+        got = agent.put(
+            "/v1/agent/check/register", {"Name": name, "Interval": "1s", "Timeout": f"{WAIT_MAX}s", **definition}
+        )
         if got.status != 200:
             sys.exit(f"WRONG {name}: {got}")
     until(lambda: all(it["Output"] for it in agent.get("/v1/agent/checks").json.values()))

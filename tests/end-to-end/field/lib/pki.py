@@ -1,4 +1,5 @@
 """What the cases about certificates share: a folder of certificates that openssl issues, and a TLS client."""
+
 import socket
 import ssl
 
@@ -18,7 +19,21 @@ def issue(name, subject, extensions, issuer=None, serial="1", key=EC):
     """Writes NAME.pem and NAME.key, and returns the certificate. Without an issuer it signs itself."""
     openssl("req", *key, "-nodes", "-keyout", f"{name}.key", "-out", "csr", "-subj", f"/CN={subject}")
     signer = ("-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key") if issuer else ("-signkey", f"{name}.key")
-    openssl("x509", "-req", "-in", "csr", *signer, "-set_serial", serial, "-days", "300", "-extfile", write(f"{PKI}/ext", extensions), "-out", f"{name}.pem")
+    openssl(
+        "x509",
+        "-req",
+        "-in",
+        "csr",
+        *signer,
+        "-set_serial",
+        serial,
+        "-days",
+        "300",
+        "-extfile",
+        write(f"{PKI}/ext", extensions),
+        "-out",
+        f"{name}.pem",
+    )
     return read(f"{name}.pem")
 
 

@@ -1,4 +1,5 @@
 """A collector of OpenTelemetry, and an agent that sends to it."""
+
 from peers import *
 
 RECEIVED = []

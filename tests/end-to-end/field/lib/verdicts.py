@@ -1,4 +1,5 @@
 """What the cases about `praetor status` share: a cluster with all security settings, in which it finds nothing."""
+
 from cluster import *
 from machines import *
 
@@ -13,21 +14,29 @@ def healthy_cluster(clients):
     workers = [Machine(3 + n, f"c{n + 1}", OWN) for n in range(clients)]
     for_servers, for_clients = servers[0].init()
     for machine in servers[1:] + workers:
-        check((got := machine.set_up("join", for_servers if machine in servers else for_clients)).returncode == 0, f"{machine.node} joins", got.err)
+        check(
+            (got := machine.set_up("join", for_servers if machine in servers else for_clients)).returncode == 0,
+            f"{machine.node} joins",
+            got.err,
+        )
         machine.start()
     green(servers[0], "the new cluster")
     return servers, workers
 
 
 def green(agent, what):
-    check(until(lambda: agent.cli("status").returncode == 0, 0.5), f"{what}: status exits with 0", agent.cli("status").out)
+    check(
+        until(lambda: agent.cli("status").returncode == 0, 0.5), f"{what}: status exits with 0", agent.cli("status").out
+    )
 
 
 def reports(agent, code, pattern, what):
     """Waits until `status` exits with the code, and prints something that matches the pattern."""
+
     def matches():
         got = agent.cli("status")
         return got.returncode == code and re.search(pattern, got.out, re.S)
+
     check(until(matches, 0.5), what, agent.cli("status").out)
 
 

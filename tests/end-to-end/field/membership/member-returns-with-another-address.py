@@ -2,13 +2,20 @@
 A node that left, or died, and came back with the same name and another address (a container) was refused for minutes: "Conflicting address". Expected: after a
 leave the others have it alive at its new address within seconds, in members, catalog and DNS; after a crash at its old address too.
 """
+
 from field import *
 
-fast = {"gossip_lan": {"probe_interval": "300ms", "probe_timeout": "100ms", "gossip_interval": "50ms", "suspicion_mult": 2}}
+fast = {
+    "gossip_lan": {"probe_interval": "300ms", "probe_timeout": "100ms", "gossip_interval": "50ms", "suspicion_mult": 2}
+}
 a = Agent(config=fast)
 b = Agent("-datacenter", "dc1", config=fast, which=1, node="pod")
+
+
 def seen():
     return {m["Name"]: (m["Addr"], m["Status"]) for m in a.get("/v1/agent/members").json}.get("pod")
+
+
 a.cli("join", address(1))
 check(until(lambda: seen() == (address(1), 1)), "it is alive", seen())
 check(b.cli("leave").returncode == 0 and until(lambda: seen() in (None, (address(1), 3))), "it left", seen())

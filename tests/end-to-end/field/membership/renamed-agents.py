@@ -1,4 +1,5 @@
 """Reports about agents and servers that come back under another name. The numbers are those of https://github.com/hashicorp/consul/issues/."""
+
 # full: it waits for elections, or for gossip to detect failures.
 from cluster import *
 
@@ -22,9 +23,17 @@ renamed.stop(signal.SIGKILL)
 renamed.node = "other"
 renamed.start(wait=False)
 names = lambda: sorted(it["Node"] for it in peers(first) if it["Voter"])
-check(until(lambda: "other" in names() and len(names()) == 3), "22805: a renamed server votes", (names(), renamed.output()[-1500:]))
+check(
+    until(lambda: "other" in names() and len(names()) == 3),
+    "22805: a renamed server votes",
+    (names(), renamed.output()[-1500:]),
+)
 first.cli("force-leave", "-prune", old)
 until(lambda: all(old not in members(it) for it in (*servers, agent)))
 got = [it.put("/v1/kv/k", "v") for it in (*servers, agent)]
-check(all(it.status == 200 for it in got) and len(voters(first)) == 3, "22805: reaping the old name harms nothing", (got, peers(first)))
+check(
+    all(it.status == 200 for it in got) and len(voters(first)) == 3,
+    "22805: reaping the old name harms nothing",
+    (got, peers(first)),
+)
 done()

@@ -1,6 +1,7 @@
 """A server and some client agents are cut off until autopilot has forced that server out. Expected: once it is back, all agents show it as alive, and
 the client agents use it.
 """
+
 # full: it needs routing rules in a network namespace, and waits for reconnects.
 from cluster import *
 
@@ -18,10 +19,15 @@ heal()
 
 
 def is_whole():
-    return (all(set(members(it).values()) == {1} for it in servers + clients)
-            and all(ask(it, "/v1/agent/self")["Stats"]["consul"]["known_servers"] == "3" for it in clients))
+    return all(set(members(it).values()) == {1} for it in servers + clients) and all(
+        ask(it, "/v1/agent/self")["Stats"]["consul"]["known_servers"] == "3" for it in clients
+    )
 
 
 # Members reconnect every 30 s, and one that stays leaving is corrected within 45 s.
-check(any(until(is_whole, 1) for _ in range(3)), "all are alive, and all servers are used", [members(it) for it in servers + clients])
+check(
+    any(until(is_whole, 1) for _ in range(3)),
+    "all are alive, and all servers are used",
+    [members(it) for it in servers + clients],
+)
 done()

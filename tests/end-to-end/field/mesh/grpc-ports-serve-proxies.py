@@ -1,10 +1,17 @@
 """The gRPC ports serve ADS/DeltaAggregatedResources at their addresses, by tls.grpc and within their limits; the agent says why a proxy waits."""
+
 from http2 import *
 from pki import *
 
 CLUSTERS = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
-CALL = {":method": "POST", ":scheme": "http", ":authority": "x", ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
-        "content-type": "application/grpc", "te": "trailers"}
+CALL = {
+    ":method": "POST",
+    ":scheme": "http",
+    ":authority": "x",
+    ":path": "/envoy.service.discovery.v3.AggregatedDiscoveryService/DeltaAggregatedResources",
+    "content-type": "application/grpc",
+    "te": "trailers",
+}
 
 
 def clusters(connection):
@@ -40,24 +47,44 @@ def proxy():
 
 
 issue("root", "root", AUTHORITY)
-first, second = (issue(name, name, "subjectAltName=DNS:localhost", "root", serial) for name, serial in (("first", "2"), ("second", "3")))
+first, second = (
+    issue(name, name, "subjectAltName=DNS:localhost", "root", serial)
+    for name, serial in (("first", "2"), ("second", "3"))
+)
 path = os.path.join(temp(), "grpc.sock")
 sidecar = {"proxy": {"upstreams": [{"destination_name": "db", "local_bind_port": 9191}], "expose": {"checks": True}}}
 config = {
     "ports": {"grpc": 8502, "expose_min_port": 23000, "expose_max_port": 23001},
     "addresses": {"grpc": f"{address(1)} unix://{path}", "grpc_tls": address(1)},
     "limits": {"grpc_max_conns_per_client": 2},
-    "service": {"name": "web", "port": 80, "connect": {"sidecar_service": sidecar}, "check": {"http": "http://127.0.0.1:1/health", "interval": "100ms"}},
+    "service": {
+        "name": "web",
+        "port": 80,
+        "connect": {"sidecar_service": sidecar},
+        "check": {"http": "http://127.0.0.1:1/health", "interval": "100ms"},
+    },
 }
 agent = Agent(config=config)
 check("disconnected" in proxy(), "a proxy without a stream is listed", proxy())
 xds = agent.get("/v1/agent/self").json["xDS"]
-check(xds["Ports"] == {"Plaintext": 8502, "TLS": 8503} and xds["SupportedProxies"]["envoy"], "the agent names its ports and versions of Envoy", xds)
-check(until(lambda: ":23000" in agent.get("/v1/agent/checks").json["service:web"]["Output"]), "an exposed check goes through the proxy's port")
+check(
+    xds["Ports"] == {"Plaintext": 8502, "TLS": 8503} and xds["SupportedProxies"]["envoy"],
+    "the agent names its ports and versions of Envoy",
+    xds,
+)
+check(
+    until(lambda: ":23000" in agent.get("/v1/agent/checks").json["service:web"]["Output"]),
+    "an exposed check goes through the proxy's port",
+)
 
-with socket.create_connection((address(1), 8502), WAIT_MAX) as one, socket.create_connection((address(1), 8502), WAIT_MAX) as two:
+with (
+    socket.create_connection((address(1), 8502), WAIT_MAX) as one,
+    socket.create_connection((address(1), 8502), WAIT_MAX) as two,
+):
     check(b"local_app" in clusters(one) and b"local_app" in clusters(two), "the port serves at its address")
-    check(not clusters(socket.create_connection((address(1), 8502), WAIT_MAX)), "a connection beyond the limit is closed")
+    check(
+        not clusters(socket.create_connection((address(1), 8502), WAIT_MAX)), "a connection beyond the limit is closed"
+    )
     check(until(lambda: "db" in proxy()), "an upstream without instances is named", proxy())
 
 # It counts as the same address, whose connections have to end first.
@@ -70,7 +97,10 @@ agent.stop()
 agent.configure({**config, "limits": {}, "tls": {"grpc": {**files("first"), "verify_incoming": True}}})
 agent.start()
 with secured(address(1), "second") as connection:
-    check(shown(connection) == first and b"local_app" in clusters(connection), "the port shows the certificate of tls.grpc")
+    check(
+        shown(connection) == first and b"local_app" in clusters(connection),
+        "the port shows the certificate of tls.grpc",
+    )
 check(not clusters(secured(address(1))), "verify_incoming refuses a client without a certificate")
 
 agent.configure({**config, "limits": {}, "tls": {"grpc": {**files("second"), "verify_incoming": True}}})

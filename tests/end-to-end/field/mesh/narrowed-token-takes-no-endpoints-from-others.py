@@ -1,6 +1,7 @@
 """The proxies of a client agent share one subscription, with the token of the first. Bug: when that token lost rights, all of them lost
 endpoints, because a subscription does not say that it is filtered.
 """
+
 from acl import *
 from mesh import *
 
@@ -8,14 +9,27 @@ head = AclAgent(config=acl_config())
 
 
 def register(service, node, port):
-    head.manage("PUT", "/v1/catalog/register", {"Node": node, "Address": "10.0.0.1",
-                                                "Service": {"Service": service, "Port": port, "Connect": {"Native": True}}})
+    head.manage(
+        "PUT",
+        "/v1/catalog/register",
+        {
+            "Node": node,
+            "Address": "10.0.0.1",
+            "Service": {"Service": service, "Port": port, "Connect": {"Native": True}},
+        },
+    )
 
 
 def caller(agent, name, upstream):
     token = head.manage("PUT", "/v1/acl/token", {"ServiceIdentities": [{"ServiceName": name}]})
     proxy = {"DestinationServiceName": name, "Upstreams": [{"DestinationName": upstream, "LocalBindPort": 9000}]}
-    must(agent.put("/v1/agent/service/register", {"Name": f"{name}-sidecar-proxy", "Kind": "connect-proxy", "Port": 2000, "Proxy": proxy}, headers=header(token)))
+    must(
+        agent.put(
+            "/v1/agent/service/register",
+            {"Name": f"{name}-sidecar-proxy", "Kind": "connect-proxy", "Port": 2000, "Proxy": proxy},
+            headers=header(token),
+        )
+    )
     envoy = Envoy(agent, f"{name}-sidecar-proxy", token=token["SecretID"])
     expect(f"{name} has its upstream", lambda: envoy.ports(upstream), [1])
     return token, envoy
@@ -33,5 +47,9 @@ for which, ttl, denied in ((1, "1h", "x1"), (2, "1s", "x4")):
     head.manage("PUT", f"/v1/acl/token/{token['AccessorID']}", {**token, "Policies": [{"ID": deny["ID"]}]})
     for last in (3, 4):
         register(db, f"x{last}", last)
-        expect(f"the other proxy has all {last} instances after a deny of {denied}", lambda: other.ports(db), list(range(1, last + 1)))
+        expect(
+            f"the other proxy has all {last} instances after a deny of {denied}",
+            lambda: other.ports(db),
+            list(range(1, last + 1)),
+        )
 done()

@@ -1,12 +1,15 @@
 """Terraform's provider for Consul (`eng/setup.sh other-tools`) creates, reads and destroys the mesh's objects. A second plan is empty: an answer
 that differs from what was written is a change for ever (hashicorp/terraform-provider-consul 281, 382).
 """
+
 # full: needs Terraform
 from mesh import *
 
 PROGRAMS = f"{REPOSITORY}/artifacts/programs"
 agent, folder = Agent(), temp()
-write(f"{folder}/main.tf", """
+write(
+    f"{folder}/main.tf",
+    """
 resource "consul_certificate_authority" "ca" {
   connect_provider = "consul"
   config_json      = jsonencode({ LeafCertTTL = "24h", IntermediateCertTTL = "8760h", PrivateKeyBits = 384 })
@@ -101,12 +104,20 @@ resource "consul_config_entry" "mesh" {
   name        = "mesh"
   config_json = jsonencode({ TransparentProxy = { MeshDestinationsOnly = true } })
 }
-""")
+""",
+)
 
 
 def terraform(*command):
-    environment = {**os.environ, "CONSUL_HTTP_ADDR": f"{agent.host}:8500", "CHECKPOINT_DISABLE": "1", "PATH": f"{PROGRAMS}/terraform/bin:{os.environ['PATH']}"}
-    got = subprocess.run(["terraform", *command, "-no-color"], cwd=folder, env=environment, capture_output=True, text=True)
+    environment = {
+        **os.environ,
+        "CONSUL_HTTP_ADDR": f"{agent.host}:8500",
+        "CHECKPOINT_DISABLE": "1",
+        "PATH": f"{PROGRAMS}/terraform/bin:{os.environ['PATH']}",
+    }
+    got = subprocess.run(
+        ["terraform", *command, "-no-color"], cwd=folder, env=environment, capture_output=True, text=True
+    )
     if not check(got.returncode == 0, f"terraform {command[0]}"):
         print(got.stdout + got.stderr)
 
@@ -115,5 +126,7 @@ terraform("init", f"-plugin-dir={PROGRAMS}/terraform-provider-consul/plugins")
 terraform("apply", "-auto-approve")
 terraform("plan", "-detailed-exitcode")
 terraform("destroy", "-auto-approve")
-check(agent.get("/v1/connect/intentions").json == agent.get("/v1/config/service-defaults").json == [], "nothing is left")
+check(
+    agent.get("/v1/connect/intentions").json == agent.get("/v1/config/service-defaults").json == [], "nothing is left"
+)
 done()

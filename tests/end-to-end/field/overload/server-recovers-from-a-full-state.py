@@ -1,4 +1,5 @@
 """Users of etcd have reported these problems with its space quota. The state quota must not have them."""
+
 from field import *
 
 agent = Agent(config={"limits": {"state_max_size_mb": 1}})

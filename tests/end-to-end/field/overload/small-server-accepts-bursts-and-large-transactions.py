@@ -1,10 +1,14 @@
 """Consul's limits have rejected these legitimate requests. A server in a container of 200 MiB must accept them."""
+
 from field import *
 import base64
 from concurrent.futures import ThreadPoolExecutor
 
 # The long queue timeout keeps a busy test host from causing rejections.
-agent = Agent(env={"DOTNET_GCHeapHardLimit": hex(150 << 20)}, config={"limits": {"txn_max_req_len": 1 << 20, "queue_timeout": "60s"}})
+agent = Agent(
+    env={"DOTNET_GCHeapHardLimit": hex(150 << 20)},
+    config={"limits": {"txn_max_req_len": 1 << 20, "queue_timeout": "60s"}},
+)
 
 
 def transaction(count, size):
@@ -31,7 +35,9 @@ check(statuses == {200}, "128 parallel transactions succeed", statuses)
 
 # https://github.com/hashicorp/consul/issues/7259: `consul members` failed after consul-template had requested 150 KV entries.
 index = agent.get("/v1/kv/txn/0").index
-watchers = [http.client.HTTPConnection(agent.host, 8500, timeout=WAIT_MAX, source_address=(address(1), 0)) for _ in range(151)]
+watchers = [
+    http.client.HTTPConnection(agent.host, 8500, timeout=WAIT_MAX, source_address=(address(1), 0)) for _ in range(151)
+]
 other = watchers.pop()
 for watcher in watchers:
     watcher.request("GET", f"/v1/kv/txn/0?raw&index={index}")

@@ -3,6 +3,7 @@ https://github.com/hashicorp/consul/issues/7527 , https://github.com/hashicorp/c
 A caller without a token sends huge lengths, bodies without end, or opens many connections. Expected: the agent ends each, keeps no memory for it and
 serves others; a client above its limit is told so, the log says so too, and its places are free again when it has closed them.
 """
+
 # full: it waits for the timeouts of handshakes.
 from acl import *
 import socket
@@ -45,17 +46,26 @@ def peak():
 
 before = peak()
 HEADER = b"\x00\x82\xadServiceMethod\xdb"
-check(all(taken(connect(8300, HEADER + b"\x7f\xff\xff\xff"), b"a" * MIB) < 64 for _ in range(8)), "23898: a method name of 2 GiB is not read")
+check(
+    all(taken(connect(8300, HEADER + b"\x7f\xff\xff\xff"), b"a" * MIB) < 64 for _ in range(8)),
+    "23898: a method name of 2 GiB is not read",
+)
 check(ends(connect(8300, HEADER + b"\x00\x00\x01\x00a")), "23898: a header that stops half way loses its connection")
 for path in "check/update/c", "check/register", "service/register":
-    start = f"PUT /v1/agent/{path} HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n".encode() + b'9\r\n{"Name":"\r\n'
+    start = (
+        f"PUT /v1/agent/{path} HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\n".encode()
+        + b'9\r\n{"Name":"\r\n'
+    )
     with connect(8500, start) as connection:
         taken(connection, b"100000\r\n" + b"a" * MIB + b"\r\n")
         check(connection.recv(4096).startswith(b"HTTP/1.1 4"), f"23796: a body without end for {path} is refused")
 check(peak() - before < 128, "23898, 23796: the agent has held none of that in memory", (before, peak()))
 
 silent = [connect(8300, source=2) for _ in range(150)]
-check(agent.put("/v1/kv/k", "v", headers=ROOT).status == 200 and all(map(ends, silent)), "7159: silent connections to the server port are closed")
+check(
+    agent.put("/v1/kv/k", "v", headers=ROOT).status == 200 and all(map(ends, silent)),
+    "7159: silent connections to the server port are closed",
+)
 
 index = agent.get("/v1/kv/k", headers=ROOT).index
 WAIT = f"GET /v1/kv/k?index={index} HTTP/1.1\r\nHost: x\r\nX-Consul-Token: root\r\n\r\n".encode()
@@ -75,8 +85,15 @@ waiting = all_served()
 refusals = [connect(8500, ASK, 3).recv(4096) for _ in range(50)]
 check(all(b" 429 " in it for it in refusals), "7527: each connection above the limit gets status 429", set(refusals))
 check(agent.get("/v1/status/leader").status == 200, "7159: another address is served")
-check(until(lambda: re.search(f"{address(3)}.*http_max_conns_per_client|http_max_conns_per_client.*{address(3)}", agent.output())),
-      "7668: the log names the client and the limit", agent.output()[-600:])
+check(
+    until(
+        lambda: re.search(
+            f"{address(3)}.*http_max_conns_per_client|http_max_conns_per_client.*{address(3)}", agent.output()
+        )
+    ),
+    "7668: the log names the client and the limit",
+    agent.output()[-600:],
+)
 for it in waiting:
     it.close()
 check(until(all_served), "11030: neither refused nor abandoned connections keep a place")

@@ -1,4 +1,5 @@
 """Public reports about the mesh between peers (the numbers are those of hashicorp/consul). Calls pass real proxies and gateways."""
+
 # full: imports a thousand services, and waits for heartbeats
 import base64
 
@@ -6,14 +7,20 @@ from acl import *
 from mesh import *
 
 WAN = address(9)
-COMMON = {**acl_config({"default": "root"}), "ports": {"grpc": 8502, "grpc_tls": 8503}, "telemetry": {"prometheus_retention_time": "20s", "disable_hostname": True}}
+COMMON = {
+    **acl_config({"default": "root"}),
+    "ports": {"grpc": 8502, "grpc_tls": 8503},
+    "telemetry": {"prometheus_retention_time": "20s", "disable_hostname": True},
+}
 far = AclAgent(config={**COMMON, "advertise_addr_wan": WAN, "addresses": {"grpc_tls": WAN}})
 home = AclAgent(config=COMMON, which=1)
 PORTS = {"api": 9000, "rest": 9001, "legacy": 9002, "local": 9003}
 
 
 def establish(**fields):
-    token = until(lambda: (it := far.request("POST", "/v1/peering/token", {"PeerName": "home", **fields})).status == 200 and it).json["PeeringToken"]
+    token = until(
+        lambda: (it := far.request("POST", "/v1/peering/token", {"PeerName": "home", **fields})).status == 200 and it
+    ).json["PeeringToken"]
     must(home.request("POST", "/v1/peering/establish", {"PeerName": "far", "PeeringToken": token}))
     return json.loads(base64.b64decode(token))
 
@@ -28,7 +35,12 @@ def imported(name, at=home, peer="far", **more):
 
 def call(port):
     """The services of the exporter are its agent's API, so the answer names the exporter's server."""
-    return far.host in subprocess.run(["curl", "-sm", "3", f"{home.host}:{port}/v1/status/leader"], capture_output=True, text=True).stdout
+    return (
+        far.host
+        in subprocess.run(
+            ["curl", "-sm", "3", f"{home.host}:{port}/v1/status/leader"], capture_output=True, text=True
+        ).stdout
+    )
 
 
 def reaches(what, port):
@@ -36,7 +48,18 @@ def reaches(what, port):
 
 
 def mesh_gateway(at, port, wan):
-    return run_proxy(at, "-gateway", "mesh", "-register", "-address", f"{at.host}:{port}", "-wan-address", f"{wan}:{port}", "-bind-address", f"all=0.0.0.0:{port}")
+    return run_proxy(
+        at,
+        "-gateway",
+        "mesh",
+        "-register",
+        "-address",
+        f"{at.host}:{port}",
+        "-wan-address",
+        f"{wan}:{port}",
+        "-bind-address",
+        f"all=0.0.0.0:{port}",
+    )
 
 
 def gauges(name):
@@ -48,19 +71,52 @@ check(establish()["ServerAddresses"] == [WAN + ":8503"], "15763: a token has the
 for at, peer in ((far, "home"), (home, "far")):
     # The proxies have no tokens, and xDS does not use the agent's default token.
     must(at.put("/v1/acl/token/00000000-0000-0000-0000-000000000002", {"Policies": [{"Name": "global-management"}]}))
-    entry(at, "exported-services", "default", Services=[{"Name": it, "Consumers": [{"Peer": peer}]} for it in ("api", "rest", "legacy", *(f"s{n}" for n in range(500)))])
-    must(at.put("/v1/catalog/register", {"Node": "box", "Address": at.host, "Service": {"Service": "legacy", "Port": 8500}}))
-expect("13773: a node without an ID is imported beside a local one of its name", lambda: [it["Node"]["Address"] for it in imported("legacy")], [far.host])
+    entry(
+        at,
+        "exported-services",
+        "default",
+        Services=[
+            {"Name": it, "Consumers": [{"Peer": peer}]}
+            for it in ("api", "rest", "legacy", *(f"s{n}" for n in range(500)))
+        ],
+    )
+    must(
+        at.put(
+            "/v1/catalog/register", {"Node": "box", "Address": at.host, "Service": {"Service": "legacy", "Port": 8500}}
+        )
+    )
+expect(
+    "13773: a node without an ID is imported beside a local one of its name",
+    lambda: [it["Node"]["Address"] for it in imported("legacy")],
+    [far.host],
+)
 expect("15087: the stream keeps the WAN address", lambda: peering()["PeerServerAddresses"], [WAN + ":8503"])
-expect("15172: a local and an imported service are two rows", lambda: sorted(it.get("PeerName", "") for it in home.get("/v1/internal/ui/services").json if it["Name"] == "legacy"), ["", "far"])
-for rules, count in (('service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }', 1), ('service "web" { policy = "write" }', 1),
-                     ('service "legacy" { policy = "read" } node "box" { policy = "read" }', 0)):
-    check(len(imported("legacy", headers=header(home.token(rules)))) == count, f"15317: {count} imported instances for {rules}")
+expect(
+    "15172: a local and an imported service are two rows",
+    lambda: sorted(
+        it.get("PeerName", "") for it in home.get("/v1/internal/ui/services").json if it["Name"] == "legacy"
+    ),
+    ["", "far"],
+)
+for rules, count in (
+    ('service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }', 1),
+    ('service "web" { policy = "write" }', 1),
+    ('service "legacy" { policy = "read" } node "box" { policy = "read" }', 0),
+):
+    check(
+        len(imported("legacy", headers=header(home.token(rules)))) == count,
+        f"15317: {count} imported instances for {rules}",
+    )
 
 entry(far, "service-defaults", "rest", Protocol="http")
 entry(far, "terminating-gateway", "terminating-gateway", Services=[{"Name": "legacy"}])
 for name in ("api", "rest", "legacy"):
-    entry(far, "service-intentions", name, Sources=[{"Name": it, "Peer": "home", "Action": "allow"} for it in ("web", "edge")])
+    entry(
+        far,
+        "service-intentions",
+        name,
+        Sources=[{"Name": it, "Peer": "home", "Action": "allow"} for it in ("web", "edge")],
+    )
 for name in ("api", "rest"):
     sidecar(far, name, Port=8500, proxy={"LocalServiceAddress": far.host, "Config": {"bind_address": far.host}})
     run_proxy(far, "-sidecar-for", name)
@@ -69,23 +125,41 @@ far_gateway = mesh_gateway(far, 16201, far.host)
 entry(home, "service-defaults", "api", Protocol="grpc")
 entry(home, "service-defaults", "local", Protocol="http")
 entry(home, "service-resolver", "local", Failover={"*": {"Targets": [{"Service": "rest", "Peer": "far"}]}})
-upstreams = [{"DestinationName": it, "DestinationPeer": "" if it == "local" else "far", "LocalBindAddress": home.host} for it in PORTS]
+upstreams = [
+    {"DestinationName": it, "DestinationPeer": "" if it == "local" else "far", "LocalBindAddress": home.host}
+    for it in PORTS
+]
 web = Envoy(home, sidecar(home, "web", upstreams, proxy={"Config": {"bind_address": home.host}}))
 run_proxy(home, "-sidecar-for", "web")
 reaches("17033: an upstream names a peer whose datacenter has the same name", PORTS["rest"])
 reaches("15173: local defaults do not change the protocol of an imported service", PORTS["api"])
 reaches("15833: an HTTP service fails over to a service that only the peer knows", PORTS["local"])
 reaches("19091: a service behind the peer's terminating gateway is reached", PORTS["legacy"])
-expect("15374: an imported service has a virtual address", lambda: [it[:4] for it in home.short("api.virtual.far.consul")], ["240."])
+expect(
+    "15374: an imported service has a virtual address",
+    lambda: [it[:4] for it in home.short("api.virtual.far.consul")],
+    ["240."],
+)
 entry(far, "service-resolver", "api", Failover={"*": {"Targets": [{"Peer": "home"}]}})
 reaches("17469: an exported TCP service may fail over", PORTS["api"])
-entry(home, "service-defaults", "web", UpstreamConfig={"Overrides": [{"Name": "rest", "Peer": "far", "Limits": {"MaxConnections": 7}}]})
+entry(
+    home,
+    "service-defaults",
+    "web",
+    UpstreamConfig={"Overrides": [{"Name": "rest", "Peer": "far", "Limits": {"MaxConnections": 7}}]},
+)
 expect("16122: an override names a peer", lambda: find(web.cluster("rest."), "max_connections"), [7])
 
 entry(home, "service-defaults", "alias", Protocol="http")
 entry(home, "service-resolver", "alias", Redirect={"Service": "rest", "Peer": "far"})
 entry(home, "api-gateway", "edge", Listeners=[{"Name": "l", "Port": 9010, "Protocol": "http"}])
-entry(home, "http-route", "r", Parents=[{"Kind": "api-gateway", "Name": "edge"}], Rules=[{"Services": [{"Name": "alias"}]}])
+entry(
+    home,
+    "http-route",
+    "r",
+    Parents=[{"Kind": "api-gateway", "Name": "edge"}],
+    Rules=[{"Services": [{"Name": "alias"}]}],
+)
 run_proxy(home, "-gateway", "api", "-register", "-service", "edge", "-address", home.host + ":8445")
 reaches("consul-api-gateway 593: a route reaches a peer by a redirect", 9010)
 
@@ -106,11 +180,28 @@ establish(ServerExternalAddresses=[WAN + ":8503"])
 
 for at in (far, home):
     for first in range(0, 500, 50):
-        must(at.put("/v1/txn", [{"Service": {"Verb": "set", "Node": "box", "Service": {"ID": f"s{n}", "Service": f"s{n}", "Tags": ["t" * 4000]}}} for n in range(first, first + 50)]))
+        must(
+            at.put(
+                "/v1/txn",
+                [
+                    {
+                        "Service": {
+                            "Verb": "set",
+                            "Node": "box",
+                            "Service": {"ID": f"s{n}", "Service": f"s{n}", "Tags": ["t" * 4000]},
+                        }
+                    }
+                    for n in range(first, first + 50)
+                ],
+            )
+        )
 home.stop()
 home.start()
 for at, peer in ((far, "home"), (home, "far")):
-    check(until(lambda: peering(at, peer)["StreamStatus"]["LastHeartbeat"] and imported("s499", at, peer)), f"22868: with 500 exports on each side, {peer} sends heartbeats")
+    check(
+        until(lambda: peering(at, peer)["StreamStatus"]["LastHeartbeat"] and imported("s499", at, peer)),
+        f"22868: with 500 exports on each side, {peer} sends heartbeats",
+    )
 expect("14004: a gauge says that the peering is healthy", lambda: "1" in gauges("peering_healthy"), True)
 expect("13930: and another counts it", lambda: "1" in gauges("state_peerings"), True)
 done()

@@ -1,6 +1,7 @@
 """Command lines and containers from reports at https://github.com/gliderlabs/registrator/issues/NUMBER (pull/NUMBER for 193 and 620).
 The engine is simulated; tests/end-to-end/containers has a real one.
 """
+
 # full: it waits for a script check
 import queue
 
@@ -9,13 +10,33 @@ from peers import *
 running, streams = {}, []
 
 
-def container(name, *variables, ports=None, exposed=(), mode="default", networks=None, image="registry:5001/team/app:1", labels=None):
+def container(
+    name,
+    *variables,
+    ports=None,
+    exposed=(),
+    mode="default",
+    networks=None,
+    image="registry:5001/team/app:1",
+    labels=None,
+):
     identity = f"{len(running) + 1:02x}" * 32
     running[identity] = {
-        "Id": identity, "Name": f"/{name}", "State": {"Running": True}, "HostConfig": {"NetworkMode": mode},
-        "Config": {"Image": image, "Env": list(variables), "Labels": labels, "ExposedPorts": {port: {} for port in [*exposed, *(ports or {})]}},
-        "NetworkSettings": {"Ports": {port: host and [{"HostIp": "0.0.0.0", "HostPort": host}] for port, host in (ports or {}).items()},
-                            "Networks": {network: {"IPAddress": it} for network, it in (networks or {"bridge": "172.17.0.2"}).items()}}}
+        "Id": identity,
+        "Name": f"/{name}",
+        "State": {"Running": True},
+        "HostConfig": {"NetworkMode": mode},
+        "Config": {
+            "Image": image,
+            "Env": list(variables),
+            "Labels": labels,
+            "ExposedPorts": {port: {} for port in [*exposed, *(ports or {})]},
+        },
+        "NetworkSettings": {
+            "Ports": {port: host and [{"HostIp": "0.0.0.0", "HostPort": host}] for port, host in (ports or {}).items()},
+            "Networks": {network: {"IPAddress": it} for network, it in (networks or {"bridge": "172.17.0.2"}).items()},
+        },
+    }
     return identity
 
 
@@ -32,7 +53,9 @@ def answer(request):
 
 
 def start(*words):
-    process = subprocess.Popen([BINARY, "registrator", *words], env={**os.environ, "DOCKER_HOST": f"tcp://{address(1)}:2375"})
+    process = subprocess.Popen(
+        [BINARY, "registrator", *words], env={**os.environ, "DOCKER_HOST": f"tcp://{address(1)}:2375"}
+    )
     atexit.register(process.kill)
     return process
 
@@ -49,16 +72,58 @@ def places(name, count=1):
 web(answer, (address(1), 2375))
 agent = Agent("-enable-script-checks", role=["-dev"])
 container("search", "SERVICE_NAME=search", ports={"9300/tcp": "32781", "9300/udp": "32774"})
-container("graph", "SERVICE_NAME=graph", "SERVICE_5001_IGNORE=true", exposed=["5001/tcp", "7474/tcp"], mode="host", networks={"host": ""})
-container("meta", "SERVICE_NAME=meta", "SERVICE_TAGS=dup,kut", "SERVICE_REGION=test-region", ports={"8080/tcp": "8080"}, labels={"SERVICE_KUPA": "DUPA"})
-container("script", "SERVICE_NAME=script", "SERVICE_CHECK_SCRIPT=test $SERVICE_PORT = 16379", "SERVICE_CHECK_INTERVAL=1s", ports={"6379/tcp": "16379"})
+container(
+    "graph",
+    "SERVICE_NAME=graph",
+    "SERVICE_5001_IGNORE=true",
+    exposed=["5001/tcp", "7474/tcp"],
+    mode="host",
+    networks={"host": ""},
+)
+container(
+    "meta",
+    "SERVICE_NAME=meta",
+    "SERVICE_TAGS=dup,kut",
+    "SERVICE_REGION=test-region",
+    ports={"8080/tcp": "8080"},
+    labels={"SERVICE_KUPA": "DUPA"},
+)
+container(
+    "script",
+    "SERVICE_NAME=script",
+    "SERVICE_CHECK_SCRIPT=test $SERVICE_PORT = 16379",
+    "SERVICE_CHECK_INTERVAL=1s",
+    ports={"6379/tcp": "16379"},
+)
 odd = container("odd", "SERVICE_ID=v1@10.0.0.5 50%?#/a", "SERVICE_NAME=v1@10.0.0.5", ports={"53547/tcp": "32800"})
-registrator = start("-ttl", "600", "-ttl-refresh", "300", "-resync", "600", "--cleanup=true", "-ip=10.0.0.5", f"consul://{agent.host}:8500")
-check(places("search-9300", 2) == [("10.0.0.5", 32774), ("10.0.0.5", 32781)], "193, 168: the flags are taken, and -ip is the address")
+registrator = start(
+    "-ttl",
+    "600",
+    "-ttl-refresh",
+    "300",
+    "-resync",
+    "600",
+    "--cleanup=true",
+    "-ip=10.0.0.5",
+    f"consul://{agent.host}:8500",
+)
+check(
+    places("search-9300", 2) == [("10.0.0.5", 32774), ("10.0.0.5", 32781)],
+    "193, 168: the flags are taken, and -ip is the address",
+)
 check([it["Port"] for it in named("search-9300") if "udp" in it["Tags"]] == [32774], "244: a tag tells UDP from TCP")
-check(places("graph-7474") == [("10.0.0.5", 7474)] and not named("graph-5001"), "140, 474: a port in the host's network has the host's address")
-check(places("meta") and {"region": "test-region", "kupa": "DUPA"}.items() <= named("meta")[0]["Meta"].items(), "633, 620: variables and labels are metadata")
-check(until(lambda: [it["Status"] for it in agent.get("/v1/agent/checks").json.values()] == ["passing"]), "637: a script with arguments passes")
+check(
+    places("graph-7474") == [("10.0.0.5", 7474)] and not named("graph-5001"),
+    "140, 474: a port in the host's network has the host's address",
+)
+check(
+    places("meta") and {"region": "test-region", "kupa": "DUPA"}.items() <= named("meta")[0]["Meta"].items(),
+    "633, 620: variables and labels are metadata",
+)
+check(
+    until(lambda: [it["Status"] for it in agent.get("/v1/agent/checks").json.values()] == ["passing"]),
+    "637: a script with arguments passes",
+)
 check(places("v1@10.0.0.5"), "492: an ID with other characters is registered")
 del running[odd]
 streams[-1].put({"Type": "container", "Action": "die", "Actor": {"ID": odd}})
@@ -66,9 +131,17 @@ check(until(lambda: not named("v1@10.0.0.5")), "and removed")
 registrator.kill()
 
 running.clear()
-container("task", "SERVICE_NAME=task", "SERVICE_NETWORK=shop", ports={"80/tcp": None}, networks={"ingress": "10.255.0.7", "shop": "10.0.9.3"})
+container(
+    "task",
+    "SERVICE_NAME=task",
+    "SERVICE_NETWORK=shop",
+    ports={"80/tcp": None},
+    networks={"ingress": "10.255.0.7", "shop": "10.0.9.3"},
+)
 container("lone", "SERVICE_NAME=lone", ports={"9222/tcp": None}, mode="overlay", networks={"overlay": "10.0.8.2"})
 registrator = start("-internal=true", "-retry-attempts", "-1", f"consul://{agent.host}:8500/")
 check(places("task") == [("10.0.9.3", 80)], "589: a task of a swarm is not registered with its ingress address")
-check(places("lone") == [("10.0.8.2", 9222)], "421, 38: with -internal a port in an overlay network needs no publishing")
+check(
+    places("lone") == [("10.0.8.2", 9222)], "421, 38: with -internal a port in an overlay network needs no publishing"
+)
 done()

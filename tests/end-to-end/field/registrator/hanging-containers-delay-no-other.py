@@ -1,6 +1,7 @@
 """The engine never answers the inspections of three containers. Expected: the registrator waits for them once and together, and then follows
 the others without asking for those three in each round. The engine is simulated.
 """
+
 # full: it waits for the timeout of an inspection.
 import queue
 
@@ -21,8 +22,13 @@ def answer(request):
         asked.append(found)
         request.rfile.read()
         return None
-    return 200, {"Id": found, "Name": f"/c{found[0]}", "State": {"Running": True}, "Config": {"Image": found[0]},
-                 "NetworkSettings": {"Ports": {"80/tcp": [{"HostIp": "0.0.0.0", "HostPort": "8081"}]}}}
+    return 200, {
+        "Id": found,
+        "Name": f"/c{found[0]}",
+        "State": {"Running": True},
+        "Config": {"Image": found[0]},
+        "NetworkSettings": {"Ports": {"80/tcp": [{"HostIp": "0.0.0.0", "HostPort": "8081"}]}},
+    }
 
 
 def has(*names):
@@ -31,7 +37,10 @@ def has(*names):
 
 web(answer, (address(1), 2375))
 agent = Agent(role=["-dev"])
-registrator = subprocess.Popen([BINARY, "registrator", f"consul://{agent.host}:8500"], env={**os.environ, "DOCKER_HOST": f"tcp://{address(1)}:2375"})
+registrator = subprocess.Popen(
+    [BINARY, "registrator", f"consul://{agent.host}:8500"],
+    env={**os.environ, "DOCKER_HOST": f"tcp://{address(1)}:2375"},
+)
 atexit.register(registrator.kill)
 check(has("a"), "the container that answers is registered")
 events.put({"Type": "container", "Action": "start", "Actor": {"ID": "b" * 64}})

@@ -2,6 +2,7 @@
 
 Three servers with TLS have one thread in their pools. A reload from a named pipe blocks it, on all of them, for longer than any timeout of Raft.
 """
+
 from machines import *
 
 ONE_THREAD = dict(DOTNET_ThreadPool_ForceMinWorkerThreads="1", DOTNET_ThreadPool_ForceMaxWorkerThreads="1")
@@ -12,7 +13,12 @@ token = servers[0].init()[0]
 for it in servers[1:]:
     it.set_up("join", token)
     it.start()
-check(until(lambda: sum(it["Voter"] for it in servers[0].manage("GET", "/v1/operator/raft/configuration")["Servers"]) == 3), "three vote")
+check(
+    until(
+        lambda: sum(it["Voter"] for it in servers[0].manage("GET", "/v1/operator/raft/configuration")["Servers"]) == 3
+    ),
+    "three vote",
+)
 
 
 def terms():

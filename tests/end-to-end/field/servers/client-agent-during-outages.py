@@ -1,11 +1,12 @@
 """Reports about what the users of a client agent see while servers fail. The numbers are those of https://github.com/hashicorp/consul/issues/."""
+
 # full: it waits for elections, or for gossip to detect failures.
 from cluster import *
 
 # Requests are held for longer than an election takes on a busy machine.
 held = {"performance": {"rpc_hold_timeout": "40s"}}
 servers = group(config={"autopilot": {"min_quorum": 3, "server_stabilization_time": "2s"}, **held})
-far, = group(1, first=4, dc="dc2")
+(far,) = group(1, first=4, dc="dc2")
 far.cli("join", "-wan", servers[0].host)
 far.put("/v1/agent/service/register", {"Name": "db"})
 agent = client(3, config={"services": [{"name": "web"}], **held})
@@ -15,7 +16,10 @@ agent.put("/v1/kv/k", "v")
 index = agent.get("/v1/kv/k").index
 got = impatient.get(f"/v1/kv/k?index={index}&stale=&wait=9000ms")
 check(got.status == 200, "13303, 15246: a wait may be longer than the timeouts of RPC", got)
-paths = [f"{path}index={agent.get(path).index}&wait=200s" for path in ("/v1/kv/k?", "/v1/kv/k?stale&", "/v1/health/service/web?", "/v1/catalog/service/web?")]
+paths = [
+    f"{path}index={agent.get(path).index}&wait=200s"
+    for path in ("/v1/kv/k?", "/v1/kv/k?stale&", "/v1/health/service/web?", "/v1/catalog/service/web?")
+]
 waits = [background(lambda path=path: agent.get(path, timeout=CASE_MAX)) for path in paths]
 for it in servers:
     it.stop(signal.SIGKILL)

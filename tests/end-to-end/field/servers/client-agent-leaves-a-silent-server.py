@@ -1,6 +1,7 @@
 """A client agent's server hangs. Expected: callers that give up early are served by another server, and a waiting health query gets news again, both
 before the connection breaks after 40 s or more. The log names the lost server and no election.
 """
+
 # full: it waits for gossip to give a server up.
 from cluster import *
 
@@ -10,7 +11,15 @@ until(lambda: ask(agent, "/v1/agent/self")["Stats"]["consul"]["known_servers"] =
 
 
 def register(via, status):
-    return via.put("/v1/catalog/register", {"Node": "n", "Address": "10.0.0.9", "Service": {"Service": "web"}, "Check": {"Name": "c", "ServiceID": "web", "Status": status}})
+    return via.put(
+        "/v1/catalog/register",
+        {
+            "Node": "n",
+            "Address": "10.0.0.9",
+            "Service": {"Service": "web"},
+            "Check": {"Name": "c", "ServiceID": "web", "Status": status},
+        },
+    )
 
 
 register(agent, "passing")
@@ -24,7 +33,11 @@ under_way = background(lambda: agent.put("/v1/kv/k", "x"))
 check(any(writes(agent) for _ in range(8)), "callers that give up after 3 s are served")
 register(other, "critical")
 check("critical" in waiting().text, "the waiting query gets the change")
-check(f"lost contact with server {used.node} " in under_way().text, "a write that was under way names the server", under_way())
+check(
+    f"lost contact with server {used.node} " in under_way().text,
+    "a write that was under way names the server",
+    under_way(),
+)
 check("leadership" not in agent.output(), "the log speaks of no election")
 used.process.send_signal(signal.SIGCONT)
 check(until(lambda: "Refuting" in used.output()), "the server refutes its death")

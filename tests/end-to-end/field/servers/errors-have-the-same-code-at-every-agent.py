@@ -1,10 +1,15 @@
 """The leader, a follower and a client agent give the same status and error code, through net/rpc, gRPC and the snapshot protocol.
 Bug: a client's input in the text of an error turned status 500 into 403 when the error was forwarded."""
+
 from acl import ROOT, acl_config
 from cluster import *
 
 config = acl_config({"default": "root"})
-agents = {"the leader": Agent(config=config), "a follower": server(1, expect=0, config=config), "a client agent": client(2, config=config, wait=False)}
+agents = {
+    "the leader": Agent(config=config),
+    "a follower": server(1, expect=0, config=config),
+    "a client agent": client(2, config=config, wait=False),
+}
 check(until(lambda: all(it.ready() for it in agents.values())), "the agents have joined")
 
 REQUESTS = [

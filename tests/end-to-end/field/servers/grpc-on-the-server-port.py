@@ -2,10 +2,15 @@
 Clients of other languages call the server port with their own headers, and ask for services that it does not have.
 Expected: subscriptions and logins are served, and everything else ends with a status.
 """
+
 from acl import *
 from http2 import *
 
-SUBSCRIBE, LOGIN, LOGOUT = "/subscribe.StateChangeSubscription/Subscribe", "/hashicorp.consul.acl.ACLService/Login", "/hashicorp.consul.acl.ACLService/Logout"
+SUBSCRIBE, LOGIN, LOGOUT = (
+    "/subscribe.StateChangeSubscription/Subscribe",
+    "/hashicorp.consul.acl.ACLService/Login",
+    "/hashicorp.consul.acl.ACLService/Logout",
+)
 
 
 class Call:
@@ -13,8 +18,15 @@ class Call:
 
     def __init__(self, path, request, pieces=False, authority="n0", **more):
         connection = socket.create_connection((a.host, 8300), WAIT_MAX)
-        fields = {":method": "POST", ":scheme": "http", ":path": path, ":authority": authority, "content-type": "application/grpc", "te": "trailers",
-                  **{name.replace("_", "-"): value for name, value in more.items()}}
+        fields = {
+            ":method": "POST",
+            ":scheme": "http",
+            ":path": path,
+            ":authority": authority,
+            "content-type": "application/grpc",
+            "te": "trailers",
+            **{name.replace("_", "-"): value for name, value in more.items()},
+        }
         body = b"".join(data(bytes([it])) for it in request) + data(b"", True) if pieces else data(request, True)
         connection.sendall(b"\x08" + PREFACE + frame(SETTINGS, 0, 0) + headers(fields) + body)
         self.frames, self.seen = frames(connection), b""
@@ -43,7 +55,9 @@ def serves(what, request, **more):
 
 
 a = AclAgent(config=acl_config())
-a.manage("PUT", "/v1/catalog/register", {"Node": "x", "Address": "10.0.0.1", "Service": {"ID": "web-1", "Service": "web"}})
+a.manage(
+    "PUT", "/v1/catalog/register", {"Node": "x", "Address": "10.0.0.1", "Service": {"ID": "web-1", "Service": "web"}}
+)
 serves("in frames of one byte", subscription(), pieces=True)
 serves("with the type +proto", subscription(), content_type="application/grpc+proto")
 serves("with a field of a newer version", subscription(more=text_field(99, "new")))
@@ -57,7 +71,9 @@ for authority in "leader", "n0.dc1", "server.dc1.consul", "dc1-10.0.0.1:8300", "
 token = a.token('service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }')
 call = Call(SUBSCRIBE, subscription(token["SecretID"]))
 check(call.reads(b"web-1"), "a snapshot is sent without waiting for more", call.seen)
-a.manage("PUT", "/v1/catalog/register", {"Node": "x", "Address": "10.0.0.1", "Service": {"ID": "web-2", "Service": "web"}})
+a.manage(
+    "PUT", "/v1/catalog/register", {"Node": "x", "Address": "10.0.0.1", "Service": {"ID": "web-2", "Service": "web"}}
+)
 check(call.reads(b"web-2"), "so is an event", call.seen)
 a.manage("DELETE", f"/v1/acl/token/{token['AccessorID']}")
 check(call.reads(b"grpc-status" + literal("10")), "a deleted token ends the subscription with status 10", call.seen)

@@ -1,6 +1,7 @@
 """A leader stands still for 3 s, longer than its lease and shorter than any election timeout. Expected: it goes on leading. When it leaves, it
 hands the leadership over first: Consul's servers forward nothing to a leader that has left.
 """
+
 # full: it takes five stalls.
 from cluster import *
 
@@ -12,7 +13,11 @@ for _ in range(5):
     time.sleep(3)  # The fault itself.
     head.process.send_signal(signal.SIGCONT)
     until(lambda: ask(head, "/v1/kv/?keys&consistent") or writes(head))
-check(ask(head, "/v1/agent/self")["Stats"]["raft"]["term"] == before, "no stall ends in an election", head.output()[-2000:])
+check(
+    ask(head, "/v1/agent/self")["Stats"]["raft"]["term"] == before,
+    "no stall ends in an election",
+    head.output()[-2000:],
+)
 
 other = next(it for it in servers if it is not head)
 background(lambda: head.cli("leave"))

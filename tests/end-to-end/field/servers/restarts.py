@@ -1,4 +1,5 @@
 """Reports about restarts of servers. The numbers are those of https://github.com/hashicorp/consul/issues/."""
+
 # full: it waits for elections, or for gossip to detect failures.
 from cluster import *
 
@@ -7,7 +8,10 @@ head = leader(servers)
 one, two = [it for it in servers if it is not head]
 head.put("/v1/kv/k", "v")
 one.stop(signal.SIGKILL)
-check(until(lambda: members(head).get(one.node) == 4) and not time.sleep(12) and len(voters(head)) == 3, "5922: min_quorum keeps a dead voter")
+check(
+    until(lambda: members(head).get(one.node) == 4) and not time.sleep(12) and len(voters(head)) == 3,
+    "5922: min_quorum keeps a dead voter",
+)
 check(until(lambda: head.get("/v1/operator/autopilot/health").status == 429), "2788: health is 429")
 one.start()
 check(one.cli("leave").returncode == 0 and until(lambda: len(voters(head)) == 2), "it left")
@@ -22,7 +26,9 @@ for it in servers:
 one.start(wait=False)
 until(lambda: members(one))
 got = one.get("/v1/kv/k?stale")
-check(got.text == "No cluster leader", "4554: a server that restarts alone does not answer that the key is missing", got)
+check(
+    got.text == "No cluster leader", "4554: a server that restarts alone does not answer that the key is missing", got
+)
 head.start(wait=False), two.start(wait=False)
 check(until(lambda: all(ask(it, "/v1/kv/k") for it in servers)), "454, 2073: all three come back")
 

@@ -1,6 +1,7 @@
 """Reports about restores, and about servers at new addresses. The numbers are of https://github.com/hashicorp/consul/issues.
 Expected: a client agent that is never restarted writes again, and its views and its services follow.
 """
+
 # full: it needs four agents, and waits for elections.
 from cluster import *
 
@@ -29,7 +30,11 @@ def recovers(what):
     hosts = sorted(it.host for it in servers)
     check(until(lambda: writes(agent)), f"{what}: the client agent writes")
     check(until(lambda: voters(agent) == hosts), f"{what}: all vote", voters(agent))
-    check(until(lambda: sorted(agent.short("consul.service.consul")) == hosts), f"{what}: DNS has the servers", agent.short("consul.service.consul"))
+    check(
+        until(lambda: sorted(agent.short("consul.service.consul")) == hosts),
+        f"{what}: DNS has the servers",
+        agent.short("consul.service.consul"),
+    )
 
 
 register("a")
@@ -38,8 +43,14 @@ snapshot = agent.get("/v1/snapshot").body
 register("b")
 agent.put("/v1/kv/key", "later")
 check(until(lambda: viewed() == ["a", "b"]), "the service has a view")
-check(agent.put("/v1/snapshot", snapshot).status == 200 and agent.get("/v1/kv/key?raw").text == "saved", "3002: a key is restored")
-check(until(lambda: len(ask(agent, "/v1/catalog/service/web") or []) == 2 and viewed() == ["a", "b"]), "2583: a later instance returns")
+check(
+    agent.put("/v1/snapshot", snapshot).status == 200 and agent.get("/v1/kv/key?raw").text == "saved",
+    "3002: a key is restored",
+)
+check(
+    until(lambda: len(ask(agent, "/v1/catalog/service/web") or []) == 2 and viewed() == ["a", "b"]),
+    "2583: a later instance returns",
+)
 
 move([leader(servers)], [address(10)])
 check(agent.short("web.service.consul") == [agent.host], "1554, 1604: DNS answers without the leader")

@@ -4,6 +4,7 @@ https://github.com/hashicorp/consul/issues/6431 , https://github.com/hashicorp/c
 Replication stops at a wrong token, or when the primary datacenter restarts or is restored.
 Expected: the secondary datacenter always becomes equal, says why it cannot, and does not write again what it has.
 """
+
 # full: it restarts both datacenters, and waits for retries.
 from acl import *
 
@@ -11,9 +12,17 @@ KINDS = ("proxy-defaults", "service-defaults", "ingress-gateway")
 
 
 def state(agent):
-    lists = [agent.get(f"/v1/{path}", headers=ROOT) for path in ("acl/policies", "acl/roles", *(f"config/{kind}" for kind in KINDS))]
+    lists = [
+        agent.get(f"/v1/{path}", headers=ROOT)
+        for path in ("acl/policies", "acl/roles", *(f"config/{kind}" for kind in KINDS))
+    ]
     if all(it.status == 200 for it in lists):
-        return [sorted(json.dumps({key: value for key, value in it.items() if not key.endswith("Index")}) for it in got.json) for got in lists]
+        return [
+            sorted(
+                json.dumps({key: value for key, value in it.items() if not key.endswith("Index")}) for it in got.json
+            )
+            for got in lists
+        ]
 
 
 def equal(what):
@@ -28,20 +37,49 @@ def status():
 
 
 first = AclAgent(config={**acl_config(), "primary_datacenter": "dc1"})
-first.manage("PUT", "/v1/config", {"Kind": "proxy-defaults", "Name": "global", "Config": {"protocol": "http", "nested": {"list": [1, 2.5, None, "é"]}}})
+first.manage(
+    "PUT",
+    "/v1/config",
+    {
+        "Kind": "proxy-defaults",
+        "Name": "global",
+        "Config": {"protocol": "http", "nested": {"list": [1, 2.5, None, "é"]}},
+    },
+)
 first.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "old", "Protocol": "http"})
 policy = first.policy('key "a" { policy = "read" }')
-config = acl_config({"initial_management": "", "replication": "wrong", "agent_recovery": "recovery"}, enable_token_replication=True, enable_token_persistence=True)
-second = AclAgent("-datacenter", "dc2", "-retry-join-wan", first.host, "-retry-interval-wan", "1s", which=1, wait=False, config={**config, "primary_datacenter": "dc1"})
+config = acl_config(
+    {"initial_management": "", "replication": "wrong", "agent_recovery": "recovery"},
+    enable_token_replication=True,
+    enable_token_persistence=True,
+)
+second = AclAgent(
+    "-datacenter",
+    "dc2",
+    "-retry-join-wan",
+    first.host,
+    "-retry-interval-wan",
+    "1s",
+    which=1,
+    wait=False,
+    config={**config, "primary_datacenter": "dc1"},
+)
 check(until(lambda: "ACL not found" in status().get("LastErrorMessage", "")), "2562: the status names a wrong token")
 second.put("/v1/agent/token/replication", {"Token": "root"}, headers={"X-Consul-Token": "recovery"})
 equal("2562: with the right token, everything arrives")
 
 snapshot = first.get("/v1/snapshot", headers=ROOT).body
 second.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "db", "Protocol": "tcp"})
-check(first.get("/v1/config/service-defaults/db", headers=ROOT).status == 200, "6339: a write in the secondary datacenter goes to the primary one")
+check(
+    first.get("/v1/config/service-defaults/db", headers=ROOT).status == 200,
+    "6339: a write in the secondary datacenter goes to the primary one",
+)
 for number in range(20):
-    first.manage("PUT", f"/v1/acl/policy/{policy['ID']}", {"Name": policy["Name"], "Description": str(number), "Rules": policy["Rules"]})
+    first.manage(
+        "PUT",
+        f"/v1/acl/policy/{policy['ID']}",
+        {"Name": policy["Name"], "Description": str(number), "Rules": policy["Rules"]},
+    )
 equal("5606: the last of many changes arrives")
 first.put("/v1/snapshot", snapshot, headers=ROOT)
 check(first.get("/v1/config/service-defaults/db", headers=ROOT).status == 404, "the primary datacenter is restored")
@@ -54,10 +92,21 @@ second.stop(signal.SIGKILL)
 first.manage("DELETE", "/v1/config/service-defaults/old")
 first.manage("PUT", "/v1/config", {"Kind": "service-defaults", "Name": "web", "Protocol": "grpc"})
 # The secondary datacenter gets the gateway before the protocol that it needs, and refuses it once.
-first.manage("PUT", "/v1/config", {"Kind": "ingress-gateway", "Name": "in", "Listeners": [{"Port": 1, "Protocol": "grpc", "Services": [{"Name": "web"}]}]})
+first.manage(
+    "PUT",
+    "/v1/config",
+    {
+        "Kind": "ingress-gateway",
+        "Name": "in",
+        "Listeners": [{"Port": 1, "Protocol": "grpc", "Services": [{"Name": "web"}]}],
+    },
+)
 second.start()
 equal("what changed while the secondary datacenter was down arrives")
-check(second.manage("GET", "/v1/config/proxy-defaults/global")["ModifyIndex"] == written, "9196: a new leader does not write an unchanged entry again")
+check(
+    second.manage("GET", "/v1/config/proxy-defaults/global")["ModifyIndex"] == written,
+    "9196: a new leader does not write an unchanged entry again",
+)
 
 first.stop(signal.SIGKILL)
 first.start()

@@ -1,6 +1,7 @@
 """Two of three servers lose their data at once, and come back at their addresses with new IDs, as pods without volumes do.
 Expected: the third is elected with their votes, and has the data.
 """
+
 # full: it waits for an election with Raft's default timing.
 from cluster import *
 

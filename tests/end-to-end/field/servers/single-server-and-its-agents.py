@@ -1,8 +1,9 @@
 """Reports about a datacenter of one server. The numbers are those of https://github.com/hashicorp/consul/issues/."""
+
 # full: it waits for elections, or for gossip to detect failures.
 from cluster import *
 
-only, = group(1)
+(only,) = group(1)
 agent = client(1, config={"services": [{"name": "web"}]})
 agent.put("/v1/kv/k", "v")
 only.stop(signal.SIGTERM)
@@ -20,10 +21,18 @@ only.stop(signal.SIGKILL)
 until(lambda: members(agent).get("n0") != 1)
 only.data = temp()
 only.start()
-check(until(lambda: ask(agent, "/v1/catalog/service/web")), "7208: a server that was rebuilt empty gets the agent's services", members(agent))
+check(
+    until(lambda: ask(agent, "/v1/catalog/service/web")),
+    "7208: a server that was rebuilt empty gets the agent's services",
+    members(agent),
+)
 only.stop()
 write(f"{only.data}/server_metadata.json", "")
 only.start(wait=False)
-check(until(lambda: only.process.poll() is not None or ask(only, "/v1/catalog/nodes")) and (only.process.poll() is None or "Delete the file" in only.output()),
-      "20722: with an empty server_metadata.json it starts, or says what to do", only.output()[-400:])
+check(
+    until(lambda: only.process.poll() is not None or ask(only, "/v1/catalog/nodes"))
+    and (only.process.poll() is None or "Delete the file" in only.output()),
+    "20722: with an empty server_metadata.json it starts, or says what to do",
+    only.output()[-400:],
+)
 done()

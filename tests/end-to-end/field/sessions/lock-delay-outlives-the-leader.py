@@ -1,5 +1,5 @@
-"""A lock whose session was invalidated is not given out during its LockDelay, also not by the next leader.
-"""
+"""A lock whose session was invalidated is not given out during its LockDelay, also not by the next leader."""
+
 # full: the simulation of whole servers shows the same.
 from cluster import *
 
@@ -7,7 +7,10 @@ servers = group()
 first = leader(servers)
 other = next(it for it in servers if it is not first)
 holder, rival = (other.put("/v1/session/create", {"LockDelay": "60s", "Checks": []}).json["ID"] for _ in range(2))
-check(other.put(f"/v1/kv/lock?acquire={holder}").json and other.put(f"/v1/session/destroy/{holder}").json, "the holder is invalidated")
+check(
+    other.put(f"/v1/kv/lock?acquire={holder}").json and other.put(f"/v1/session/destroy/{holder}").json,
+    "the holder is invalidated",
+)
 first.stop(signal.SIGKILL)
 until(lambda: writes(other))
 check(other.put(f"/v1/kv/lock?acquire={rival}").json is False, "the next leader refuses the lock")

@@ -2,6 +2,7 @@
 The machine that holds a lock or a place in a semaphore is cut off from the servers, or its agent hangs. Expected: its command has ended before the
 next holder's begins; an election alone ends nothing.
 """
+
 # full: it needs routing rules in a network namespace, and waits for lock delays.
 from cluster import *
 
@@ -14,7 +15,13 @@ atexit.register(lambda: [os.killpg(it.pid, signal.SIGKILL) for it in commands if
 
 def hold(agent, name, *flags):
     loop = f"while date +%s.%N >>{folder}/{name}; do sleep 0.2; done"
-    commands.append(subprocess.Popen([BINARY, "lock", f"-http-addr={agent.host}:8500", *flags, loop], stderr=subprocess.DEVNULL, start_new_session=True))
+    commands.append(
+        subprocess.Popen(
+            [BINARY, "lock", f"-http-addr={agent.host}:8500", *flags, loop],
+            stderr=subprocess.DEVNULL,
+            start_new_session=True,
+        )
+    )
     return commands[-1]
 
 
@@ -39,5 +46,9 @@ until(lambda: all(it.poll() is not None for it in holders))
 until(lambda: all(times("next-" + name) for name in LOCKS))
 for name in LOCKS:
     last, following = times(name)[-1], times("next-" + name)[:1]
-    check(following and last < following[0], f"9788, 1843: {name}: the first command ends before the next begins", (last, following))
+    check(
+        following and last < following[0],
+        f"9788, 1843: {name}: the first command ends before the next begins",
+        (last, following),
+    )
 done()

@@ -3,6 +3,7 @@ https://github.com/hashicorp/consul/issues/8504 , https://github.com/hashicorp/c
 The leader's process stands still for longer than a session's TTL, and then runs again. Expected: a client agent goes on answering and registering, a
 session that is renewed keeps its lock, and the old leader's timers end nothing.
 """
+
 # full: it waits for twice a session's TTL.
 from cluster import *
 
@@ -25,14 +26,31 @@ def renew():
 
 
 first.process.send_signal(signal.SIGSTOP)
-registered = [background(lambda name=name: agent.put("/v1/agent/service/register", {"Name": name})) for name in ("a", "b")]
-check(until(lambda: set(ask(agent, "/v1/agent/services")) == {"a", "b"}) and ask(agent, "/v1/agent/self"), "8504: the client agent answers while its calls hang")
+registered = [
+    background(lambda name=name: agent.put("/v1/agent/service/register", {"Name": name})) for name in ("a", "b")
+]
+check(
+    until(lambda: set(ask(agent, "/v1/agent/services")) == {"a", "b"}) and ask(agent, "/v1/agent/self"),
+    "8504: the client agent answers while its calls hang",
+)
 check(until(renew), "912: the next leader renews the session")
-check(until(lambda: renew() and {"a", "b"} <= set(ask(other, "/v1/catalog/services") or ()), 1), "795: both services reach the catalog")
+check(
+    until(lambda: renew() and {"a", "b"} <= set(ask(other, "/v1/catalog/services") or ()), 1),
+    "795: both services reach the catalog",
+)
 check([it().status for it in registered] == [200, 200], "795: and both registrations are answered")
 # The session that nobody renews shows that the old leader's timers are due.
-check(until(lambda: renew() and ask(other, f"/v1/session/info/{timer}") == [], 1), "a session that is not renewed expires")
-check(ask(other, f"/v1/session/info/{unchecked}"), "20424: a session without checks outlasts the failure of its server", other.output()[-900:])
+check(
+    until(lambda: renew() and ask(other, f"/v1/session/info/{timer}") == [], 1), "a session that is not renewed expires"
+)
+check(
+    ask(other, f"/v1/session/info/{unchecked}"),
+    "20424: a session without checks outlasts the failure of its server",
+    other.output()[-900:],
+)
 first.process.send_signal(signal.SIGCONT)
-check(until(lambda: renew() and writes(first)) and renew() and ask(first, "/v1/kv/lock")[0].get("Session") == session, "12528: the lock is held after the old leader is back")
+check(
+    until(lambda: renew() and writes(first)) and renew() and ask(first, "/v1/kv/lock")[0].get("Session") == session,
+    "12528: the lock is held after the old leader is back",
+)
 done()

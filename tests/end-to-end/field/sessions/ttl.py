@@ -2,11 +2,16 @@
 A session with a TTL of 10 s that is not renewed is gone after 10 to 20 s (and something), its key freed or deleted by its behaviour; one that is renewed
 lives on; an agent that was killed and started again in between goes on counting.
 """
+
 from field import *
 
 a = Agent()
+
+
 def session(**body):
     return a.put("/v1/session/create", {"TTL": "10s", "LockDelay": "0s", **body}).json["ID"]
+
+
 begin = time.monotonic()
 free, dead, alive = session(), session(Behavior="delete"), session()
 for key, who in (("free", free), ("dead", dead), ("alive", alive)):

@@ -4,6 +4,7 @@ https://github.com/etcd-io/etcd/issues/14303
 After a disaster a backup goes into new agents that have the old names, new node IDs and other tokens. Expected: the backup's tokens replace the new ones
 at once, the agents take their nodes over, the catalog shows what runs now, and a waiting client learns of the restore.
 """
+
 # full: it starts two clusters.
 from acl import *
 from cluster import *
@@ -16,7 +17,14 @@ import tarfile
 def cluster(first, service):
     """The server n0 and the client agent app, which registers the service. Only the server's address depends on first."""
     head = AclAgent(which=first, node="n0", config=acl_config())
-    app = AclAgent("-retry-join", head.host, which=1, node="app", role=(), config={**acl_config(), "service": {"name": service, "token": "root"}})
+    app = AclAgent(
+        "-retry-join",
+        head.host,
+        which=1,
+        node="app",
+        role=(),
+        config={**acl_config(), "service": {"name": service, "token": "root"}},
+    )
     until(lambda: service in head.manage("GET", "/v1/catalog/services"))
     return head, app
 
@@ -26,7 +34,9 @@ def with_long_meta(path):
     with tarfile.open(path) as archive:
         parts = {name: archive.extractfile(name).read() for name in ("meta.json", "state.bin")}
     parts["meta.json"] = parts["meta.json"].rstrip().ljust(512) + b"\n"
-    parts["SHA256SUMS"] = "".join(f"{hashlib.sha256(part).hexdigest()}  {name}\n" for name, part in parts.items()).encode()
+    parts["SHA256SUMS"] = "".join(
+        f"{hashlib.sha256(part).hexdigest()}  {name}\n" for name, part in parts.items()
+    ).encode()
     with tarfile.open(path + "2", "w:gz") as archive:
         for name, part in parts.items():
             member = tarfile.TarInfo(name)
@@ -41,23 +51,42 @@ lost = head.token(READER)
 head.manage("PUT", "/v1/kv/k", "old")
 file = os.path.join(temp(), "backup")
 os.umask(0o022)
-check(app.root_cli("snapshot", "save", file).returncode == 0 and stat.S_IMODE(os.stat(file).st_mode) == 0o600, "3664: only its owner reads a backup")
+check(
+    app.root_cli("snapshot", "save", file).returncode == 0 and stat.S_IMODE(os.stat(file).st_mode) == 0o600,
+    "3664: only its owner reads a backup",
+)
 secrets = [os.path.join(folder, name) for folder, _, names in os.walk(f"{head.data}/raft") for name in names]
-check(not os.stat(f"{head.data}/raft").st_mode & 0o077 or not any(os.stat(it).st_mode & 0o077 for it in secrets), "3664: and the server's own files", secrets)
+check(
+    not os.stat(f"{head.data}/raft").st_mode & 0o077 or not any(os.stat(it).st_mode & 0o077 for it in secrets),
+    "3664: and the server's own files",
+    secrets,
+)
 app.stop(signal.SIGKILL), head.stop(signal.SIGKILL)
 
 head, app = cluster(2, "new")
 fresh = head.token(READER)
 for _ in range(50):
     head.manage("PUT", "/v1/kv/k", "new")
-check(app.get("/v1/kv/k", headers=header(fresh)).status == 200 and app.get("/v1/kv/k", headers=header(lost)).status == 403, "the new cluster has its own tokens")
+check(
+    app.get("/v1/kv/k", headers=header(fresh)).status == 200
+    and app.get("/v1/kv/k", headers=header(lost)).status == 403,
+    "the new cluster has its own tokens",
+)
 index = app.get("/v1/kv/k", headers=ROOT).index
 waiting = background(lambda: app.get(f"/v1/kv/k?raw&index={index}", headers=ROOT))
 check(app.cli("snapshot", "restore", file).returncode == 1, "12426: a restore needs a token of the new cluster")
 got = app.root_cli("snapshot", "restore", with_long_meta(file))
 check(got.returncode == 0, "4452: the checksum covers all of a long meta.json", got.err)
-check(app.get("/v1/kv/k", headers=header(lost)).status == 200 and app.get("/v1/kv/k", headers=header(fresh)).status == 403, "12426: the backup's tokens apply at once")
-check(getattr(waiting(), "text", None) == "old", "14303: a client that waits with a higher index gets the restored value", waiting())
+check(
+    app.get("/v1/kv/k", headers=header(lost)).status == 200
+    and app.get("/v1/kv/k", headers=header(fresh)).status == 403,
+    "12426: the backup's tokens apply at once",
+)
+check(
+    getattr(waiting(), "text", None) == "old",
+    "14303: a client that waits with a higher index gets the restored value",
+    waiting(),
+)
 
 
 def nodes():
@@ -72,6 +101,9 @@ check(until(lambda: own(app)), "18060: an agent at the old address takes its nod
 check(until(lambda: own(head)), "1576: and so does the server at a new address", (nodes(), head.output()[-600:]))
 # The comparison after the restore may have failed before the agent had its node. A new token makes it compare again now.
 app.manage("PUT", "/v1/agent/token/default", {"Token": lost["SecretID"]})
-check(until(lambda: set(head.manage("GET", "/v1/catalog/services")) == {"consul", "new"}), "4212: the catalog has the services that the agents have now",
-      head.manage("GET", "/v1/catalog/services"))
+check(
+    until(lambda: set(head.manage("GET", "/v1/catalog/services")) == {"consul", "new"}),
+    "4212: the catalog has the services that the agents have now",
+    head.manage("GET", "/v1/catalog/services"),
+)
 done()

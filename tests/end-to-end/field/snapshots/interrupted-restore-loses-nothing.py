@@ -1,6 +1,7 @@
 """The leader takes a backup over and dies before the others have it. The backup's index is above theirs. Expected: when that server is back it gets
 the group's state, and the writes that it acknowledges outlast the loss of either other server.
 """
+
 # full: it needs routing rules in a network namespace.
 from cluster import *
 
@@ -23,7 +24,11 @@ first.stop(signal.SIGKILL)
 heal()
 until(lambda: writes(rest[0], "before"))
 first.start(wait=False)
-check(until(lambda: ask(first, "/v1/kv/?keys&stale") == ["before", "probe"]), "it gets the state of the group", first.output()[-2000:])
+check(
+    until(lambda: ask(first, "/v1/kv/?keys&stale") == ["before", "probe"]),
+    "it gets the state of the group",
+    first.output()[-2000:],
+)
 
 second = leader(rest)
 third = next(it for it in rest if it is not second)

@@ -1,20 +1,40 @@
 """`snapshot agent` reads two directories, gets its ACL token from an auth method, takes a backup and deletes the token again."""
+
 # full: it starts an agent with ACLs for one command
 import base64
 
 from acl import *
 
 key, login, storage, backups = f"{temp()}/key", temp(), temp(), temp()
-openssl = lambda *arguments, input=b"": subprocess.run(["openssl", *arguments], input=input, capture_output=True, check=True).stdout
+openssl = lambda *arguments, input=b"": (
+    subprocess.run(["openssl", *arguments], input=input, capture_output=True, check=True).stdout
+)
 encode = lambda data: base64.urlsafe_b64encode(data).rstrip(b"=")
 openssl("genrsa", "-out", key, "2048")
 signed = b".".join(encode(json.dumps(it).encode()) for it in ({"alg": "RS256"}, {"nbf": 1, "exp": 4_000_000_000}))
 jwt = write(f"{temp()}/token", signed + b"." + encode(openssl("dgst", "-sha256", "-sign", key, input=signed)))
 
 agent = AclAgent(config=acl_config())
-agent.manage("PUT", "/v1/acl/auth-method", {"Name": "pods", "Type": "jwt", "Config": {"JWTValidationPubKeys": [openssl("rsa", "-in", key, "-pubout").decode()]}})
-agent.manage("PUT", "/v1/acl/binding-rule", {"AuthMethod": "pods", "BindType": "policy", "BindName": "global-management"})
-write(f"{login}/login.json", {"snapshot_agent": {"login": {"auth_method": "pods", "bearer_token_file": jwt, "meta": {"component": "snapshot-agent"}}}})
+agent.manage(
+    "PUT",
+    "/v1/acl/auth-method",
+    {
+        "Name": "pods",
+        "Type": "jwt",
+        "Config": {"JWTValidationPubKeys": [openssl("rsa", "-in", key, "-pubout").decode()]},
+    },
+)
+agent.manage(
+    "PUT", "/v1/acl/binding-rule", {"AuthMethod": "pods", "BindType": "policy", "BindName": "global-management"}
+)
+write(
+    f"{login}/login.json",
+    {
+        "snapshot_agent": {
+            "login": {"auth_method": "pods", "bearer_token_file": jwt, "meta": {"component": "snapshot-agent"}}
+        }
+    },
+)
 write(f"{storage}/storage.hcl", f'snapshot_agent {{ local_storage {{ path = "{backups}" }} }}')
 without_token = {"CONSUL_HTTP_TOKEN": ""}
 

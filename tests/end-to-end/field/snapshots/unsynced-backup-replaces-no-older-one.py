@@ -1,9 +1,18 @@
 """The disk fails to sync a new backup, which is then read back from the page cache. Expected: the backup fails, and the older one stays."""
+
 # full: it needs strace.
 from field import *
 
 agent, folder = Agent(), temp()
-back_up = [BINARY, "snapshot", "agent", f"-http-addr={agent.host}:8500", "-interval=0", "-retain=1", f"-local-path={folder}"]
+back_up = [
+    BINARY,
+    "snapshot",
+    "agent",
+    f"-http-addr={agent.host}:8500",
+    "-interval=0",
+    "-retain=1",
+    f"-local-path={folder}",
+]
 subprocess.run(back_up, stdout=subprocess.DEVNULL)
 good = os.listdir(folder)
 check(len(good) == 1, "the first backup is taken", good)

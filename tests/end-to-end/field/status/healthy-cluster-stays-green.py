@@ -1,5 +1,6 @@
 """A deployment replaces all instances of a service, and then every agent is restarted. Expected: `status` raises no false alarm.
 While a server is stopped, `status` rightly reports that server, so the case requires green again after each restart."""
+
 # full: restarts five agents one after another
 from verdicts import *
 
@@ -13,7 +14,10 @@ def still_green(what):
 
 def register(agent, version, state):
     instance = {"ID": f"web-{version}", "Name": "web", "Port": 80, "Check": {"TTL": "1h", "Status": state}}
-    check(until(lambda: agent.put("/v1/agent/service/register", instance, headers=token).status == 200), f"web-{version} is registered")
+    check(
+        until(lambda: agent.put("/v1/agent/service/register", instance, headers=token).status == 200),
+        f"web-{version} is registered",
+    )
 
 
 for worker in workers:

@@ -1,5 +1,6 @@
 """A node leaves with the last instance of a service, and autopilot removes a dead leader. No check fails afterwards.
 Expected: `status` names what was lost and when, until it is back or an operator has dismissed the finding."""
+
 # full: waits for gossip and autopilot to remove a dead server
 from verdicts import *
 
@@ -7,13 +8,27 @@ servers, (worker, watcher) = healthy_cluster(clients=2)
 for name in ("web", "batch"):
     worker.configure({"service": {"name": name, "port": 80, "token": service_token(watcher, name)}}, name=name)
 worker.cli("reload")
-check(until(lambda: {"web", "batch"} <= set(watcher.manage("GET", "/v1/catalog/services"))), "the services are in the catalog")
+check(
+    until(lambda: {"web", "batch"} <= set(watcher.manage("GET", "/v1/catalog/services"))),
+    "the services are in the catalog",
+)
 
 worker.stop()
-reports(watcher, 3, r"web lost its last instance at 20\S+\.\s+Its node c1 left the cluster", "the lost service is named, with the time and the cause")
+reports(
+    watcher,
+    3,
+    r"web lost its last instance at 20\S+\.\s+Its node c1 left the cluster",
+    "the lost service is named, with the time and the cause",
+)
 reader = watcher.token('service "batch" { policy = "read" } node_prefix "" { policy = "read" }')
-check([it["ID"] for it in findings(watcher, header(reader))] == ["service-lost/batch"], "a token sees only its own services")
-check("Permission denied" in watcher.cli("status", "-dismiss", "service-lost/batch", "-token", reader["SecretID"]).err, "a reader cannot dismiss")
+check(
+    [it["ID"] for it in findings(watcher, header(reader))] == ["service-lost/batch"],
+    "a token sees only its own services",
+)
+check(
+    "Permission denied" in watcher.cli("status", "-dismiss", "service-lost/batch", "-token", reader["SecretID"]).err,
+    "a reader cannot dismiss",
+)
 check(watcher.cli("status", "-dismiss", "service-lost/typo").returncode == 1, "an unknown ID is an error")
 check(watcher.cli("status", "-dismiss", "service-lost/batch").returncode == 0, "an operator can dismiss")
 

@@ -1,26 +1,45 @@
 """A sidecar's token is deleted. Later a firewall rejects a client agent's calls to the servers, but not its gossip. Neither can report that itself.
 Expected: `status` on a server names both, and is green after each repair."""
+
 # full: four agents, and both findings wait for a retry
 from mesh import run_proxy
 from verdicts import *
 
 own_network()
 (server, *_), (worker,) = healthy_cluster(clients=1)
-registration = {"Name": "api", "Port": 8080, "Check": {"TTL": "1h", "Status": "passing"},
-                "Connect": {"SidecarService": {"Checks": [{"Name": "listens", "TTL": "1h", "Status": "passing"}]}}}
+registration = {
+    "Name": "api",
+    "Port": 8080,
+    "Check": {"TTL": "1h", "Status": "passing"},
+    "Connect": {"SidecarService": {"Checks": [{"Name": "listens", "TTL": "1h", "Status": "passing"}]}},
+}
 worker.manage("PUT", "/v1/agent/service/register", registration)
 token = server.manage("PUT", "/v1/acl/token", {"ServiceIdentities": [{"ServiceName": "api"}]})
 proxy = run_proxy(worker, "-sidecar-for", "api", "-token", token["SecretID"])
-check(until(lambda: '"current"' in json.dumps(worker.manage("GET", "/v1/praetor/proxies"))), "the sidecar has its configuration", worker.output()[-600:])
+check(
+    until(lambda: '"current"' in json.dumps(worker.manage("GET", "/v1/praetor/proxies"))),
+    "the sidecar has its configuration",
+    worker.output()[-600:],
+)
 
 server.manage("DELETE", f"/v1/acl/token/{token['AccessorID']}")
-reports(server, 2, r"A proxy of api has lost its xDS stream.*c1/api-sidecar-proxy.*ACL token", "a sidecar without a valid token is reported")
+reports(
+    server,
+    2,
+    r"A proxy of api has lost its xDS stream.*c1/api-sidecar-proxy.*ACL token",
+    "a sidecar without a valid token is reported",
+)
 proxy.kill()
 run_proxy(worker, "-sidecar-for", "api", "-token", service_token(server, "api"))
 green(server, "with a new token")
 
 rule = f"ip saddr {worker.host} tcp dport 8300 reject with tcp reset"
-subprocess.run(["nft", "-f", "-"], input=f"table inet wall {{\n chain out {{\n type filter hook output priority 0;\n {rule}\n }}\n}}\n", text=True, check=True)
+subprocess.run(
+    ["nft", "-f", "-"],
+    input=f"table inet wall {{\n chain out {{\n type filter hook output priority 0;\n {rule}\n }}\n}}\n",
+    text=True,
+    check=True,
+)
 background(lambda: worker.put("/v1/agent/check/fail/service:api", headers=ROOT))
 reports(server, 3, r"The agent on c1 cannot reach the servers", "an agent that cannot sync a failing check is reported")
 subprocess.run(["nft", "delete", "table", "inet", "wall"], check=True)

@@ -1,12 +1,21 @@
 """https://github.com/open-telemetry/opentelemetry-dotnet/issues/7692 , https://github.com/open-telemetry/opentelemetry-dotnet/pull/2188
 A host sets variables of OpenTelemetry for all its programs, and the SDK reads more of them than the agent does. Expected: the agent starts and sends traces.
 """
+
 # full: it waits for the exporter's interval.
 from traces import *
 
-a = traced_agent(OTEL_EXPORTER_OTLP_CERTIFICATE="/missing", OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE="/missing", OTEL_EXPORTER_OTLP_HEADERS="no pair",
-                 OTEL_EXPORTER_OTLP_TIMEOUT="10s", OTEL_EXPORTER_OTLP_PROTOCOL="grpc", OTEL_BSP_MAX_QUEUE_SIZE="0", OTEL_RESOURCE_ATTRIBUTES="no pair",
-                 OTEL_TRACES_SAMPLER="xray", OTEL_TRACES_SAMPLER_ARG="endpoint=x")
+a = traced_agent(
+    OTEL_EXPORTER_OTLP_CERTIFICATE="/missing",
+    OTEL_EXPORTER_OTLP_CLIENT_CERTIFICATE="/missing",
+    OTEL_EXPORTER_OTLP_HEADERS="no pair",
+    OTEL_EXPORTER_OTLP_TIMEOUT="10s",
+    OTEL_EXPORTER_OTLP_PROTOCOL="grpc",
+    OTEL_BSP_MAX_QUEUE_SIZE="0",
+    OTEL_RESOURCE_ATTRIBUTES="no pair",
+    OTEL_TRACES_SAMPLER="xray",
+    OTEL_TRACES_SAMPLER_ARG="endpoint=x",
+)
 send(a, "ab" * 16)
 check(until(lambda: has("ab" * 16)), "the trace of a client arrives", a.output()[-1500:])
 done()

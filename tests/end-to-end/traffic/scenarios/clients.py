@@ -1,4 +1,5 @@
 """Real clients and servers, and public bug reports about HTTP/1.1. A check names its report: envoy 2929 is issue 2929 of envoyproxy/envoy."""
+
 from traffic import *
 import re
 
@@ -29,7 +30,9 @@ def last_words(target):
 
 
 def start_nginx(t, servers):
-    directories = "".join(f"{kind}_temp_path {t.path(kind)};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
+    directories = "".join(
+        f"{kind}_temp_path {t.path(kind)};" for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi")
+    )
     config = f"daemon off; master_process off; pid nginx.pid; events {{ worker_connections 900; }} http {{ access_log off; {directories} {servers} }}"
     t.spawn("nginx", ["nginx", "-p", t.folder, "-e", "stderr", "-c", t.write("nginx.conf", config)])
 
@@ -42,28 +45,65 @@ def clients_reported_messages(t):
     front = Target(("127.0.0.1", 7000))
     t.reaches(port, "api"), t.reaches(front, "api")
     for method in ("POST", "PUT", "PATCH", "DELETE"):
-        t.equal(curl(t, "-X", method, "-w", "%{http_code}", url(front)), (0, b"200"), f"Kestrel 1234: curl sends {method} without a body through nginx")
-    t.equal(front.raw(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1\r\na\r\n0\r\n\r\n").body, b"a", "a chunked upload passes nginx")
+        t.equal(
+            curl(t, "-X", method, "-w", "%{http_code}", url(front)),
+            (0, b"200"),
+            f"Kestrel 1234: curl sends {method} without a body through nginx",
+        )
+    t.equal(
+        front.raw(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1\r\na\r\n0\r\n\r\n").body,
+        b"a",
+        "a chunked upload passes nginx",
+    )
     t.equal(front.who("/", {}, "POST", b""), "api", "an empty upload passes nginx")
-    for connection, stays_open in {"Keep-Alive": True, "keep-alive, TE": False, "TE, close": False, "Upgrade, HTTP2-Settings": False}.items():
+    for connection, stays_open in {
+        "Keep-Alive": True,
+        "keep-alive, TE": False,
+        "TE, close": False,
+        "Upgrade, HTTP2-Settings": False,
+    }.items():
         reply = port.raw(f"GET / HTTP/1.0\r\nConnection: {connection}\r\n\r\n".encode())
-        t.equal((reply.outcome, reply.headers.get("connection") == "keep-alive"), ("api", stays_open), f"HTTP/1.0 with Connection: {connection} stays open")
+        t.equal(
+            (reply.outcome, reply.headers.get("connection") == "keep-alive"),
+            ("api", stays_open),
+            f"HTTP/1.0 with Connection: {connection} stays open",
+        )
     with port.connect() as sock:
         sock.sendall(b"POST / HTTP/1.0\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\na")
         t.equal(head_of(sock)[9:12], b"200", "envoy 2325: an HTTP/1.0 client gets no interim response")
     with port.connect() as sock:
         sock.sendall(request_bytes("/", {"expect": "100-Continue", "content-length": 1}, "PUT"))
-        t.equal((head_of(sock)[9:12], exchange(sock, b"a").body), (b"100", b"a"), "envoy 2325: an HTTP/1.1 client waits for status 100")
-    reply = port.raw(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1;a=b\r\na\r\n0\r\nx-sum: 1\r\n\r\n")
+        t.equal(
+            (head_of(sock)[9:12], exchange(sock, b"a").body),
+            (b"100", b"a"),
+            "envoy 2325: an HTTP/1.1 client waits for status 100",
+        )
+    reply = port.raw(
+        request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"1;a=b\r\na\r\n0\r\nx-sum: 1\r\n\r\n"
+    )
     t.equal((reply.status, reply.body), (200, b"a"), "a chunked upload with an extension and a trailer")
 
-    chunked, chunks, plain = "transfer-encoding: chunked\r\n", "2\r\nok\r\n0\r\n\r\n", "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok"
+    chunked, chunks, plain = (
+        "transfer-encoding: chunked\r\n",
+        "2\r\nok\r\n0\r\n\r\n",
+        "HTTP/1.1 200 OK\r\ncontent-length: 2\r\n\r\nok",
+    )
     for what, response, status, body in [
-        ("envoy 10566: an offer of h2 with chunks", f"HTTP/1.1 200 OK\r\nconnection: upgrade\r\nupgrade: h2\r\n{chunked}\r\n{chunks}", 200, b"ok"),
+        (
+            "envoy 10566: an offer of h2 with chunks",
+            f"HTTP/1.1 200 OK\r\nconnection: upgrade\r\nupgrade: h2\r\n{chunked}\r\n{chunks}",
+            200,
+            b"ok",
+        ),
         ("envoy 9274: status 304 with a body", "HTTP/1.1 304 Same\r\ncontent-length: 2\r\n\r\nok", 304, b""),
         ("envoy 16071: status 304 without a length", "HTTP/1.1 304 Same\r\n\r\n", 304, b""),
         ("envoy 11458: status 204 with chunks", f"HTTP/1.1 204 None\r\n{chunked}\r\n", 204, b""),
-        ("envoy 9016: a length and chunks", f"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n{chunked}\r\n{chunks}", 502, None),
+        (
+            "envoy 9016: a length and chunks",
+            f"HTTP/1.1 200 OK\r\ncontent-length: 2\r\n{chunked}\r\n{chunks}",
+            502,
+            None,
+        ),
         ("istio 36711: Transfer-Encoding twice", f"HTTP/1.1 200 OK\r\n{chunked}{chunked}\r\n{chunks}", 502, None),
         ("envoy 18844: status 102 twice", "HTTP/1.1 102 Processing\r\n\r\n" * 2 + plain, 200, b"ok"),
         ("envoy 35263: early hints", "HTTP/1.1 103 Early Hints\r\nlink: </a>\r\n\r\n" + plain, 200, b"ok"),
@@ -76,13 +116,20 @@ def clients_reported_messages(t):
         for client, get in {"HTTP/1.1": port.get, "HTTP/2": port.get2, "nginx": front.get}.items():
             reply = get()
             t.equal((reply.status, reply.error, body and reply.body), (status, None, body), f"{what}, for {client}")
-    api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n" + b"content-type: a/b\r\n" * 2 + b"\r\n") or "done"
+    api.backend.answer = lambda request: (
+        request.sock.sendall(b"HTTP/1.1 200 OK\r\ncontent-length: 0\r\n" + b"content-type: a/b\r\n" * 2 + b"\r\n")
+        or "done"
+    )
     t.equal(port.get().headers.all("content-type"), ["a/b"] * 2, "envoy 9019: two content types are not joined")
 
     # The application closes the connection in the middle of a chunked response, after the client has read the first chunk.
     for version in ("1.1", "1.0"):
         has_read = threading.Event()
-        api.backend.answer = lambda request: request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode()) or has_read.wait(60) and "close"
+        api.backend.answer = lambda request: (
+            request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode())
+            or has_read.wait(60)
+            and "close"
+        )
         with port.connect() as sock, http.client.HTTPResponse(sock) as response:
             sock.sendall(f"GET / HTTP/{version}\r\nhost: a\r\n\r\n".encode())
             response.begin(), response.read(4), has_read.set()
@@ -91,7 +138,9 @@ def clients_reported_messages(t):
             except (ConnectionResetError, http.client.IncompleteRead):
                 outcome = "an error"
         t.equal(outcome, "an error", f"an HTTP/{version} client can tell that a response is incomplete")
-    api.backend.answer = lambda request: request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode()) or "close"
+    api.backend.answer = lambda request: (
+        request.sock.sendall(f"HTTP/1.1 200 OK\r\n{chunked}\r\n4\r\nhalf\r\n".encode()) or "close"
+    )
     complete = [reply for reply in (front.get() for _ in range(10)) if reply.outcome is None]
     t.equal(len(complete), 0, "nginx does not pass an incomplete response on as complete")
 
@@ -120,64 +169,124 @@ def clients_real_programs(t):
     with open(t.path("data"), "wb") as file:
         file.write(data)
     t.write("small", "a" * 2000), t.write("site_wsgi.py", WSGI_APPLICATION)
-    start_nginx(t, f"server {{ listen 127.0.0.1:7001; root {t.folder}; keepalive_requests 50; location = / {{ return 200 nginx; }} }}")
+    start_nginx(
+        t,
+        f"server {{ listen 127.0.0.1:7001; root {t.folder}; keepalive_requests 50; location = / {{ return 200 nginx; }} }}",
+    )
     t.spawn("node", ["node", "-e", NODE_SERVER])
     t.spawn("gunicorn", ["gunicorn", "-b", "127.0.0.1:7003", "site_wsgi:application"])
     servers = {"nginx": 7001, "node": 7002, "gunicorn": 7003}
     for name, number in servers.items():
         agent.config("service-resolver", name, ConnectTimeout="60s", RequestTimeout="90s")
-        agent.service(name, proxy={"LocalServicePort": number}, config={"local_connect_timeout_ms": 60000, "local_request_timeout_ms": 90000})
+        agent.service(
+            name,
+            proxy={"LocalServicePort": number},
+            config={"local_connect_timeout_ms": 60000, "local_request_timeout_ms": 90000},
+        )
     web = agent.service("web", list(servers))
     nginx, node, gunicorn = map(web.to, servers)
     for name in servers:
         t.until(lambda: web.to(name).get().body, f"{name} is reached", name.encode())
     for version in ("--http1.0", "--http1.1", "--http2-prior-knowledge"):
-        t.check(curl(t, version, "-r", "5-2000000", url(nginx, "/data")) == (0, data[5:2000001]), f"curl {version} downloads a range from nginx")
+        t.check(
+            curl(t, version, "-r", "5-2000000", url(nginx, "/data")) == (0, data[5:2000001]),
+            f"curl {version} downloads a range from nginx",
+        )
         for name in ("node", "gunicorn"):
             code, body = curl(t, version, "--data-binary", "@data", url(web.to(name), "/echo"))
-            t.check((code, body) == (0, data), f"envoy 13240: curl {version} gets its upload back from {name}", (code, len(body)))
-    for report, name, path, status in [("envoy 2929", "nginx", "/data", b"413"), ("istio 60479", "node", "/rejects", b"401"),
-                                       ("envoy 18213", "gunicorn", "/rejects", b"401"), ("istio 25734", "gunicorn", "/", b"200")]:
+            t.check(
+                (code, body) == (0, data),
+                f"envoy 13240: curl {version} gets its upload back from {name}",
+                (code, len(body)),
+            )
+    for report, name, path, status in [
+        ("envoy 2929", "nginx", "/data", b"413"),
+        ("istio 60479", "node", "/rejects", b"401"),
+        ("envoy 18213", "gunicorn", "/rejects", b"401"),
+        ("istio 25734", "gunicorn", "/", b"200"),
+    ]:
         output = curl(t, "-F", "file=@data", "-w", "<%{http_code} %{exitcode}>", *[url(web.to(name), path)] * 20)[1]
-        t.equal(collections.Counter(re.findall(rb"<(\d+ \d+)>", output)), {status + b" 0": 20}, f"{report}: {name} responds to an upload that it has not read")
+        t.equal(
+            collections.Counter(re.findall(rb"<(\d+ \d+)>", output)),
+            {status + b" 0": 20},
+            f"{report}: {name} responds to an upload that it has not read",
+        )
 
     def slow_upload(address):
         """Python's client reads the response only after it has sent the whole body. A slower machine only makes the upload longer."""
         link = http.client.HTTPConnection(*address, timeout=60)
         try:
-            link.request("POST", "/data", (time.sleep(0.1) or bytes(65536) for _ in range(40)), {"content-length": 40 * 65536})
+            link.request(
+                "POST", "/data", (time.sleep(0.1) or bytes(65536) for _ in range(40)), {"content-length": 40 * 65536}
+            )
             return link.getresponse().status
         except OSError as error:
             return error
+
     direct = background(slow_upload, ("127.0.0.1", 7001))
-    t.equal((slow_upload(nginx.address), direct.result()), (413, 413), "envoy 2929: Python's client reads the rejection of a slow upload, with and without sidecars")
+    t.equal(
+        (slow_upload(nginx.address), direct.result()),
+        (413, 413),
+        "envoy 2929: Python's client reads the rejection of a slow upload, with and without sidecars",
+    )
 
     for name, flags in [("nginx", ["-k"]), ("gunicorn", ["-p", "small"])]:
         output = run(t, "ab", "-n", "500", "-c", "20", *flags, url(web.to(name)))[1].decode()
-        t.check(re.search(r"Complete requests: +500\nFailed requests: +0\n", output) and "Non-2xx" not in output, f"ab calls {name} 500 times", output[-900:-500])
-    for name, path, flags in [("nginx", "/small", ["--h1", "-c", "64"]), ("node", "/echo", ["-c", "4", "-m", "16", "-d", "small"])]:
+        t.check(
+            re.search(r"Complete requests: +500\nFailed requests: +0\n", output) and "Non-2xx" not in output,
+            f"ab calls {name} 500 times",
+            output[-900:-500],
+        )
+    for name, path, flags in [
+        ("nginx", "/small", ["--h1", "-c", "64"]),
+        ("node", "/echo", ["-c", "4", "-m", "16", "-d", "small"]),
+    ]:
         output = run(t, "h2load", "-n", "4000", *flags, url(web.to(name), path))[1].decode()
-        t.check("4000 succeeded" in output and "4000 2xx" in output, f"h2load calls {name} 4,000 times, 64 at a time", re.findall(r"(?:requests|status codes):.*", output))
+        t.check(
+            "4000 succeeded" in output and "4000 2xx" in output,
+            f"h2load calls {name} 4,000 times, 64 at a time",
+            re.findall(r"(?:requests|status codes):.*", output),
+        )
 
 
 @scenario
 def clients_of_an_authorizer(t):
     "An HTTP authorization service closes connections that it had kept, or denies a request with a large login page."
+
     def authorize(sock):
         head = head_of(sock)
         status, body = (b"401", bytes(int(size[1]))) if (size := re.search(rb" /page/(\d+)", head)) else (b"200", b"")
         closes = b"" if b" /kept " in head else b"connection: close\r\n"
-        sock.sendall(b"HTTP/1.1 %s Status\r\n%scontent-length: %d\r\n\r\n" % (status, closes, len(body)) + body * (not head.startswith(b"HEAD")))
+        sock.sendall(
+            b"HTTP/1.1 %s Status\r\n%scontent-length: %d\r\n\r\n" % (status, closes, len(body))
+            + body * (not head.startswith(b"HEAD"))
+        )
         sock.recv(1, socket.MSG_PEEK)
+
     agent = t.agent()
     Backend("authorizer", ("127.0.0.1", 9191), tcp=authorize)
     config = {"HttpService": {"Target": {"URI": "127.0.0.1:9191", "Timeout": "20s"}}}
-    agent.config("service-defaults", "api", Protocol="http", EnvoyExtensions=[{"Name": "builtin/ext-authz", "Required": True, "Arguments": {"Config": config}}])
+    agent.config(
+        "service-defaults",
+        "api",
+        Protocol="http",
+        EnvoyExtensions=[{"Name": "builtin/ext-authz", "Required": True, "Arguments": {"Config": config}}],
+    )
     web = agent.service("api").called_by("web")
     t.reaches(web, 401, "/page/1"), t.reaches(web, "api")
     for host in ("my_service", "my_service:8080", "a.test.", "[::1]:80", "-a.test", "a" * 70 + ".test"):
         t.equal(web.who(host=host), "api", f"the host {host}")
-    t.table(web, [("api", "/a?b={c}|%ff"), ("api", "/", {"authorization": "Jos\xe9"}), ("api", "/", {}, "HEAD"), (401, "/page/10", {}, "HEAD"), (401, "/page/0"), (401, "/page/200000")])
+    t.table(
+        web,
+        [
+            ("api", "/a?b={c}|%ff"),
+            ("api", "/", {"authorization": "Jos\xe9"}),
+            ("api", "/", {}, "HEAD"),
+            (401, "/page/10", {}, "HEAD"),
+            (401, "/page/0"),
+            (401, "/page/200000"),
+        ],
+    )
     t.equal(web.count(10, "/kept"), {"api": 10}, "a check is resent when the service closes a kept connection")
 
 
@@ -192,44 +301,71 @@ def clients_that_read_slowly(t):
     store = agent.service("store")
     web = agent.service("web", ["api", "redis", "store"])
     port = web.to("api")
-    start_nginx(t, f"server {{ listen 127.0.0.1:7000 sndbuf=16k; location / {{ proxy_pass {url(port, '')}; proxy_buffering off; }} }}")
+    start_nginx(
+        t,
+        f"server {{ listen 127.0.0.1:7000 sndbuf=16k; location / {{ proxy_pass {url(port, '')}; proxy_buffering off; }} }}",
+    )
     front = Target(("127.0.0.1", 7000))
     t.reaches(port, "api"), t.reaches(front, "api")
+
     def download(target, version, header):
         with target.connect(60) as sock:
             sock.sendall(f"GET / HTTP/{version}\r\nhost: a\r\nx-size: {size}\r\n{header}\r\n".encode())
             head_of(sock), time.sleep(4)
             return len(read(sock, size))
-    jobs = {"HTTP/1.1 with keep-alive": (port, "1.1", ""), "HTTP/1.1 with Connection: close": (port, "1.1", "connection: close\r\n"),
-            "HTTP/1.0": (port, "1.0", ""), "nginx without buffering": (front, "1.1", "")}
+
+    jobs = {
+        "HTTP/1.1 with keep-alive": (port, "1.1", ""),
+        "HTTP/1.1 with Connection: close": (port, "1.1", "connection: close\r\n"),
+        "HTTP/1.0": (port, "1.0", ""),
+        "nginx without buffering": (front, "1.1", ""),
+    }
     for what, job in {what: background(download, *arguments) for what, arguments in jobs.items()}.items():
         t.equal(job.result(), size, f"the bytes that a client gets over {what}")
     code, body = curl(t, "--http1.0", "--limit-rate", "200k", "-H", f"x-size: {size}", url(port))
     t.equal((code, len(body)), (0, size), "curl downloads with HTTP/1.0 at 200 KiB/s")
-    api.backend.answer = lambda request: request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n" + bytes(size)) or "close"
-    t.equal(download(port, "1.1", "connection: upgrade\r\nupgrade: websocket\r\n"), size, "the bytes that a WebSocket server sent before it closed")
+    api.backend.answer = lambda request: (
+        request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n" + bytes(size))
+        or "close"
+    )
+    t.equal(
+        download(port, "1.1", "connection: upgrade\r\nupgrade: websocket\r\n"),
+        size,
+        "the bytes that a WebSocket server sent before it closed",
+    )
     with port.connect(60) as sock:
         sock.sendall(request_bytes("/", {"connection": "upgrade", "upgrade": "websocket"}))
         head_of(sock), time.sleep(4), sock.sendall(b"ping")
         t.equal(len(read(sock, size)), size, "the same bytes, if the client sends a ping before it has read them")
 
     received = []
+
     def slow_websocket(request):
         request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\n\r\n")
         time.sleep(4)
         return received.append(len(read(request.sock))) or "close"
+
     api.backend.answer = slow_websocket
     with port.connect(60) as sock:
         sock.sendall(request_bytes("/", {"connection": "upgrade", "upgrade": "websocket"}))
         head_of(sock), sock.sendall(bytes(size))
-    t.equal(t.until(lambda: received, "the WebSocket has closed"), [size], "the bytes that a WebSocket client sent before it closed")
+    t.equal(
+        t.until(lambda: received, "the WebSocket has closed"),
+        [size],
+        "the bytes that a WebSocket client sent before it closed",
+    )
 
     def crash(sock):
         read(sock), sock.sendall(b"half")
         sock.setsockopt(socket.SOL_SOCKET, socket.SO_LINGER, struct.pack("ii", 1, 0))
+
     store.backend.tcp = crash
     t.until(lambda: last_words(web.to("store"))[0], "the TCP server is reached", b"half")
-    t.equal(last_words(web.to("store")), (b"half", "reset"), "a TCP client that has half-closed can tell that the server has reset the connection")
+    t.equal(
+        last_words(web.to("store")),
+        (b"half", "reset"),
+        "a TCP client that has half-closed can tell that the server has reset the connection",
+    )
 
     redis = ["redis-cli", "-p", str(web.to("redis").address[1])]
     t.until(lambda: run(t, *redis, "ping")[1], "Redis is reached", b"PONG\n")

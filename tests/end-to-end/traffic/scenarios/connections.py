@@ -1,4 +1,5 @@
 """How the built-in proxy treats connections where Envoy's defaults, or .NET's, would fail users of Consul's own proxy."""
+
 from traffic import *
 import contextlib
 import glob
@@ -15,6 +16,7 @@ def length_of(head):
 def connections_full_duplex(t):
     "An HTTP/1.1 application responds while it reads, rejects an upload and keeps the connection, or accepts an upload before it reads it."
     accepted = []
+
     def application(sock):
         while head := head_of(sock):
             left = length_of(head)
@@ -28,12 +30,15 @@ def connections_full_duplex(t):
             while left and (data := sock.recv(min(left, 65536))):
                 left -= len(data)
                 sock.sendall(data)
+
     agent, api, port = t.pair("http", tcp=application)
     t.reaches(port, "api")
     data = noise(32 << 20)
+
     def upload(sock, path):
         sending = background(sock.sendall, request_bytes(path, {}, "POST", data))
         return exchange(sock, b""), sending
+
     with port.connect(60) as sock:
         t.equal(digest(upload(sock, "/")[0].body), digest(data), "32 MiB come back as they are sent")
     with port.connect(60) as sock:
@@ -55,10 +60,18 @@ def connections_http2_requests(t):
     for authority in ("run%2Fstore.sock", "/run/store.sock"):
         reply = port.but(host=authority).get2("/socket")
         t.equal((reply.outcome, api.backend.requests[-1].headers.get("host")), ("api", "localhost"), authority)
-    t.equal((port.get2("/chunks", {"transfer-encoding": "chunked"}).status, api.backend.seen("/chunks")), (400, []), "Transfer-Encoding")
+    t.equal(
+        (port.get2("/chunks", {"transfer-encoding": "chunked"}).status, api.backend.seen("/chunks")),
+        (400, []),
+        "Transfer-Encoding",
+    )
+
     def upgrade(request):
-        request.sock.sendall(b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: a\r\n\r\n")
+        request.sock.sendall(
+            b"HTTP/1.1 101 Go\r\nupgrade: websocket\r\nconnection: upgrade\r\nsec-websocket-accept: a\r\n\r\n"
+        )
         return echo(request.sock) or "close"
+
     api.backend.answer, client = upgrade, port.http2()
     reply = client.start("/chat", [(":protocol", "websocket"), ("sec-websocket-version", "13")], "CONNECT", end=False)
     t.equal(client.finish(reply, lambda: reply.status).status, 200, "an extended CONNECT")
@@ -67,44 +80,54 @@ def connections_http2_requests(t):
     t.equal(len(api.backend.requests[-1].headers.get("sec-websocket-key")), 24, "the key that HTTP/1.1 requires")
     agent.protocol("http")
     agent.routes("api", ({"Header": [{"Name": "upgrade", "Exact": "websocket"}]}, {"Service": "absent"}))
+
     def upgrades():
         client = port.http2()
         with client.sock:
             reply = client.start("/chat", [(":protocol", "websocket")], "CONNECT", end=False)
             return client.finish(reply, lambda: reply.status).status
+
     t.until(upgrades, "a rule on the header Upgrade applies to an extended CONNECT", 503)
 
 
 @scenario
 def connections_last_words(t):
     "A TCP server sends an error and closes while the client is still uploading. The client reads the error every time."
+
     def reject(sock):
         sock.recv(1)
         sock.sendall(b"too large")
+
     agent, api, port = t.pair(tcp=reject)
+
     def upload(size):
         with port.connect() as sock:
             with contextlib.suppress(OSError):
                 sock.sendall(bytes(size))
             return read(sock)
+
     t.until(lambda: upload(1), "the server is reached", b"too large")
     t.equal(collections.Counter(upload(3 << 20) for _ in range(30)), {b"too large": 30}, "what the client reads")
     with port.connect() as sock:
+
         def endless():
             with contextlib.suppress(ConnectionError):
                 while True:
                     sock.sendall(bytes(65536))
             return True
+
         t.check(endless(), "an endless upload is reset")
 
 
 @scenario
 def connections_closed_while_idle(t):
     "A server closes a kept connection without reading the next request. A GET is resent, with and without TLS, and a POST is not."
+
     def once(sock):
         if head_of(sock):
             sock.sendall(b"HTTP/1.1 200 OK\r\nx-who: once\r\ncontent-length: 0\r\n\r\n")
             socket.socket.recv(sock, 1, socket.MSG_PEEK)
+
     agent = t.agent()
     agent.protocol("http")
     agent.service("api", tcp=once), agent.native("native", tcp=once)
@@ -113,7 +136,10 @@ def connections_closed_while_idle(t):
         t.reaches(web.to(name), "once")
         with web.to(name).connect() as sock:
             t.equal({exchange(sock, request_bytes()).outcome for _ in range(10)}, {"once"}, f"GET requests to {name}")
-            t.check(503 in [exchange(sock, request_bytes(method="POST")).outcome for _ in range(10)], f"POST requests to {name}")
+            t.check(
+                503 in [exchange(sock, request_bytes(method="POST")).outcome for _ in range(10)],
+                f"POST requests to {name}",
+            )
 
 
 @scenario
@@ -137,7 +163,9 @@ def connections_quiet_for_an_hour(t):
     agent.config("service-resolver", "store", ConnectTimeout="1h")
     agent.native("store", tcp=echo)
     web = agent.service("web", ["store"], start=False)
-    t.options.binary = t.write("fast", f'#!/bin/sh\nLD_PRELOAD={library[0]} FAKETIME="+0 x120" exec {t.options.binary} "$@"\n')
+    t.options.binary = t.write(
+        "fast", f'#!/bin/sh\nLD_PRELOAD={library[0]} FAKETIME="+0 x120" exec {t.options.binary} "$@"\n'
+    )
     os.chmod(t.options.binary, 0o755)
     web.start()
     sock = t.until(web.to("store").echoing, "an echo comes")
@@ -148,6 +176,7 @@ def connections_quiet_for_an_hour(t):
 def connections_retry_during_an_upload(t):
     "An upstream asks for a retry just as the upload outgrows the retry buffer. A second attempt has the whole body, or there is none."
     first, lengths, sent = queue.Queue(), [], b"a" * (1 << 20)
+
     def application(sock):
         head, length = head_of(sock), 0
         file = sock.makefile("rb")
@@ -158,6 +187,7 @@ def connections_retry_during_an_upload(t):
         if b"chunked" in head:
             file.readline(), lengths.append(length)
         sock.sendall(b"HTTP/1.1 200 OK\r\nx-who: api\r\nconnection: close\r\ncontent-length: 0\r\n\r\n")
+
     agent, expects_first = t.agent(), threading.Semaphore(0)
     agent.protocol("http")
     agent.routes("api", ({"PathPrefix": "/"}, {"NumRetries": 1, "RetryOnStatusCodes": [409]}))
@@ -170,7 +200,7 @@ def connections_retry_during_an_upload(t):
             sock.sendall(request_bytes("/", {"transfer-encoding": "chunked"}, "POST") + b"100000\r\n" + sent + b"\r\n")
             upstream = first.get(timeout=60)
             steps = [(sock, b"4\r\nTAIL\r\n"), (upstream, b"HTTP/1.1 409 Again\r\ncontent-length: 0\r\n\r\n")]
-            for side, data in steps[::1 if round % 2 else -1]:
+            for side, data in steps[:: 1 if round % 2 else -1]:
                 side.sendall(data)
             time.sleep(0.02)
             exchange(sock, b"3\r\nEND\r\n0\r\n\r\n")
