@@ -86,6 +86,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     need skopeo skopeo
     need unzip unzip
     ;;
+  format) programs+=(ruff=0.16.9) ;;
   workflows) programs+=(actionlint) ;;
   other-tools) programs+=(vault nomad terraform terraform-provider-consul traefik) ;;
   mesh)

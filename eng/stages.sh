@@ -152,8 +152,11 @@ stage_docs() {
 
 # The layout of the code, and whether generated files and the patches of the mutants are up to date.
 stage_format() {
+  eng/setup.sh format
   dotnet tool restore >/dev/null
   check dotnet csharpier check .
+  check artifacts/programs/ruff/bin/ruff format --check
+  check artifacts/programs/ruff/bin/ruff check
   check eng/envoy-descriptors.sh --check
   for patch in tests/support/mutants/*.patch; do check git apply --check "$patch"; done
 }
