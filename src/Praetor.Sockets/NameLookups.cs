@@ -12,7 +12,7 @@ namespace Praetor.Sockets;
 /// </remarks>
 public sealed class NameLookups
 {
-    // An agent runs at most this many health checks at a time. Further lookups wait for a thread.
+    // The limit allows one thread for each health check that can run at the same time. Further lookups wait.
     private const int ThreadsMax = 1024;
 
     private readonly ConcurrentDictionary<string, Task<IPAddress[]>> _running = new(StringComparer.OrdinalIgnoreCase);

@@ -166,8 +166,8 @@ internal sealed partial class AntiEntropyLoop(
         // After a failure it is unknown which requests were applied, so that everything is compared.
         var isFull = _failures > 0 || Now >= _fullDue;
         var error = isFull ? await CompareAsync(stopping) : null;
-        _rejection = error is { Kind: RpcErrorKind.Invalid or RpcErrorKind.PermissionDenied } ? error.Text : null;
-        _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Invalid);
+        _rejection = error is { Kind: RpcErrorKind.Other or RpcErrorKind.PermissionDenied } ? error.Text : null;
+        _hasNode = error is null || (_hasNode && error.Kind != RpcErrorKind.Other);
         // Services have tokens of their own, which may be valid although the agent's is not. And another process on
         // this machine can use up the servers' memory for replies, which must not keep the health of the services from
         // the catalog.
@@ -189,7 +189,7 @@ internal sealed partial class AntiEntropyLoop(
             return;
         }
 
-        if (error.Kind == RpcErrorKind.NoLeader)
+        if (error.Kind == RpcErrorKind.LeaderUnavailable)
         {
             retry = SyncTiming.RetryWithoutLeader(_failures, retry);
         }
@@ -265,7 +265,7 @@ internal sealed partial class AntiEntropyLoop(
     )
     {
         var result = await link.CallAsync(method, request, cancellationToken);
-        if (result.Error is not { IsReplyTooLong: true } error)
+        if (result.Error is not { IsTooLarge: true } error)
         {
             return result;
         }

@@ -101,7 +101,7 @@ internal sealed partial class CatalogWriter(
                 _refused.Note(step, isRefused: false);
                 MarkSynced(step, rejection: "");
                 break;
-            case { Kind: RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited } error:
+            case { Kind: RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited } error:
                 outcome.Unreachable = error;
                 break;
             case { Kind: RpcErrorKind.PermissionDenied } error:

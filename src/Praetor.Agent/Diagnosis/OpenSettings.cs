@@ -29,7 +29,7 @@ public static class OpenSettings
             static (config, _) => config.Acl is { Enabled: true, Settings.DefaultPolicy: "deny" }
         ),
         new(
-            "addresses.http = \"127.0.0.1\", and ports.https for other machines",
+            "addresses.http = \"127.0.0.1\", and ports.https for other hosts",
             "The API is served to the network in clear text",
             static (config, _) =>
                 config.Addresses.Http.All(static it => it.EndPoint is null || IPAddress.IsLoopback(it.EndPoint.Address))

@@ -110,7 +110,7 @@ internal sealed partial class ProxyConfigLoop(
     /// example. While they cannot answer, it waits: the catalog cannot be written either.
     /// </summary>
     private static ServiceConfigResponse? WithoutResponse(RpcError? error) =>
-        error?.Kind is null or RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited
+        error?.Kind is null or RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited
             ? null
             : ServiceConfigResponse.Empty;
 

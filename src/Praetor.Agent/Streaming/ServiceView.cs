@@ -13,7 +13,7 @@ namespace Praetor.Agent.Streaming;
 /// <summary>
 /// Which subscription answers a query. The token is part of it: the server leaves out what the token may not read.
 /// </summary>
-internal readonly record struct ViewKey(string Datacenter, string Peer, string Service, bool IsConnect, string Token)
+internal readonly record struct ViewKey(string Datacenter, string Service, bool IsConnect, string Token, string Peer)
 {
     /// <summary>
     /// The names and the token of a view, which the agent and a server keep. Queries with longer ones wait at a server.
@@ -25,10 +25,10 @@ internal readonly record struct ViewKey(string Datacenter, string Peer, string S
     public static ViewKey Of(ServiceSpecificRequest request) =>
         new(
             request.Datacenter,
-            NameCase.Lower(request.PeerName),
             NameCase.Lower(request.ServiceName),
             request.Connect,
-            request.Token
+            request.Token,
+            NameCase.Lower(request.PeerName)
         );
 }
 
@@ -256,7 +256,7 @@ internal sealed partial class ServiceView(
                 || (
                     status.Code != CallCode.Unimplemented
                     && _content.Index > 0
-                    && RpcError.Of(status.Text).Kind != RpcErrorKind.PermissionDenied
+                    && RpcError.FromReply(status.Text).Kind != RpcErrorKind.PermissionDenied
                 );
         }
     }

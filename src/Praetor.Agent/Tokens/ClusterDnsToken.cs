@@ -67,7 +67,7 @@ public sealed partial class ClusterDnsToken(
         if (!result.TryGet(out var reply, out var error))
         {
             // Other parts of the agent report that the servers cannot be reached.
-            if (error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.NoLeader))
+            if (error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.LeaderUnavailable))
             {
                 Report(error.Text);
             }

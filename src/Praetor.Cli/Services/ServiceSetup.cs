@@ -135,7 +135,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         if (hasAcls && client.Transport.Secret.Length > 0)
         {
             var own = await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
-            if (ServiceTokens.ServiceOf(own) is not null)
+            if (ServiceTokens.FindService(own) is not null)
             {
                 // Reading the node's name would need agent:read.
                 return new Parts("this node", registration) { Accessor = own.AccessorID, SuppliedToken = own };
@@ -145,7 +145,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         try
         {
             var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
-            var accessor = hasAcls ? ServiceTokens.AccessorOf(agent.Datacenter, agent.NodeName, id) : "";
+            var accessor = hasAcls ? ServiceTokens.DeriveAccessorId(agent.Datacenter, agent.NodeName, id) : "";
             var hasToken = hasAcls && await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null;
             return new Parts(agent.NodeName, registration) { Accessor = accessor, HasToken = hasToken };
         }
@@ -163,7 +163,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
             return parts.Accessor.Length > 0 ? await CreateTokenAsync(service, parts, rollback) : "";
         }
 
-        var owner = ServiceTokens.ServiceOf(supplied);
+        var owner = ServiceTokens.FindService(supplied);
         if (owner != service.Name)
         {
             throw new CommandException(

@@ -8,7 +8,7 @@ namespace Praetor.Cli.Services;
 internal static class ServiceTokens
 {
     /// <summary>The accessor ID is derived, so that each command finds the token that another has created.</summary>
-    public static string AccessorOf(string datacenter, string node, string id) =>
+    public static string DeriveAccessorId(string datacenter, string node, string id) =>
         UuidText.Derive($"service/{datacenter}/{NameCase.Lower(node)}/{id}");
 
     /// <summary>The token is global, so that the sidecar can fail over to other datacenters.</summary>
@@ -16,7 +16,7 @@ internal static class ServiceTokens
         new()
         {
             AccessorID = accessor,
-            // .NET takes its 122 bits from the system's cryptographic generator.
+            // Guid.NewGuid uses the system's cryptographic random number generator.
             SecretID = Guid.NewGuid().ToString(),
             Description = $"Service {service.Id} on {node}, for `praetor services add`",
             ServiceIdentities = [new() { ServiceName = service.Name }],
@@ -26,7 +26,7 @@ internal static class ServiceTokens
     /// The service whose identity is the token's only permission. The result is null for any other token, which may be
     /// an operator's and must never be stored on an application's host.
     /// </summary>
-    public static string? ServiceOf(AclToken token) =>
+    public static string? FindService(AclToken token) =>
         token
             is {
                 ServiceIdentities: [var only],

@@ -73,7 +73,7 @@ internal sealed class ServicesTokenCommand : ApiCommand
     )
     {
         var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
-        var accessor = ServiceTokens.AccessorOf(datacenter, _node.Value, service.Id);
+        var accessor = ServiceTokens.DeriveAccessorId(datacenter, _node.Value, service.Id);
 
         // The old secret is not printed again, because the operator may want to replace a stolen token.
         if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null)

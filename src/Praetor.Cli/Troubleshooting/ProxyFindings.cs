@@ -39,7 +39,7 @@ internal static class ProxyFindings
             .Any(it => TimeAt(it, "expiration_time") < now || TimeAt(it, "valid_from") > now)
             ? new(
                 "A certificate has expired or is not valid yet",
-                "Check this machine's clock, and that the agent reaches the servers"
+                "Check this host's clock, and that the agent reaches the servers"
             )
             : new("Certificates are valid");
     }

@@ -231,7 +231,7 @@ internal sealed class AddressBuild(
     {
         var template = read.BeforeExpansion(key);
         var reason = template.Contains("{{", StringComparison.Ordinal)
-            ? $": {template} finds no address on this machine"
+            ? $": {template} finds no address on this host"
             : "";
         Refuse($"{key.Path} cannot be empty{reason}", key);
     }

@@ -79,7 +79,7 @@ internal sealed class ConfigReader
         }
         else if (string.IsNullOrWhiteSpace(expanded) && expanded != text)
         {
-            _warnings.Add($"{path} = {text} has no effect: the template finds no address on this machine");
+            _warnings.Add($"{path} = {text} has no effect: the template finds no address on this host");
         }
 
         return expanded;

@@ -61,11 +61,11 @@ public sealed class GrpcClient(
         catch (RpcException failed)
         {
             cancellationToken.ThrowIfCancellationRequested();
-            return ToError(failed);
+            return ToError(method, failed);
         }
     }
 
-    private static RpcError ToError(RpcException failed)
+    internal static RpcError ToError(RpcMethod method, RpcException failed)
     {
         var status = StatusOf(failed);
         if (ServerChannels.WasNotSent(failed))
@@ -73,10 +73,17 @@ public sealed class GrpcClient(
             return new RpcError(RpcErrorCode.ServerUnreachable, WellKnownErrors.ConnectPrefix + status.Text);
         }
 
-        var error = RpcError.Of(status.Text, ErrorTrailer.Find(failed));
+        var codeName = ErrorTrailer.Find(failed);
+        var error = RpcError.FromReply(status.Text, codeName);
         return (status.Code, error.Code) switch
         {
             (CallCode.Unavailable, RpcErrorCode.Unknown) => error with { Code = RpcErrorCode.Interrupted },
+            // Without a code, the error comes from the server's transport, which may have rejected only the reply.
+            (_, RpcErrorCode.Overloaded or RpcErrorCode.TooLarge) when codeName is null && !method.IsRead => error with
+            {
+                Code = RpcErrorCode.Interrupted,
+            },
+            // Consul uses this status only for a peering's secret. An ACL denial has the status Unknown.
             (CallCode.PermissionDenied, RpcErrorCode.Unknown) => error with
             {
                 Code = RpcErrorCode.PeeringTokenRejected,

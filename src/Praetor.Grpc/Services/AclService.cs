@@ -76,7 +76,7 @@ internal sealed class AclService(IServerLink link) : ACLService.ACLServiceBase, 
                 text
             ),
             RpcErrorKind.PermissionDenied => new(StatusCode.PermissionDenied, text),
-            RpcErrorKind.NoLeader or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited => new(
+            RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable or RpcErrorKind.RateLimited => new(
                 StatusCode.Unavailable,
                 text
             ),

@@ -34,11 +34,11 @@ internal static class DataplaneReplies
             (_, RpcErrorCode.TokenNotFound) => StatusCode.Unauthenticated,
             (_, RpcErrorCode.FeatureDisabled) => StatusCode.FailedPrecondition,
             (_, RpcErrorCode.LeaderRateLimited or RpcErrorCode.NotReady) => StatusCode.Unavailable,
-            (RpcErrorKind.NoLeader or RpcErrorKind.Unavailable, _) => StatusCode.Unavailable,
+            (RpcErrorKind.LeaderUnavailable or RpcErrorKind.Unavailable, _) => StatusCode.Unavailable,
             (RpcErrorKind.RateLimited, _) => StatusCode.ResourceExhausted,
             (RpcErrorKind.PermissionDenied, _) => StatusCode.PermissionDenied,
             (RpcErrorKind.NotFound, _) => StatusCode.NotFound,
-            (RpcErrorKind.Invalid, _) => StatusCode.InvalidArgument,
+            (RpcErrorKind.Other, _) => StatusCode.InvalidArgument,
             _ => StatusCode.Internal,
         };
         return new RpcException(new Status(code, error.OriginalText));

@@ -119,7 +119,7 @@ internal sealed partial class ApiExchange
     private static BadHttpRequestException Reject(BudgetClaim claim, long bytes, int statusIfTooLarge)
     {
         var error = OverloadErrors.Reject(claim, bytes);
-        return new(error.Text, error.IsReplyTooLong ? statusIfTooLarge : StatusCodes.Status429TooManyRequests);
+        return new(error.Text, error.IsTooLarge ? statusIfTooLarge : StatusCodes.Status429TooManyRequests);
     }
 
     private void ReleaseClaims()

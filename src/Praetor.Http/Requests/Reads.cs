@@ -53,7 +53,7 @@ internal static class Reads
         var result = await RequestAsync(exchange, agent, method, requested);
         if (
             fallsBackToStale
-            && result.Error?.Kind == RpcErrorKind.NoLeader
+            && result.Error?.Kind == RpcErrorKind.LeaderUnavailable
             && requested is { AllowStale: false, RequireConsistent: false }
         )
         {

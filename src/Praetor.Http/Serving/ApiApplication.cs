@@ -116,7 +116,7 @@ internal sealed partial class ApiApplication(
         bad.StatusCode switch
         {
             // Kestrel's text for a slow body names a setting that users do not have.
-            StatusCodes.Status408RequestTimeout => RpcError.Invalid(SlowBody),
+            StatusCodes.Status408RequestTimeout => new(RpcErrorCode.Interrupted, SlowBody),
             StatusCodes.Status429TooManyRequests => new(RpcErrorCode.Overloaded, bad.Message),
             // The memory budget uses 413 for a request that can never fit, and 500 for such a response.
             StatusCodes.Status413PayloadTooLarge or StatusCodes.Status500InternalServerError => new(

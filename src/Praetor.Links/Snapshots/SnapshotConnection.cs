@@ -84,7 +84,7 @@ public static class SnapshotConnection
             var reply = await RequestAsync(server, request, null, cancellationToken);
             if (reply.Error.Length > 0)
             {
-                return RpcError.Of(reply.Error, reply.PraetorErrorCode);
+                return RpcError.FromReply(reply.Error, reply.PraetorErrorCode);
             }
 
             saved = new SavedSnapshot(
@@ -115,7 +115,7 @@ public static class SnapshotConnection
         await using (server.Stream)
         {
             var reply = await RequestAsync(server, request, archive, cancellationToken);
-            return reply.Error.Length == 0 ? null : RpcError.Of(reply.Error, reply.PraetorErrorCode);
+            return reply.Error.Length == 0 ? null : RpcError.FromReply(reply.Error, reply.PraetorErrorCode);
         }
     }
 

@@ -4,8 +4,7 @@ using Praetor.Model.Rpc;
 namespace Praetor.Model.AgentCommands;
 
 /// <summary>
-/// The RPC methods by which an <see cref="AgentCommand"/> reaches its agent. Consul does not have these methods. On the
-/// wire, a command is called an "order", because agents of version 1.0.0-rc.1 expect that word.
+/// The RPC methods by which an <see cref="AgentCommand"/> reaches its agent. Consul does not have these methods.
 /// </summary>
 public static class AgentCommandMethods
 {
@@ -15,13 +14,13 @@ public static class AgentCommandMethods
     public static readonly RpcMethod<AgentCommandRequest, EmptyReply> Submit = Family.Add<
         AgentCommandRequest,
         EmptyReply
-    >("Praetor.SubmitOrder", MethodTraits.Write);
+    >("Praetor.SubmitAgentCommand", MethodTraits.Write);
 
     /// <summary>Reports the result of an agent's previous command, and fetches its next command.</summary>
     public static readonly RpcMethod<NextAgentCommandRequest, NextAgentCommandReply> Next = Family.Add<
         NextAgentCommandRequest,
         NextAgentCommandReply
-    >("Praetor.NextOrder", MethodTraits.Write);
+    >("Praetor.NextAgentCommand", MethodTraits.Write);
 }
 
 [WireRecord]
@@ -29,7 +28,6 @@ public sealed partial record AgentCommandRequest : WriteRequest, IServerRequest
 {
     public string Datacenter { get; init; } = "";
 
-    [FieldName("Order")]
     public AgentCommand Command { get; init; } = AgentCommand.Empty;
 }
 
@@ -51,6 +49,5 @@ public sealed partial record NextAgentCommandRequest : WriteRequest, IServerRequ
 public sealed partial record NextAgentCommandReply
 {
     /// <summary>The next command, or null if none is waiting.</summary>
-    [FieldName("Order")]
     public AgentCommand? Command { get; init; }
 }

@@ -10,7 +10,7 @@ public static class PoolEventNames
     public const string UserPrefix = "consul:event:";
 
     /// <summary>The leader has a command for the agent whose name is the payload. Praetor's own.</summary>
-    public const string AgentCommandWaits = "praetor:order";
+    public const string AgentCommandWaits = "praetor:command";
 
     /// <summary>A snapshot was restored, so the catalog may lack what agents have registered. Praetor's own.</summary>
     public const string Restored = "praetor:restored";

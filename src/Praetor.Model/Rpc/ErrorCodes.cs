@@ -19,12 +19,7 @@ public static class ErrorCodes
         public RpcErrorKind Kind => Describe(code).Kind;
 
         /// <summary>False if a write that failed with this code was certainly not applied.</summary>
-        public bool MayHaveBeenApplied =>
-            code
-                is RpcErrorCode.Unknown
-                    or RpcErrorCode.Internal
-                    or RpcErrorCode.Interrupted
-                    or RpcErrorCode.NoResponse;
+        public bool MayHaveBeenApplied => Describe(code).MayHaveBeenApplied;
 
         /// <summary>Whether the failure concerns one server, so that a call to another server may succeed.</summary>
         public bool IsServerFailure =>
@@ -40,37 +35,37 @@ public static class ErrorCodes
     public static RpcErrorCode? Find(string? name) =>
         name is not null && ByName.TryGetValue(name, out var code) ? code : null;
 
-    private static (string Name, RpcErrorKind Kind) Describe(RpcErrorCode code) =>
+    private static (string Name, RpcErrorKind Kind, bool MayHaveBeenApplied) Describe(RpcErrorCode code) =>
         code switch
         {
-            RpcErrorCode.Unknown => ("unknown", RpcErrorKind.Invalid),
-            RpcErrorCode.Internal => ("internal", RpcErrorKind.Internal),
-            RpcErrorCode.Invalid => ("invalid", RpcErrorKind.Invalid),
-            RpcErrorCode.ReadOnlyField => ("read-only-field", RpcErrorKind.Invalid),
-            RpcErrorCode.TooLarge => ("too-large", RpcErrorKind.Invalid),
-            RpcErrorCode.QuotaExceeded => ("quota-exceeded", RpcErrorKind.Invalid),
-            RpcErrorCode.UnknownMethod => ("unknown-method", RpcErrorKind.Invalid),
-            RpcErrorCode.FeatureDisabled => ("feature-disabled", RpcErrorKind.Invalid),
-            RpcErrorCode.AclDisabled => ("acl-disabled", RpcErrorKind.Invalid),
-            RpcErrorCode.AclBootstrapDone => ("acl-bootstrap-done", RpcErrorKind.Invalid),
-            RpcErrorCode.NotRegistered => ("not-registered", RpcErrorKind.Invalid),
-            RpcErrorCode.NotFound => ("not-found", RpcErrorKind.NotFound),
-            RpcErrorCode.PermissionDenied => ("permission-denied", RpcErrorKind.PermissionDenied),
-            RpcErrorCode.TokenNotFound => ("token-not-found", RpcErrorKind.PermissionDenied),
-            RpcErrorCode.AclObjectNotFound => ("acl-object-not-found", RpcErrorKind.PermissionDenied),
-            RpcErrorCode.PeeringTokenRejected => ("peering-token-rejected", RpcErrorKind.PermissionDenied),
-            RpcErrorCode.UnknownDatacenter => ("unknown-datacenter", RpcErrorKind.Unavailable),
-            RpcErrorCode.Conflict => ("conflict", RpcErrorKind.Invalid),
-            RpcErrorCode.NotReady => ("not-ready", RpcErrorKind.Invalid),
-            RpcErrorCode.NoLeader => ("no-leader", RpcErrorKind.NoLeader),
-            RpcErrorCode.ServerUnreachable => ("server-unreachable", RpcErrorKind.Unavailable),
-            RpcErrorCode.Unavailable => ("unavailable", RpcErrorKind.Unavailable),
-            RpcErrorCode.Interrupted => ("interrupted", RpcErrorKind.NoLeader),
-            RpcErrorCode.NoResponse => ("no-response", RpcErrorKind.Unavailable),
-            RpcErrorCode.Overloaded => ("overloaded", RpcErrorKind.RateLimited),
-            RpcErrorCode.ServerRateLimited => ("server-rate-limited", RpcErrorKind.RateLimited),
-            RpcErrorCode.LeaderRateLimited => ("leader-rate-limited", RpcErrorKind.RateLimited),
-            RpcErrorCode.RateLimited => ("rate-limited", RpcErrorKind.RateLimited),
+            RpcErrorCode.Unknown => ("unknown", RpcErrorKind.Other, true),
+            RpcErrorCode.Internal => ("internal", RpcErrorKind.Internal, true),
+            RpcErrorCode.Invalid => ("invalid", RpcErrorKind.Other, false),
+            RpcErrorCode.ReadOnlyField => ("read-only-field", RpcErrorKind.Other, false),
+            RpcErrorCode.TooLarge => ("too-large", RpcErrorKind.Other, false),
+            RpcErrorCode.QuotaExceeded => ("quota-exceeded", RpcErrorKind.Other, false),
+            RpcErrorCode.UnknownMethod => ("unknown-method", RpcErrorKind.Other, false),
+            RpcErrorCode.FeatureDisabled => ("feature-disabled", RpcErrorKind.Other, false),
+            RpcErrorCode.AclDisabled => ("acl-disabled", RpcErrorKind.Other, false),
+            RpcErrorCode.AclBootstrapDone => ("acl-bootstrap-done", RpcErrorKind.Other, false),
+            RpcErrorCode.NotRegistered => ("not-registered", RpcErrorKind.Other, false),
+            RpcErrorCode.NotFound => ("not-found", RpcErrorKind.NotFound, false),
+            RpcErrorCode.PermissionDenied => ("permission-denied", RpcErrorKind.PermissionDenied, false),
+            RpcErrorCode.TokenNotFound => ("token-not-found", RpcErrorKind.PermissionDenied, false),
+            RpcErrorCode.AclObjectNotFound => ("acl-object-not-found", RpcErrorKind.PermissionDenied, false),
+            RpcErrorCode.PeeringTokenRejected => ("peering-token-rejected", RpcErrorKind.PermissionDenied, true),
+            RpcErrorCode.UnknownDatacenter => ("unknown-datacenter", RpcErrorKind.Unavailable, false),
+            RpcErrorCode.Conflict => ("conflict", RpcErrorKind.Other, false),
+            RpcErrorCode.NotReady => ("not-ready", RpcErrorKind.Other, false),
+            RpcErrorCode.NoLeader => ("no-leader", RpcErrorKind.LeaderUnavailable, false),
+            RpcErrorCode.ServerUnreachable => ("server-unreachable", RpcErrorKind.Unavailable, false),
+            RpcErrorCode.Unavailable => ("unavailable", RpcErrorKind.Unavailable, false),
+            RpcErrorCode.Interrupted => ("interrupted", RpcErrorKind.LeaderUnavailable, true),
+            RpcErrorCode.NoResponse => ("no-response", RpcErrorKind.Unavailable, true),
+            RpcErrorCode.Overloaded => ("overloaded", RpcErrorKind.RateLimited, false),
+            RpcErrorCode.ServerRateLimited => ("server-rate-limited", RpcErrorKind.RateLimited, false),
+            RpcErrorCode.LeaderRateLimited => ("leader-rate-limited", RpcErrorKind.RateLimited, false),
+            RpcErrorCode.RateLimited => ("rate-limited", RpcErrorKind.RateLimited, false),
             _ => throw new InvariantException($"Unknown error code {code}."),
         };
 }

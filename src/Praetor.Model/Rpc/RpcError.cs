@@ -1,10 +1,10 @@
 namespace Praetor.Model.Rpc;
 
 /// <summary>Why a request was rejected or has failed.</summary>
-/// <param name="Code">The basis of every decision about the error.</param>
+/// <param name="Code">What went wrong, and whether a write may have been applied.</param>
 /// <param name="Text">
 /// Consul's text, which Consul's clients match on. It can contain a client's input, and only
-/// <see cref="ErrorTexts"/> may interpret it.
+/// <see cref="ErrorTextClassifier"/> may interpret it. Its prefix shows whether a server has forwarded the error.
 /// </param>
 public sealed record RpcError(RpcErrorCode Code, string Text)
 {
@@ -28,8 +28,8 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
 
     public RpcErrorKind Kind => Code.Kind;
 
-    /// <summary>Whether the reply does not fit the memory of a server on its way.</summary>
-    public bool IsReplyTooLong => Code == RpcErrorCode.TooLarge;
+    /// <summary>Whether the request or its reply does not fit the memory of a server on its way.</summary>
+    public bool IsTooLarge => Code == RpcErrorCode.TooLarge;
 
     /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
     public bool IsUnknownMethod => Code == RpcErrorCode.UnknownMethod;
@@ -41,10 +41,10 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
     /// Whether the called server itself has failed. An error that the server has only forwarded does not count, because
     /// any other server would forward the request to the same place.
     /// </summary>
-    public bool IsFailureOfCalledServer => Code.IsServerFailure && !ErrorTexts.IsForwarded(Text);
+    public bool IsFailureOfCalledServer => Code.IsServerFailure && !ErrorTextClassifier.IsForwarded(Text);
 
     /// <summary>The text for gRPC, where Consul does not mark forwarded errors.</summary>
-    public string OriginalText => ErrorTexts.RemoveCallPrefixes(Text);
+    public string OriginalText => ErrorTextClassifier.RemoveCallPrefixes(Text);
 
     /// <summary>The request cannot be carried out as it is. Nothing was written, and a retry does not help.</summary>
     public static RpcError Invalid(string text) => new(RpcErrorCode.Invalid, text);
@@ -56,11 +56,11 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
     /// <summary>Returns the error that another server has sent.</summary>
     /// <param name="text">The text, which determines the code only if the server has sent no known code.</param>
     /// <param name="codeName">Null or empty if the server runs Consul.</param>
-    public static RpcError Of(string text, string? codeName = null) =>
-        new(ErrorCodes.Find(codeName) ?? ErrorTexts.ClassifyReply(text), text);
+    public static RpcError FromReply(string text, string? codeName = null) =>
+        new(ErrorCodes.Find(codeName) ?? ErrorTextClassifier.ClassifyReply(text), text);
 
     /// <summary>Returns the error for a command, or for an operation of a transaction, that was rejected.</summary>
-    public static RpcError FromRejection(string text) => new(ErrorTexts.ClassifyRejection(text), text);
+    public static RpcError FromRejection(string text) => new(ErrorTextClassifier.ClassifyRejection(text), text);
 
     /// <summary>Whether sending the call again may help, and cannot apply a write twice.</summary>
     public bool AllowsResend(RpcMethod method) =>
@@ -73,13 +73,13 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
 }
 
 /// <summary>
-/// A group of error codes that are reported in the same way, for example with the same status or log level. The group
-/// does not say whether a call may be sent again. Use <see cref="RpcError.AllowsResend"/> for that decision.
+/// A group of error codes that most callers treat alike, for example with the same status or log level. The group does
+/// not say whether a write was applied. Use <see cref="RpcError.AllowsResend"/> before you send a write again.
 /// </summary>
 public enum RpcErrorKind
 {
-    /// <summary>The request makes no sense, or a rule of the store forbids it.</summary>
-    Invalid,
+    /// <summary>A server has returned an error of no other group. For example, the request is invalid.</summary>
+    Other,
 
     /// <summary>What the request names does not exist.</summary>
     NotFound,
@@ -87,10 +87,8 @@ public enum RpcErrorKind
     /// <summary>The token does not allow the request, or is unknown.</summary>
     PermissionDenied,
 
-    /// <summary>
-    /// No leader is known, or the leadership was lost before the write was committed. A later try may succeed.
-    /// </summary>
-    NoLeader,
+    /// <summary>No leader is known, or the call was interrupted. A write may have been applied.</summary>
+    LeaderUnavailable,
 
     /// <summary>No server can be reached, or no server of the requested datacenter.</summary>
     Unavailable,

@@ -69,7 +69,7 @@ public enum RpcErrorCode
     /// <summary>A part that the request needs is not ready. For example, the CA is still initializing.</summary>
     NotReady,
 
-    /// <summary>The datacenter has no leader.</summary>
+    /// <summary>The datacenter has no leader, or the leader is unreachable or not ready.</summary>
     NoLeader,
 
     /// <summary>The agent could not connect to a server, and did not send the request.</summary>
@@ -78,7 +78,7 @@ public enum RpcErrorCode
     /// <summary>No server of the requested datacenter is available, or the agent is stopping.</summary>
     Unavailable,
 
-    /// <summary>The server or its leadership was lost while the request was in progress.</summary>
+    /// <summary>The connection broke, the request timed out, or the leader changed during the request.</summary>
     Interrupted,
 
     /// <summary>

@@ -27,8 +27,8 @@ public abstract class RpcMethod
     public bool IsRead { get; }
 
     /// <summary>
-    /// Whether a client agent lets equal requests share one call. This suits a frequent read that has no effect, and
-    /// whose reply does not differ for each client as the order of a prepared query's instances does.
+    /// Whether a client agent lets equal requests share one call. Share only frequent reads whose reply is the same
+    /// for every client. For example, a prepared query shuffles its instances, so it is not shared.
     /// </summary>
     public bool IsShared { get; }
 

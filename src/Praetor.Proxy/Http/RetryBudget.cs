@@ -10,7 +10,7 @@ namespace Praetor.Proxy.Http;
 /// <param name="body">Null if the request has no body.</param>
 internal sealed class RetryBudget(RetryRules? rules, UpstreamCluster cluster, RequestBody? body) : IDisposable
 {
-    // As often as .NET's client sends a refused request without a body again.
+    // .NET's HTTP client also resends a refused request three times.
     private const int ResendsMax = 3;
 
     private int _resends;

@@ -57,7 +57,7 @@ internal sealed class ApiWatch<T>(string subject, Func<ReadOptions, Cancellation
                     "source",
                     $"cannot read {subject}, so the proxy keeps using the last known data: {failure.Message}"
                 );
-                return RpcError.Invalid(failure.Message);
+                return new RpcError(RpcErrorCode.Unknown, failure.Message);
             }
         }
     }

@@ -64,7 +64,7 @@ internal sealed class CallClient(Stream stream)
             throw new WireFormatException(0, $"received a response to call {sequence} instead of {_sequence}");
         }
 
-        return text.Length > 0 ? RpcError.Of(text, codeName) : null;
+        return text.Length > 0 ? RpcError.FromReply(text, codeName) : null;
     }
 
     private async ValueTask<RpcResult<TReply>> DecodeAsync<TRequest, TReply>(

@@ -91,8 +91,7 @@ internal sealed class AgentCommandHandlers(
                 await journal.RecordAgentCommandAsync(command, caller.Author);
             }
 
-            var agentError = await WakeUntilAsync(command.Node, result.Task, cancellationToken);
-            return agentError.Length > 0 ? new RpcError(RpcErrorCode.Unknown, agentError) : EmptyReply.Empty;
+            return await WakeUntilAsync(command.Node, result.Task, cancellationToken);
         }
         finally
         {
@@ -156,7 +155,7 @@ internal sealed class AgentCommandHandlers(
         var isLeave = command.Action == AgentCommandActions.ForceLeave;
         if (lan.View.Find(command.Node) is not { Status: MemberStatus.Alive } member)
         {
-            return isLeave ? null : RpcError.Invalid("No agent is running on the node");
+            return isLeave ? null : new RpcError(RpcErrorCode.NotReady, "No agent is running on the node");
         }
 
         if (isLeave)
@@ -186,7 +185,7 @@ internal sealed class AgentCommandHandlers(
         && instance.Service != command.ServiceName;
 
     // 2.
-    private async ValueTask<string> WakeUntilAsync(
+    private async ValueTask<RpcResult<EmptyReply>> WakeUntilAsync(
         string node,
         Task<string> result,
         CancellationToken cancellationToken
@@ -205,18 +204,23 @@ internal sealed class AgentCommandHandlers(
                 { } fault
             )
             {
-                return fault;
+                return new RpcError(RpcErrorCode.Internal, fault);
             }
 
             if (await Task.WhenAny(result, Task.Delay(RetryInterval, time, cancellationToken)) == result)
             {
-                return await result;
+                return await result is { Length: > 0 } error
+                    ? new RpcError(RpcErrorCode.Unknown, error)
+                    : EmptyReply.Empty;
             }
 
             cancellationToken.ThrowIfCancellationRequested();
         }
 
-        return "The agent has not confirmed the command. Check that it is running, and that its agent token has node:write for its node";
+        return new RpcError(
+            RpcErrorCode.NoResponse,
+            "The agent has not confirmed the command. Check that it is running, and that its agent token has node:write for its node"
+        );
     }
 
     // 3.

@@ -7,6 +7,7 @@ using Praetor.Mesh.Spiffe;
 using Praetor.Model.AutoConfig;
 using Praetor.Model.Membership;
 using Praetor.Model.Protos;
+using Praetor.Model.Rpc;
 using Praetor.Server.Acl.Objects;
 using Praetor.Server.CA;
 using Praetor.Server.Commands;
@@ -64,7 +65,10 @@ internal sealed class AutoConfigHandlers(
     {
         if (!settings.AllowsAutoEncrypt)
         {
-            throw new CAException("AutoEncrypt.AllowTLS must be enabled in order to use this endpoint");
+            throw new CAException(
+                RpcErrorCode.FeatureDisabled,
+                "AutoEncrypt.AllowTLS must be enabled in order to use this endpoint"
+            );
         }
 
         if (settings.IsOtherDatacenter(request.Datacenter))
@@ -105,7 +109,7 @@ internal sealed class AutoConfigHandlers(
 
         if (introTokens is null || settings.AutoConfig is not { } own)
         {
-            throw new CAException("Auto Config is disabled");
+            throw new CAException(RpcErrorCode.FeatureDisabled, "Auto Config is disabled");
         }
 
         if (await introTokens.DenialOfAsync(request, cancellationToken) is { } denial)

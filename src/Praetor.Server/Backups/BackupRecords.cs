@@ -23,7 +23,7 @@ internal static class BackupRecords
             ? GoodBackup.FromJson(state.KvGet(null, GoodBackup.Key).Value?.Value ?? default)
             : GoodBackup.FromJson(Encoding.UTF8.GetBytes(state.SystemMetadata(null, MetadataKey).Value?.Value ?? ""));
 
-    public static SystemMetadataRequest CommandOf(GoodBackup backup) =>
+    public static SystemMetadataRequest CreateCommand(GoodBackup backup) =>
         new()
         {
             Op = "upsert",

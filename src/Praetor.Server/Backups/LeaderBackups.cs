@@ -67,7 +67,7 @@ internal sealed partial class LeaderBackups(
         {
             var recorded = await proposals.ProposeAsync(
                 MessageType.SystemMetadata,
-                BackupRecords.CommandOf(backup),
+                BackupRecords.CreateCommand(backup),
                 CommandAuthor.None,
                 cancellationToken
             );

@@ -4,6 +4,7 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
 
 namespace Praetor.Server.CA;
@@ -32,7 +33,11 @@ internal sealed class BuiltInProvider(
     public string Name => ProviderSettings.BuiltIn;
 
     private Signer Signer =>
-        signer ?? throw new CAException("the state store has no private key for the active root certificate");
+        signer
+        ?? throw new CAException(
+            RpcErrorCode.Internal,
+            "the state store has no private key for the active root certificate"
+        );
 
     public ValueTask<bool> IsInUseAsync(CAState state, CancellationToken cancellationToken) =>
         ValueTask.FromResult(signer is not null);

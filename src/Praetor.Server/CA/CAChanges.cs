@@ -143,6 +143,7 @@ internal sealed partial class CAChanges(
     {
         if (given.ModifyIndex != 0 && given.ModifyIndex != stored.ModifyIndex)
         {
+            // This is no temporary conflict, because the same request would always have the outdated index.
             throw new CAException(WellKnownErrors.CAConfigurationChanged);
         }
 

@@ -9,8 +9,12 @@ namespace Praetor.Server.CA;
 /// </summary>
 internal sealed class CAException(RpcError error) : Exception(error.Text)
 {
+    /// <summary>Rejects an invalid request. Use another code for a failure that is not the request's fault.</summary>
     public CAException(string text)
         : this(RpcError.Invalid(text)) { }
+
+    public CAException(RpcErrorCode code, string text)
+        : this(new RpcError(code, text)) { }
 
     public RpcError Error => error;
 

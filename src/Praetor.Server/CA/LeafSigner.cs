@@ -116,6 +116,7 @@ internal sealed class LeafSigner(
         )
         {
             throw new CAException(
+                RpcErrorCode.Internal,
                 "error issuing cert: Vault signed with an intermediate certificate that differs from the stored one"
             );
         }

@@ -14,7 +14,8 @@ namespace Praetor.Server.Federation;
 /// </summary>
 internal sealed class FederationLog(Proposals proposals, ServerDirectory servers, ServerSettings settings)
 {
-    private static readonly RpcError Disabled = RpcError.Invalid(
+    private static readonly RpcError Disabled = new(
+        RpcErrorCode.NotReady,
         "Federation states are currently disabled until all servers in the datacenter support the feature"
     );
 

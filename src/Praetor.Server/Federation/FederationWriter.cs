@@ -85,7 +85,7 @@ internal sealed partial class FederationWriter(
         var error = settings.IsPrimary
             ? await log.UpsertAsync(state, CommandAuthor.None, term)
             : await SendAsync(state, term);
-        if (error is { Kind: not RpcErrorKind.NoLeader } && _failures.IsDue(out _))
+        if (error is { Kind: not RpcErrorKind.LeaderUnavailable } && _failures.IsDue(out _))
         {
             LogFailed(logger, error.Text);
         }

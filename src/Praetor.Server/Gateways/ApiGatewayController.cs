@@ -45,7 +45,7 @@ internal sealed partial class ApiGatewayController(
         using var watch = new WatchSet();
         if (await SettleAsync(watch, term) is { } error)
         {
-            if (error.Kind != RpcErrorKind.NoLeader && _failures.IsDue(out _))
+            if (error.Kind != RpcErrorKind.LeaderUnavailable && _failures.IsDue(out _))
             {
                 LogFailed(logger, error.Text);
             }

@@ -57,7 +57,7 @@ internal sealed class KvHandlers(Proposals proposals, BlockingQuery queries, Loc
             cancellationToken
         );
         return result.TryGet(out var held, out var error) ? held
-            : error.Kind == RpcErrorKind.Invalid ? error with { Text = WellKnownErrors.ApplyPrefix + error.Text }
+            : error.Kind == RpcErrorKind.Other ? error with { Text = WellKnownErrors.ApplyPrefix + error.Text }
             : error;
     }
 

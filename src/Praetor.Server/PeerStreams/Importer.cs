@@ -47,7 +47,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             : Task.CompletedTask;
 
     /// <returns>
-    /// Null if the state has it now. <see cref="RpcErrorKind.NoLeader"/> if it could not be written at this moment, and
+    /// Null if the state has it now. <see cref="RpcErrorKind.LeaderUnavailable"/> if it could not be written at this moment, and
     /// the stream must begin again; any other error refuses the resource.
     /// </returns>
     public async ValueTask<RpcError?> ImportAsync(PeerResponse response, CancellationToken cancellationToken) =>
@@ -119,7 +119,7 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             }
 
             var results = await Task.WhenAll([.. batch.Select(ProposeAsync)]);
-            if (results.OfType<RpcError>().MinBy(static it => it.Kind != RpcErrorKind.NoLeader) is { } error)
+            if (results.OfType<RpcError>().MinBy(static it => it.Kind != RpcErrorKind.LeaderUnavailable) is { } error)
             {
                 return error;
             }

@@ -142,7 +142,7 @@ internal sealed partial class StreamSession
         var refusal = FaultOf(response) is { } fault ? new CallStatus(CallCode.InvalidArgument, fault) : null;
         if (refusal is null && await _importer.ImportAsync(response, cancellationToken) is { } error)
         {
-            if (error.Kind == RpcErrorKind.NoLeader)
+            if (error.Kind == RpcErrorKind.LeaderUnavailable)
             {
                 // A peer sends nothing again after a NACK, but everything on a new stream.
                 return OutcomeInState(null) ?? StreamOutcome.Of(CallCode.Unavailable, error.Text);

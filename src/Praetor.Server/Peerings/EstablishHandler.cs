@@ -73,7 +73,10 @@ internal sealed class EstablishHandler(
         // 4. The write would bring back a peering that was deleted during the exchange.
         if (store.View().PeeringById(null, peering.ID).Value is null)
         {
-            return RpcError.Invalid("the peering was deleted while it was being established; generate a new token");
+            return new RpcError(
+                RpcErrorCode.Internal,
+                "the peering was deleted while it was being established; generate a new token"
+            );
         }
 
         var established = peering.ToStored();

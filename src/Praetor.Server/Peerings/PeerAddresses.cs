@@ -54,7 +54,10 @@ internal static class PeerAddresses
             select (it.Node?.Name ?? "", HostPort.Join(host, port)),
         ];
 
-    /// <summary>The addresses for a token, or Consul's error if there are none.</summary>
+    /// <summary>
+    /// Returns the addresses for a token, or Consul's error if there are none. As in Consul, the peering is already
+    /// stored by then, so the error's code must say that the write may have been applied.
+    /// </summary>
     public static RpcResult<IReadOnlyList<string>> ForToken(StateView view)
     {
         var (addresses, whenEmpty) = AreThroughGateways(view, null)
@@ -66,7 +69,7 @@ internal static class PeerAddresses
                 [.. OfServers(view, null).Select(static it => it.Address)],
                 "a grpc bind port must be specified in the configuration for all servers"
             );
-        return addresses.Count > 0 ? RpcResult.Of(addresses) : RpcError.Invalid(whenEmpty);
+        return addresses.Count > 0 ? RpcResult.Of(addresses) : new RpcError(RpcErrorCode.Internal, whenEmpty);
     }
 
     private static List<string> Gateways(StateView view, WatchSet? watch, bool isWan) =>

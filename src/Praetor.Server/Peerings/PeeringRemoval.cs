@@ -74,7 +74,7 @@ internal sealed partial class PeeringRemoval(
             return ++_rounds;
         }
 
-        if (error.Kind != RpcErrorKind.NoLeader && _failures.IsDue(out _))
+        if (error.Kind != RpcErrorKind.LeaderUnavailable && _failures.IsDue(out _))
         {
             LogFailed(logger, peering.Name, error.Text);
         }

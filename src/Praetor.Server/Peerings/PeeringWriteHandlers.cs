@@ -88,7 +88,7 @@ internal static class PeeringProposals
     {
         var write = new PeeringWriteRequest { Peering = peering, SecretsRequest = secrets };
         var result = await proposals.ProposeMessageAsync(MessageType.PeeringWrite, write, cancellationToken);
-        return result.Error is { Kind: RpcErrorKind.Invalid } refused
+        return result.Error is { Kind: RpcErrorKind.Other } refused
             ? refused with
             {
                 Text = $"failed to write peering: {refused.Text}",

@@ -74,7 +74,7 @@ internal sealed class PreparedQueryHandlers(
         return result.Error switch
         {
             null => decided.Query.ID,
-            { Kind: RpcErrorKind.Invalid } error => error with { Text = WellKnownErrors.ApplyPrefix + error.Text },
+            { Kind: RpcErrorKind.Other } error => error with { Text = WellKnownErrors.ApplyPrefix + error.Text },
             var error => error,
         };
     }

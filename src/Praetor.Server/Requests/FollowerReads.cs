@@ -51,7 +51,7 @@ internal sealed partial class FollowerReads(
 
     // This is not RpcError.NoLeader, because the server would then hold and retry the call, which would delay the
     // follower's reads.
-    private static readonly RpcError NotLeader = RpcError.Invalid("node is not the leader");
+    private static readonly RpcError NotLeader = new(RpcErrorCode.NotReady, "node is not the leader");
 
     private readonly Channel<TaskCompletionSource<bool>> _waiting = Channel.CreateBounded<TaskCompletionSource<bool>>(
         new BoundedChannelOptions(WaitingMax) { SingleReader = true }

@@ -111,7 +111,7 @@ internal sealed class RequestForwarding(
         }
     }
 
-    // A server that has responded speaks for its datacenter, and has already waited for a leader.
+    // A server that reports no leader has already waited for one, so the next server would not help.
     private static bool IsForNextServer(RpcMethod method, RpcError? error) =>
         error is { Code: RpcErrorCode.ServerUnreachable or RpcErrorCode.Interrupted } && error.AllowsResend(method);
 

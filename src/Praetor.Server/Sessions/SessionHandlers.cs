@@ -115,7 +115,7 @@ internal sealed class SessionHandlers(
     {
         var result = await proposals.ProposeAsync(MessageType.Session, request, caller.Author, cancellationToken);
         return result.Error is not { } error ? (request.Op == SessionOp.Create ? request.Session.ID : "")
-            : error.Kind == RpcErrorKind.Invalid ? error with { Text = "apply failed: " + error.Text }
+            : error.Kind == RpcErrorKind.Other ? error with { Text = "apply failed: " + error.Text }
             : error;
     }
 

@@ -152,7 +152,7 @@ internal sealed class SnapshotHandlers(
     /// </summary>
     private RpcError NothingToSave() =>
         new(
-            RpcErrorCode.Internal,
+            RpcErrorCode.NotReady,
             "failed to create Raft snapshot: nothing new to snapshot: this server has not applied any log entry since it started"
                 + (
                     raft.KnowsLeader
@@ -230,7 +230,7 @@ internal sealed class SnapshotHandlers(
         return status switch
         {
             GroupStatus.NotLeader => RpcError.NoLeader,
-            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, WellKnownErrors.NoLeader),
+            GroupStatus.Stopped => new RpcError(RpcErrorCode.Interrupted, "raft is already shutdown"),
             _ => new RpcError(RpcErrorCode.Internal, $"Raft error when restoring snapshot: {status}"),
         };
     }

@@ -66,7 +66,7 @@ public sealed partial class StateTransaction
     /// <returns>False if it was noted before.</returns>
     private bool JoinLater(string node, string? service, string peer) =>
         (_unjoined ??= new(UnjoinedOrder)).Add(
-            new Unjoined(NameCase.Lower(peer), NameCase.Lower(node), service is null ? null : NameCase.Lower(service))
+            new Unjoined(NameCase.Lower(node), service is null ? null : NameCase.Lower(service), NameCase.Lower(peer))
         );
 
     private void JoinInstances()
@@ -78,7 +78,7 @@ public sealed partial class StateTransaction
 
         foreach (var unjoined in _unjoined)
         {
-            var (peer, node, id) = unjoined;
+            var (node, id, peer) = unjoined;
             if (id is null)
             {
                 Instances.JoinAll(_store, node, peer);
@@ -94,5 +94,5 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>The key of an instance in lower case; without a service, all instances of the node.</summary>
-    private sealed record Unjoined(string Peer, string Node, string? Service);
+    private sealed record Unjoined(string Node, string? Service, string Peer);
 }

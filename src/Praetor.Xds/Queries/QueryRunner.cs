@@ -55,12 +55,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
             var result = await tokens.FetchAsync(index, ended);
             if (!result.TryGet(out var queryResult, out var error))
             {
-                Publish(before =>
-                    StateAfter(error, before, key) with
-                    {
-                        IsInvalid = error.Kind == RpcErrorKind.Invalid,
-                    }
-                );
+                Publish(before => StateAfter(error, before, key) with { IsInvalid = error.Kind == RpcErrorKind.Other });
                 return error;
             }
 
@@ -135,7 +130,7 @@ internal sealed partial class QueryRunner(FetchQuery fetch, TimeProvider time, J
         return error.Kind switch
         {
             RpcErrorKind.PermissionDenied => failed with { IsPartial = false },
-            RpcErrorKind.Invalid or RpcErrorKind.NotFound => failed,
+            RpcErrorKind.Other or RpcErrorKind.NotFound => failed,
             _ => failed with { IsWaiting = !((IQuery)key).MayBeSlow },
         };
     }

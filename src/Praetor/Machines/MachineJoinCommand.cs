@@ -98,7 +98,7 @@ internal sealed class MachineJoinCommand : SetUpCommand
                     return response;
                 }
 
-                isRejected |= error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.NoLeader);
+                isRejected |= error.Kind is not (RpcErrorKind.Unavailable or RpcErrorKind.LeaderUnavailable);
                 // The text may be an attacker's, and must not control the terminal.
                 var reason = string.Concat(error.Text.Where(static letter => !char.IsControl(letter)));
                 ReportOnce(error.Kind == RpcErrorKind.Unavailable ? reason : $"{address}: {reason}");

@@ -192,7 +192,7 @@ public sealed class AddressTests
     [Fact]
     public void An_optional_address_whose_template_finds_nothing_is_warned_of() =>
         Assert.Equal(
-            ["advertise_addr = {{ GetPublicIP }} has no effect: the template finds no address on this machine"],
+            ["advertise_addr = {{ GetPublicIP }} has no effect: the template finds no address on this host"],
             new ScriptedMachine().Load("-dev", "-advertise={{ GetPublicIP }}").Warnings
         );
 
@@ -254,7 +254,7 @@ public sealed class AddressTests
         machine.Interfaces.RemoveAll(static one => one.HasDefaultRoute);
 
         Assert.Equal(
-            $$$"""{{{key}}} cannot be empty: {{ GetPrivateIP }} finds no address on this machine""",
+            $$$"""{{{key}}} cannot be empty: {{ GetPrivateIP }} finds no address on this host""",
             machine.Load("-config-file=a.json", "-data-dir=/d").ErrorText
         );
     }

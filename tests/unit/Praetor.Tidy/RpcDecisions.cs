@@ -8,7 +8,7 @@ public sealed partial class RpcDecisions
 {
     private static readonly string[] MayReadErrorTexts =
     [
-        "src/Praetor.Model/Rpc/ErrorTexts.cs",
+        "src/Praetor.Model/Rpc/ErrorTextClassifier.cs",
         // This file only copies the accessor ID and the permission from a denial into a log line.
         "src/Praetor.Agent/Audit/DenialLog.cs",
         // These files read HTTP responses, which have no code if the agent runs Consul.
@@ -30,6 +30,7 @@ public sealed partial class RpcDecisions
 
     [Theory]
     [InlineData("result.Error?.Text.Contains(\"leader\")")]
+    [InlineData("fault.Text.StartsWith(\"rpc\")")]
     [InlineData("error.Text == \"EOF\"")]
     [InlineData("error is { Text: \"EOF\" }")]
     [InlineData("{ Text: not WellKnownErrors.NoLeader }")]
@@ -51,7 +52,7 @@ public sealed partial class RpcDecisions
 
     [GeneratedRegex(
         """
-            ([eE]rror|[dD]enial|[rR]efusal|[rR]ejection|[fF]ailure)[?!]?\.(Original)?Text
+            ([eE]rror|[dD]enial|[rR]efusal|[rR]ejection|[fF]ailure|[fF]ault|refused|lost|unknown|unreachable)[?!]?\.(Original)?Text
                 \s*(\.(Contains|StartsWith|EndsWith|Equals|IndexOf)\( | (==|!=|is|is\ not)\s+["A-Z] | switch)
             | [eE]rror\ is\ (not\ )?\{[^}]*Text:\ (not\ )?"
             | (\.(Contains|StartsWith|EndsWith|Equals|IndexOf)\( | == | != | \b(is|not|or|case|Text:))

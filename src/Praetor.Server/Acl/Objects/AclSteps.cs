@@ -66,7 +66,7 @@ internal static class AclSteps
         {
             // Another request took the name first, or deleted what this one names: the text is the same as if it had
             // come earlier.
-            return error.Kind == RpcErrorKind.Invalid ? decide().Error ?? error : error;
+            return error.Kind == RpcErrorKind.Other ? decide().Error ?? error : error;
         }
 
         return findStored(decided) ?? decided;

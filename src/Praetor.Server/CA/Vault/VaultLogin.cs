@@ -5,6 +5,7 @@ using Praetor.Foundation.Network;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Server.CA.Vault;
 
@@ -42,7 +43,10 @@ internal sealed class VaultLogin(VaultAuthMethod method, VaultApi api, ServerSea
         }
         catch (Exception failure) when (failure is IOException or AuthMethodException)
         {
-            throw new CAException($"error reading the identity of this host for Vault: {failure.Message}");
+            throw new CAException(
+                RpcErrorCode.NotReady,
+                $"error reading the identity of this host for Vault: {failure.Message}"
+            );
         }
     }
 

@@ -4,6 +4,7 @@ using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.CA;
 using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
 
 namespace Praetor.Server.CA.Vault;
 
@@ -157,7 +158,10 @@ internal sealed class VaultProvider : ICAProvider
                 ValidAfter = GoTime.From(details.Terms.NotBefore),
                 ValidBefore = GoTime.From(details.Terms.NotAfter),
             }
-            : throw new CAException("error issuing cert: the names that Vault signed differ from the requested names");
+            : throw new CAException(
+                RpcErrorCode.Internal,
+                "error issuing cert: the names that Vault signed differ from the requested names"
+            );
     }
 
     /// <summary>
@@ -250,7 +254,7 @@ internal sealed class VaultProvider : ICAProvider
 
         var issuer =
             imported["mapping"].Members.FirstOrDefault(it => keyId.Equals(it.Value)).Key
-            ?? throw new CAException("Vault does not have the key of the new intermediate");
+            ?? throw new CAException(RpcErrorCode.Internal, "Vault does not have the key of the new intermediate");
         var old = await _intermediate.TryAsync("GET", "issuer/default", null, cancellationToken);
         await _intermediate.WriteAsync("config/issuers", [("default", issuer)], cancellationToken);
         if (old["certificate"].Text.Trim() == replaced?.Trim())

@@ -58,6 +58,6 @@ internal sealed class ScriptedServers(TimeProvider time) : IServerLink
             AclPolicyBatchRequest => new AclPolicyBatchReply { Policies = [Policy] },
             _ => WellKnownErrors.PermissionDenied,
         };
-        return response is string error ? RpcError.Of(error) : (TReply)response;
+        return response is string error ? RpcError.FromReply(error) : (TReply)response;
     }
 }

@@ -58,12 +58,12 @@ internal sealed class FakeCatalog(Random random, TimeProvider time) : IServerLin
     {
         if (LimitsReads && method.IsRead)
         {
-            return RpcError.Of(WellKnownErrors.RateLimited);
+            return RpcError.FromReply(WellKnownErrors.RateLimited);
         }
 
         if (HasNoRoomForReplies && request is QueryOptions { Filter: "" })
         {
-            return RpcError.Of(WellKnownErrors.CallPrefix + WellKnownErrors.ReplyTooLong);
+            return RpcError.FromReply(WellKnownErrors.CallPrefix + WellKnownErrors.ReplyTooLong);
         }
 
         await Task.Delay(TimeSpan.FromMilliseconds(random.Next(1, 20)), time, cancellationToken);

@@ -137,7 +137,7 @@ public sealed class AuditTests : IDisposable
     public void Denial_that_no_rule_caused_is_logged_without_the_advice_to_explain_it()
     {
         new DenialLog(_clock, _log.CreateLogger<DenialLog>()).Add(
-            RpcError.Of(WellKnownErrors.AclNotFound),
+            RpcError.FromReply(WellKnownErrors.AclNotFound),
             "10.0.0.1",
             "/v1/kv/"
         );

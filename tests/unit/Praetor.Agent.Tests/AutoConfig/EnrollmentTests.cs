@@ -170,7 +170,7 @@ public sealed class EnrollmentTests : IServerLink
 
         if (request is CASignRequest sign && sign.Token != _knownToken)
         {
-            return RpcError.Of(WellKnownErrors.AclNotFound);
+            return RpcError.FromReply(WellKnownErrors.AclNotFound);
         }
 
         var root = new CARoot { Active = true, SigningKeyID = _issuer.PublicKeyOf(_signingKey).Encoded };

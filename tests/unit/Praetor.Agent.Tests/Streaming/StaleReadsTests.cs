@@ -66,7 +66,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
             await ReadOftenAsync(link, Web);
             (_version, _refusal) = (
                 new() { Index = index, Instances = instances },
-                error is null ? null : RpcError.Of(error)
+                error is null ? null : RpcError.FromReply(error)
             );
             await PassAsync(2.01);
             Assert.Equal(0, (await ReadAsync(link, Web)).Backend);
@@ -128,7 +128,7 @@ public sealed class StaleReadsTests : IServerLink, IRemoteSubscriptions
     public void Server_of_Consul_is_asked_once_and_gets_no_subscription() =>
         Run(async link =>
         {
-            _refusal = RpcError.Of("rpc: can't find service Praetor.ServiceVersions");
+            _refusal = RpcError.FromReply("rpc: can't find service Praetor.ServiceVersions");
             Assert.Equal((0, 1, 0), ((await ReadOftenAsync(link, Web)).Backend, _confirmations, _subscriptions));
         });
 

@@ -174,7 +174,7 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
         RpcMethod<TRequest, TReply> method,
         TRequest request,
         CancellationToken cancellationToken
-    ) => ValueTask.FromResult<RpcResult<TReply>>(RpcError.Of("100 % of ä\n"));
+    ) => ValueTask.FromResult<RpcResult<TReply>>(RpcError.FromReply("100 % of ä\n"));
 
     /// <summary>A new connection, for a test that writes frames itself.</summary>
     public Stream Connect()

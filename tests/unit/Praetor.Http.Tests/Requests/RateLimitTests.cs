@@ -13,7 +13,7 @@ public sealed class RateLimitTests
     [InlineData(WellKnownErrors.CallPrefix + WellKnownErrors.LeaderRateLimited, HttpStatusCode.ServiceUnavailable)]
     public async Task The_status_says_whether_another_server_may_answer(string text, HttpStatusCode status)
     {
-        await using var agent = await ScriptedAgent.StartAsync("", _ => RpcError.Of(text));
+        await using var agent = await ScriptedAgent.StartAsync("", _ => RpcError.FromReply(text));
         using var response = await agent.Client.GetAsync("/v1/kv/a");
 
         Assert.Equal((status, text), (response.StatusCode, await response.Content.ReadAsStringAsync()));

@@ -15,7 +15,7 @@ public sealed class SummaryEndpointsTests
             "",
             request =>
                 request is CatalogSummaryRequest
-                    ? RpcError.Of("rpc error making call: rpc: can't find service Praetor.CatalogSummary")
+                    ? RpcError.FromReply("rpc error making call: rpc: can't find service Praetor.CatalogSummary")
                     : new IndexedNodeDump { Dump = [node] }
         );
 

@@ -22,8 +22,8 @@ public sealed class RpcErrorTests
     [InlineData("Rate limit reached, try again later", RpcErrorCode.RateLimited)]
     public void Text_of_Consul_has_the_same_code_after_it_was_forwarded(string text, RpcErrorCode code)
     {
-        Assert.Equal(code, RpcError.Of(text).Code);
-        Assert.Equal(code, RpcError.Of($"rpc error making call: rpc error making call: {text}").Code);
+        Assert.Equal(code, RpcError.FromReply(text).Code);
+        Assert.Equal(code, RpcError.FromReply($"rpc error making call: rpc error making call: {text}").Code);
     }
 
     [Theory]
@@ -32,7 +32,7 @@ public sealed class RpcErrorTests
     [InlineData("unknown operation: No cluster leader")]
     public void Unknown_text_means_that_the_write_may_have_been_applied(string text)
     {
-        var code = RpcError.Of(text).Code;
+        var code = RpcError.FromReply(text).Code;
 
         Assert.Equal(RpcErrorCode.Unknown, code);
         Assert.True(code.MayHaveBeenApplied);
@@ -42,10 +42,10 @@ public sealed class RpcErrorTests
     public void Code_from_the_wire_takes_precedence_over_the_text() =>
         Assert.All(
             Enum.GetValues<RpcErrorCode>(),
-            code => Assert.Equal(code, RpcError.Of("ACL not found", code.Name).Code)
+            code => Assert.Equal(code, RpcError.FromReply("ACL not found", code.Name).Code)
         );
 
     [Fact]
     public void Code_of_a_newer_release_falls_back_to_the_text() =>
-        Assert.Equal(RpcErrorCode.TokenNotFound, RpcError.Of("ACL not found", "token-expired").Code);
+        Assert.Equal(RpcErrorCode.TokenNotFound, RpcError.FromReply("ACL not found", "token-expired").Code);
 }

@@ -77,7 +77,7 @@ public sealed class ServerMethodsTests
         Assert.True(good.TryGet(out _, out _));
         Assert.Equal("No cluster leader", bad.Error!.ToString());
         Assert.False(bad.TryGet(out _, out var error));
-        Assert.Equal(RpcErrorKind.NoLeader, error.Kind);
+        Assert.Equal(RpcErrorKind.LeaderUnavailable, error.Kind);
         Assert.Equal("No cluster leader", bad.Match(value => value.ToString(), failed => failed.Text));
     }
 

@@ -294,7 +294,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
         var error = await buffer.EncodeAsync(KvMethods.List, ListOf(300), _stop.Token);
 
-        Assert.True(error is { IsReplyTooLong: true, Kind: RpcErrorKind.Invalid });
+        Assert.True(error is { IsTooLarge: true, Kind: RpcErrorKind.Other });
     }
 
     /// <summary>Bug: a follower received and decoded the replies of its leader without claiming memory.</summary>

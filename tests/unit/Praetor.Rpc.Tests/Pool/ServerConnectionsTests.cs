@@ -41,7 +41,7 @@ public sealed class ServerConnectionsTests
         );
 
         await refusing;
-        Assert.Equal(RpcErrorKind.NoLeader, result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.LeaderUnavailable, result.Error?.Kind);
         Assert.StartsWith("session shutdown: ", result.Error?.Text, StringComparison.Ordinal);
         Assert.Contains("tls.internal_rpc.verify_incoming", result.Error?.Text, StringComparison.Ordinal);
     }
@@ -75,7 +75,7 @@ public sealed class ServerConnectionsTests
         Assert.Equal(RpcErrorKind.RateLimited, await CallAsync(index: 1));
         waiting.Add(CallAsync(index: 0));
         await Task.WhenAll(waiting.Select(_ => RefuseAsync(listener)));
-        Assert.All(await Task.WhenAll(waiting), kind => Assert.Equal(RpcErrorKind.NoLeader, kind));
+        Assert.All(await Task.WhenAll(waiting), kind => Assert.Equal(RpcErrorKind.LeaderUnavailable, kind));
 
         async Task<RpcErrorKind?> CallAsync(ulong index) =>
             (
@@ -170,7 +170,7 @@ public sealed class ServerConnectionsTests
         );
 
         await refusing;
-        Assert.Equal(RpcErrorKind.NoLeader, result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.LeaderUnavailable, result.Error?.Kind);
     }
 
     /// <summary>Reads what the connection is for, and closes it, as a server with verify_incoming does.</summary>

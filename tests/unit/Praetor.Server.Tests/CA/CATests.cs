@@ -139,7 +139,7 @@ public sealed class CATests
         await using var server = await StartAsync(Config(("CSRMaxPerSecond", 0.001)));
 
         Assert.Null((await SignAsync(server)).Error);
-        Assert.Equal(RpcError.Of("Rate limit reached, try again later"), (await SignAsync(server)).Error);
+        Assert.Equal(RpcError.FromReply("Rate limit reached, try again later"), (await SignAsync(server)).Error);
     }
 
     [Fact]

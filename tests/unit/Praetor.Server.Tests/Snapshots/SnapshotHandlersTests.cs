@@ -102,7 +102,7 @@ public sealed class SnapshotHandlersTests
 
         var result = await server.Snapshots.SaveAsync(new SnapshotRequest { AllowStale = true }, default);
 
-        Assert.Equal(RpcErrorKind.Internal, result.Error?.Kind);
+        Assert.Equal(RpcErrorCode.NotReady, result.Error?.Code);
         Assert.Contains("nothing new to snapshot", result.Error?.Text, StringComparison.Ordinal);
         Assert.Contains("there is no leader", result.Error?.Text, StringComparison.Ordinal);
         Assert.Contains("raft/peers.json", result.Error?.Text, StringComparison.Ordinal);

@@ -113,7 +113,7 @@ public sealed class PinnedServerTests : IDisposable
         Assert.Equal([("", "")], server.Requests);
         Assert.Contains(reason, result.Error?.Text, StringComparison.Ordinal);
         // `join` does not retry an error of this kind.
-        Assert.Equal(RpcErrorKind.Invalid, result.Error?.Kind);
+        Assert.Equal(RpcErrorKind.Other, result.Error?.Kind);
     }
 
     private async Task<RpcResult<(Admission Admission, string CACertificates)>> JoinAsync(RecordingServer server)

@@ -189,7 +189,7 @@ public sealed class QueryRunnerTests : IAsyncDisposable
         var (query, token) = (node.Key, queryScope.Token);
         if (query is MeshInstancesQuery { Service: "long" })
         {
-            return RpcError.Of(WellKnownErrors.ReplyTooLong);
+            return RpcError.FromReply(WellKnownErrors.ReplyTooLong);
         }
 
         if (query is MeshInstancesQuery)

@@ -5,7 +5,7 @@ namespace Praetor.Model.Rpc;
 /// <summary>
 /// Finds the code of an error that has only a text. No other file may match on the text of an RPC error.
 /// </summary>
-internal static class ErrorTexts
+internal static class ErrorTextClassifier
 {
     private static readonly char[] Quotes = ['"', '\''];
 

@@ -1,0 +1,31 @@
+using Grpc.Core;
+using Praetor.Grpc.Calling;
+using Praetor.Model.Peerings;
+using Praetor.Model.Rpc;
+using Xunit;
+
+namespace Praetor.Grpc.Tests.Calling;
+
+public sealed class GrpcErrorTests
+{
+    /// <summary>Bug: a client agent repeated a write after the server had found no memory for the reply.</summary>
+    [Theory]
+    [InlineData(true, false, true)]
+    [InlineData(false, true, true)]
+    [InlineData(false, false, false)]
+    public void Overload_lets_a_write_be_resent_only_if_the_handler_has_reported_it(
+        bool isRead,
+        bool hasCode,
+        bool isResent
+    )
+    {
+        RpcMethod method = isRead ? PeeringMethods.Read : PeeringMethods.GenerateToken;
+        var error = new RpcError(RpcErrorCode.Overloaded, $"{WellKnownErrors.RateLimited}: no memory");
+        var failed = new RpcException(
+            new Status(StatusCode.ResourceExhausted, error.Text),
+            hasCode ? ErrorTrailer.Create(error) : Metadata.Empty
+        );
+
+        Assert.Equal(isResent, GrpcClient.ToError(method, failed).AllowsResend(method));
+    }
+}
