@@ -141,6 +141,9 @@ internal sealed partial class ApplyLoop
             {
                 ApplyEntry(entry, committed.Awaited, ref awaited);
             }
+
+            // The state machine keeps every value that a batch has replaced, and the log can be larger than the memory.
+            _machine.BatchApplied(_at.Index);
         }
 
         foreach (var entry in committed.Entries)

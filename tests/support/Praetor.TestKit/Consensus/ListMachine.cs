@@ -9,6 +9,7 @@ namespace Praetor.TestKit.Consensus;
 public sealed class ListMachine : IStateMachine
 {
     private readonly List<(ulong Index, string Command)> _applied = [];
+    private long _batchBytes;
 
     /// <summary>All commands, those from snapshots included, in order.</summary>
     public IReadOnlyList<(ulong Index, string Command)> Applied => _applied;
@@ -18,16 +19,25 @@ public sealed class ListMachine : IStateMachine
     /// <summary>The last index of the last batch.</summary>
     public LogIndex Batch { get; private set; }
 
+    /// <summary>The total length of the commands in the largest batch.</summary>
+    public long LargestBatchBytes { get; private set; }
+
     public int Restores { get; private set; }
 
     public ApplyResult? Apply(LogEntry entry)
     {
         var command = Encoding.UTF8.GetString(entry.Data.Span);
         _applied.Add((entry.Index.Value, command));
+        _batchBytes += entry.Data.Length;
         return new Did(command);
     }
 
-    public void BatchApplied(LogIndex applied) => Batch = applied;
+    public void BatchApplied(LogIndex applied)
+    {
+        Batch = applied;
+        LargestBatchBytes = Math.Max(LargestBatchBytes, _batchBytes);
+        _batchBytes = 0;
+    }
 
     public ISnapshotSource Snapshot() => new Picture([.. _applied]);
 

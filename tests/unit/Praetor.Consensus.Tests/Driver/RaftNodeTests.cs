@@ -125,6 +125,26 @@ public sealed class RaftNodeTests
         });
     }
 
+    /// <summary>Bug: the replay was one batch, so a server with a long log ran out of memory at every start.</summary>
+    [Fact]
+    public void Log_is_replayed_in_batches_that_are_bounded_in_bytes()
+    {
+        Run(async node =>
+        {
+            await ReadyAsync(node);
+            for (var count = 0; count < 30; count++)
+            {
+                await ProposeAsync(node, new string('x', 500_000));
+            }
+        });
+        _machine = new ListMachine();
+
+        Run(ReadyAsync);
+
+        Assert.Equal(30, _machine.Applied.Count);
+        Assert.InRange(_machine.LargestBatchBytes, 500_000, 5 << 20);
+    }
+
     [Fact]
     public void A_barrier_and_a_read_see_everything_before_them()
     {
