@@ -295,6 +295,8 @@ use_executable() {
     once build
     once precompile
     export PRAETOR_BINARY=$PWD/artifacts/precompiled/praetor
+    # By default, .NET compiles a method again after 30 calls. That is a third of the work of a short-lived agent.
+    export DOTNET_TC_CallCountThreshold=0x1000
   fi
 }
 

@@ -94,6 +94,7 @@ public sealed class LoadBalancerTests
               accepted_payload_size 8192
               timeout resolve 200ms
               hold valid 200ms
+              hold nx 200ms
               hold obsolete 0s
             frontend shop
               bind 127.0.0.1:{port}

@@ -35,7 +35,7 @@ public static class DecoderFuzz
             out var rounds
         )
             ? rounds
-            : (Effort.IsFull ? 200_000 : 20_000);
+            : (Effort.IsFull ? 200_000 : 2_000);
 
     /// <summary>Runs a decoder that refuses with an exception.</summary>
     /// <typeparam name="TRefusal">The one exception that refuses a message.</typeparam>

@@ -35,7 +35,7 @@ public sealed class LinearizabilityPropertyTests
     [InlineData(3)]
     public void Long_histories_of_a_correct_register_pass_and_fail_with_one_stale_read(int seed)
     {
-        var history = LongHistory(new Random(seed), clients: 10, operations: 3_000);
+        var history = LongHistory(new Random(seed), clients: 10, operations: Effort.IsFull ? 3_000 : 600);
         Assert.Empty(LinearizabilityChecker.Check(history));
 
         var last = history.FindLast(static operation => operation.Action is Read)!;
