@@ -114,15 +114,17 @@ public sealed class EnrollmentTests : IServerLink
             );
         });
 
-    [Fact]
-    public void Second_start_takes_the_renewed_certificate_from_the_disk_without_a_server() =>
+    [Theory]
+    [InlineData("")]
+    [InlineData("bind_addr = \"10.9.9.9\"")]
+    public void Second_start_takes_the_renewed_certificate_from_the_disk_without_a_server(string change) =>
         Run(async () =>
         {
             await StartAsync(Configures);
             await PassAsync(minutes: 91);
             (var renewed, _shown, _isAway) = (_shown, "", true);
 
-            var second = await StartAsync(Configures);
+            var second = await StartAsync($"{Configures}\n{change}");
             Assert.Equal((renewed, 2UL, "a"), (_shown, Shown.Terms.Serial, second.Values?.NodeName));
         });
 
