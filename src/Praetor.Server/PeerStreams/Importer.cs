@@ -47,8 +47,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
             : Task.CompletedTask;
 
     /// <returns>
-    /// Null if the state has it now. <see cref="RpcErrorKind.LeaderUnavailable"/> if it could not be written at this moment, and
-    /// the stream must begin again; any other error refuses the resource.
+    /// Null if the resource is stored. After an error of the kind <see cref="RpcErrorKind.LeaderUnavailable"/>, the
+    /// stream must start again. Any other error rejects the resource.
     /// </returns>
     public async ValueTask<RpcError?> ImportAsync(PeerResponse response, CancellationToken cancellationToken) =>
         response.Resource switch

@@ -45,11 +45,11 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private readonly SystemdService _systemd;
     private AgentConfig _config;
 
-    // A departure needs these two parts, and is possible only after they have started.
+    // The agent needs these two parts to leave the cluster. They are null until they have started.
     private AgentPools? _pools;
     private IAgentRole? _role;
 
-    // The role sends a report that reads these two parts, but starts before them.
+    // The agent's status report reads these two parts, and is created before them.
     private LocalAgent? _agent;
     private OverloadMonitor? _overload;
 
