@@ -4,6 +4,7 @@ import base64
 import collections
 from concurrent.futures import ThreadPoolExecutor
 
+import memory_limits
 import pki
 from acl import *
 from cluster import background, leader
@@ -53,20 +54,41 @@ def all_succeed(send, items, threads=16):
     need(not failed, f"{len(failed)} requests failed, for example with {failed[:1]}")
 
 
-def start(which, mib, config=None, role=ALONE, wait=True):
-    """Starts an agent with the heap limit that .NET derives from a container of this size. The agent joins agent 0."""
+class LimitedAgent(AclAgent):
+    """An agent with the memory of a container of `mib` MiB. None is no limit."""
+
+    def __init__(self, mib, *flags, config, **more):
+        self.mib, self.has_acls = mib, "acl" in config
+        super().__init__(*flags, config=config, **more)
+
+    def launcher(self):
+        return memory_limits.launcher(self.mib) if self.mib else []
+
+    def is_running(self):
+        return self.process.poll() is None
+
+
+def start(which, mib, config=None, join=0, **more):
     config = {**GRPC_PORT, "telemetry": {"prometheus_retention_time": "1h", "disable_hostname": True}, **(config or {})}
-    return AclAgent(
-        "-retry-join",
-        address(0),
-        "-retry-interval",
-        "1s",
-        which=which,
-        role=role,
-        config=config,
-        wait=wait,
-        env={"DOTNET_GCHeapHardLimit": f"{(mib << 20) * 3 // 4:x}"},
-    )
+    return LimitedAgent(mib, "-retry-join", address(join), "-retry-interval", "1s", which=which, config=config, **more)
+
+
+def start_servers(mib, config):
+    """Starts three servers, and returns them with the leader first."""
+    servers = [start(n, mib, config, role=("-server", "-bootstrap-expect", "3"), wait=False) for n in range(3)]
+    need(until(lambda: all(it.ready() for it in servers)), "the servers formed no cluster")
+    first = leader(servers)
+    return sorted(servers, key=lambda it: it is not first)
+
+
+def create_tokens(agent, count, rules):
+    body = {"Policies": [{"ID": agent.policy(rules)["ID"]}]}
+    return [header(agent.manage("PUT", "/v1/acl/token", body)) for _ in range(count)]
+
+
+def processor_seconds(agent):
+    user, system = open(f"/proc/{agent.process.pid}/stat").read().rsplit(")", 1)[1].split()[11:13]
+    return (int(user) + int(system)) / os.sysconf("SC_CLK_TCK")
 
 
 def resident_mib(agent, field="VmHWM"):
@@ -76,6 +98,12 @@ def resident_mib(agent, field="VmHWM"):
 
 def metrics(agent):
     return call(agent, "GET", "/v1/agent/metrics?format=prometheus").text
+
+
+def gauge(agent, name):
+    found = re.search(rf"^\w*{name}\w*(?:\{{.*\}})? (\S+)", metrics(agent), re.M)
+    need(found, f"{agent.node} did not report the metric {name}")
+    return float(found[1])
 
 
 def rejections(agent):
@@ -89,6 +117,25 @@ def rejections(agent):
 def register(agent, node, service, token=ROOT, **more):
     return call(
         agent, "PUT", "/v1/catalog/register", {"Node": node, "Address": "10.0.0.1", "Service": service, **more}, token
+    )
+
+
+def register_like_nomad(agent, name, n, token=ROOT):
+    """An instance with 12 tags for Traefik and two checks. Each node has 20 instances."""
+    id = f"_nomad-task-{n:036}-group-{name}-http"
+    tags = [f"traefik.http.routers.frontend-{it}.rule=Host(`shop{it}.example.com`)" for it in range(12)]
+    checks = [
+        {
+            "CheckID": f"_nomad-check-{kind}{n:032}",
+            "Name": kind,
+            "ServiceID": id,
+            "Status": "passing",
+            "Output": "200 OK " * 10,
+        }
+        for kind in ("live", "ready")
+    ]
+    return register(
+        agent, f"host{n // 20}", {"ID": id, "Service": name, "Tags": tags, "Port": 8080}, token, Checks=checks
     )
 
 
@@ -119,11 +166,10 @@ class Cluster:
     def __init__(self, has_acls):
         self.has_acls = has_acls
         config = {**security(), **(acl_config() if has_acls else {})}
-        self.servers = [start(n, 512, config, ("-server", "-bootstrap-expect", "3"), wait=False) for n in range(3)]
+        self.servers = start_servers(512, config)
         self.client = start(3, 512, config, role=())
         self.agents = [*self.servers, self.client]
-        self.leader = leader(self.servers)
-        self.follower = next(it for it in self.servers if it is not self.leader)
+        self.leader, self.follower, _ = self.servers
 
     def token(self, rules):
         return header(self.leader.token(rules)) if self.has_acls else {"X-Consul-Token": ""}

@@ -2,7 +2,7 @@
 
 import selectors
 
-from harness import *
+from clients import *
 
 NOMAD = 'node_prefix "" { policy = "write" }\nservice_prefix "" { policy = "write" }'
 VAULT = 'key_prefix "vault/" { policy = "write" }\nsession_prefix "" { policy = "write" }'
@@ -11,25 +11,6 @@ VAULT = 'key_prefix "vault/" { policy = "write" }\nsession_prefix "" { policy = 
 def put_keys(agent, count, size, token=ROOT, threads=16):
     value = os.urandom(size)
     all_succeed(lambda n: call(agent, "PUT", f"/v1/kv/vault/{n}", value, token), range(count), threads)
-
-
-def register_like_nomad(agent, name, n, token=ROOT):
-    """An instance with 12 tags for Traefik and two checks. Each node has 20 instances."""
-    id = f"_nomad-task-{n:036}-group-{name}-http"
-    tags = [f"traefik.http.routers.frontend-{it}.rule=Host(`shop{it}.example.com`)" for it in range(12)]
-    checks = [
-        {
-            "CheckID": f"_nomad-check-{kind}{n:032}",
-            "Name": kind,
-            "ServiceID": id,
-            "Status": "passing",
-            "Output": "200 OK " * 10,
-        }
-        for kind in ("live", "ready")
-    ]
-    return register(
-        agent, f"host{n // 20}", {"ID": id, "Service": name, "Tags": tags, "Port": 8080}, token, Checks=checks
-    )
 
 
 def node_with_450_instances():
@@ -102,6 +83,23 @@ def watcher_of_2000_services():
         need(not waiting.select(10), "a blocking query has returned")
 
 
+async def agent_with_10000_queries():
+    """250 applications with a token each watch 40 keys. One transaction then wakes all queries."""
+    servers, local = start_servers(512, WITH_ACLS), start(3, 512, WITH_ACLS, role=())
+    await write_keys(servers[0], "config/", 40, 100)
+    tokens = create_tokens(servers[0], 250, READ_CONFIG)
+    watchers = Watchers(local, pause=5, keys=40, token_of=lambda n: tokens[n // 40])
+    await watchers.open_until_rejected(10_000, at_once=40)
+    await asyncio.sleep(10)
+    need(watchers.succeeded == 10_000 and not watchers.failed, f"before the change: {watchers}")
+    await write_keys(servers[0], "config/", 40, 100)
+    await eventually(60, lambda: watchers.succeeded == 20_000 or watchers.failed)
+    await asyncio.sleep(12)  # A query that waits in the fair queue is rejected after 10 seconds.
+    need(watchers.succeeded == 20_000 and not watchers.failed, f"after the change: {watchers}")
+    need(not any(map(rejections, AGENTS)), "an agent has rejected requests")
+    return f"peak RSS {max(map(resident_mib, servers))} MiB at a server, {resident_mib(local)} MiB at the client agent"
+
+
 def parallel_writes_of_vault():
     token = header(start(0, 1024, acl_config()).token(VAULT))
     put_keys(start(1, 1024, acl_config(), role=()), 384, 400 << 10, token, threads=128)
@@ -168,7 +166,7 @@ def server_with_200_mib():
 
     def note(step):
         time.sleep(12)
-        mib = lambda name: float(re.search(rf"^\w*{name}\w*(?:\{{.*\}})? (\S+)", metrics(agent), re.M)[1]) / (1 << 20)
+        mib = lambda name: gauge(agent, name) / (1 << 20)
         notes.append(
             f"\n       {step}: state {mib('state_size'):.1f} MiB, heap {mib('heap_alloc_bytes'):.1f} MiB, anonymous RSS {resident_mib(agent, 'RssAnon')} MiB, peak RSS {resident_mib(agent)} MiB"
         )
@@ -199,6 +197,7 @@ WORKLOADS = [
     agent_with_300_sidecars,
     proxy_with_1200_services,
     watcher_of_2000_services,
+    agent_with_10000_queries,
     parallel_writes_of_vault,
     export_of_70_mib,
     restore_of_130_mib,

@@ -111,10 +111,15 @@ class Agent:
     def configure(self, config, suffix="json", name="a"):
         return write(os.path.join(self.files, f"{name}.{suffix}"), config)
 
+    def launcher(self):
+        """A command that runs the agent's command line, for example with a memory limit."""
+        return []
+
     def start(self, wait=True):
         own = ["-bind", self.host, "-client", self.host] if self.bind else []
         self.process = subprocess.Popen(
             [
+                *self.launcher(),
                 BINARY,
                 "agent",
                 *self.role,

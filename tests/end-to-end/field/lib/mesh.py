@@ -140,10 +140,13 @@ class Envoy:
         request = message(self.node + text_field(2, URLS[kind]) + listed + text_field(6, nonce))
         self.connection.sendall(b"".join(data(request[at : at + 16384]) for at in range(0, len(request), 16384)))
 
+    def frames(self):
+        return frames(self.connection)
+
     def follow(self):
         body = b""
         try:
-            for kind, _, payload in frames(self.connection):
+            for kind, _, payload in self.frames():
                 body += payload * (kind == DATA)
                 while len(body) >= (end := 5 + int.from_bytes(body[1:5], "big")):
                     self.take(list(fields_of(body[5:end])))
