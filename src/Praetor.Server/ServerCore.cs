@@ -141,7 +141,10 @@ internal sealed class ServerCore
 
     private RaftNode CreateRaft(RaftOptions options) =>
         new(
-            options,
+            options with
+            {
+                MemoryBytes = Settings.MemoryBytes / 16,
+            },
             new RaftSeams
             {
                 Disk = Seams.Disk,

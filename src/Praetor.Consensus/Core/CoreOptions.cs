@@ -6,6 +6,7 @@ namespace Praetor.Consensus.Core;
 internal sealed record CoreOptions
 {
     public const int KeptEntriesDefault = 4096;
+    public const long KeptBytesDefault = 8 << 20;
 
     public required ServerId LocalId { get; init; }
 
@@ -49,7 +50,7 @@ internal sealed record CoreOptions
     /// </summary>
     public int KeptEntriesMax { get; init; } = KeptEntriesDefault;
 
-    public long KeptBytesMax { get; init; } = 8 << 20;
+    public long KeptBytesMax { get; init; } = KeptBytesDefault;
 
     /// <summary>
     /// How many uncommitted entries a leader accepts before it answers proposals with Busy: half a second (a lease

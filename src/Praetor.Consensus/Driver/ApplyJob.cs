@@ -54,6 +54,9 @@ internal abstract record ApplyJob
     /// </summary>
     internal sealed record PublishLeadership(Leadership Leadership, ChannelWriter<Leadership> Listener) : ApplyJob;
 
+    /// <summary>Releases the memory of entries that earlier jobs have applied.</summary>
+    internal sealed record Release(LogMemory Memory, LogMemory.Claims Claims) : ApplyJob;
+
     /// <summary>An immutable version of the state is needed, for a snapshot.</summary>
     internal sealed record CaptureState(TaskCompletionSource<CapturedState> Completion) : ApplyJob;
 }

@@ -12,8 +12,8 @@ namespace Praetor.Consensus.Driver;
 /// reads that wait for them.</summary>
 internal sealed partial class ApplyLoop
 {
-    // The core hands over once per batch. When the state machine is this far behind, the core waits for it.
-    private const int JobsMax = 256;
+    // The core hands over two jobs per batch. When the state machine is this far behind, the core waits for it.
+    private const int JobsMax = 512;
 
     // What is read back from the log at once, at start and when committed entries are no longer in memory.
     private const int ReadEntriesMax = 1024;
@@ -120,6 +120,9 @@ internal sealed partial class ApplyLoop
             case ApplyJob.PublishLeadership publish:
                 Volatile.Write(ref _ledTerm, publish.Leadership.IsLeader ? publish.Leadership.Term.Value : 0);
                 publish.Listener.TryWrite(publish.Leadership);
+                break;
+            case ApplyJob.Release release:
+                release.Memory.Release(release.Claims);
                 break;
             case ApplyJob.CaptureState take:
                 take.Completion.TrySetResult(new CapturedState(_at, _machine.Snapshot()));

@@ -10,7 +10,7 @@ namespace Praetor.Consensus.Driver;
 /// have a queue of their own, whose writers never wait for the core, or two loops could wait for each other.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "Its token source has no timer and no wait handle.")]
-internal sealed class CoreInbox
+internal sealed class CoreInbox(LogMemory memory)
 {
     // A few milliseconds of full load. A full inbox makes callers wait.
     private const int RequestsMax = 4096;
@@ -41,19 +41,15 @@ internal sealed class CoreInbox
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
 
+    public LogMemory Memory => memory;
+
     /// <summary>Cancelled by <see cref="Close"/>: a message that was not answered by then never is.</summary>
     public CancellationToken Closed => _closed.Token;
 
     /// <summary>Puts a request in; waits for room.</summary>
     /// <exception cref="ChannelClosedException">The node has stopped.</exception>
-    public async ValueTask AddAsync(RaftRequest request, CancellationToken cancellationToken)
-    {
-        if (!TryAdd(request))
-        {
-            await _requests.Writer.WriteAsync(request, cancellationToken);
-            Wake();
-        }
-    }
+    public ValueTask AddAsync(RaftRequest request, CancellationToken cancellationToken) =>
+        WriteAsync(_requests.Writer, request, cancellationToken);
 
     /// <summary>Puts a request in; false if there is no room or the node has stopped.</summary>
     public bool TryAdd(RaftRequest request)
@@ -74,14 +70,18 @@ internal sealed class CoreInbox
     }
 
     /// <summary>Adds what another server sent; waits for room.</summary>
+    /// <exception cref="IOException">Too many entries wait for memory. The leader will send them again.</exception>
     public async ValueTask AddMessageAsync(RaftInput input, CancellationToken cancellationToken)
     {
-        if (!_messages.Writer.TryWrite(input))
+        if (
+            LogMemory.ClaimOf(input) is > 0 and var bytes
+            && !await memory.BudgetFor(bytes).ClaimAsync(bytes, cancellationToken)
+        )
         {
-            await _messages.Writer.WriteAsync(input, cancellationToken);
+            throw new IOException("The leader's entries arrive faster than this server stores and applies them");
         }
 
-        Wake();
+        await WriteAsync(_messages.Writer, input, cancellationToken);
     }
 
     /// <summary>Lets the loop run once, for a tick.</summary>
@@ -114,6 +114,26 @@ internal sealed class CoreInbox
     public void Close()
     {
         _requests.Writer.TryComplete();
+        memory.Close();
         _closed.Cancel();
+    }
+
+    private async ValueTask WriteAsync<T>(ChannelWriter<T> queue, T input, CancellationToken cancellationToken)
+        where T : RaftInput
+    {
+        try
+        {
+            if (!queue.TryWrite(input))
+            {
+                await queue.WriteAsync(input, cancellationToken);
+            }
+        }
+        catch (OperationCanceledException) when (LogMemory.ClaimOf(input) is > 0 and var bytes)
+        {
+            memory.BudgetFor(bytes).Release(bytes);
+            throw;
+        }
+
+        Wake();
     }
 }

@@ -41,6 +41,9 @@ internal sealed partial class CoreLoop
     private readonly RaftEffects _effects = new();
     private readonly AwaitedEntries _awaited = new();
 
+    // The memory that each batch of inputs holds, and where the log ended after that batch.
+    private readonly Queue<(LogMemory.Claims Claims, ulong Sequence, LogIndex Last, Term Term)> _claimed = new();
+
     private readonly Channel<Leadership> _leaderships = Channel.CreateBounded<Leadership>(
         new BoundedChannelOptions(1) { FullMode = BoundedChannelFullMode.DropOldest }
     );
@@ -138,10 +141,17 @@ internal sealed partial class CoreLoop
 
         var takesRequests = HasRoomForWrites;
         var taken = 0;
+        var claims = default(LogMemory.Claims);
         while (taken < BatchMax && _inbox.TryTake(out var input, takesRequests))
         {
             _core.Step(input, now, _effects);
+            claims = claims.Plus(LogMemory.ClaimOf(input));
             taken++;
+        }
+
+        if (claims != default)
+        {
+            _claimed.Enqueue((claims, _core.LastSequence, _core.Log.Last, _core.Term));
         }
 
         if (taken == BatchMax || (!takesRequests && HasRoomForWrites))
@@ -209,6 +219,38 @@ internal sealed partial class CoreLoop
 
         _awaited.EndLost(leads: _core.Role is LeaderRole ? _core.Term : null);
         await PublishLeadershipAsync(stopping);
+        await ReleaseMemoryAsync(stopping);
+    }
+
+    /// <summary>
+    /// Only a leader keeps the claims of uncommitted entries. A follower must not, because a new leader can commit
+    /// those entries only after the follower has accepted another entry.
+    /// </summary>
+    private async ValueTask ReleaseMemoryAsync(CancellationToken stopping)
+    {
+        var freed = default(LogMemory.Claims);
+        while (
+            _claimed.TryPeek(out var batch)
+            && batch.Sequence <= _core.PersistedSequence
+            && (batch.Last <= _core.Commit || _core.Role is not LeaderRole || batch.Term != _core.Term)
+        )
+        {
+            _claimed.Dequeue();
+            freed = new(freed.Small + batch.Claims.Small, freed.Large + batch.Claims.Large);
+        }
+
+        if (freed == default)
+        {
+            return;
+        }
+
+        if (_apply.Applied >= _core.Commit)
+        {
+            _inbox.Memory.Release(freed);
+            return;
+        }
+
+        await HandOverAsync(new ApplyJob.Release(_inbox.Memory, freed), stopping);
     }
 
     private void SendToOthers()

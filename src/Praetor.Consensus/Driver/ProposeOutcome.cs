@@ -22,6 +22,9 @@ public enum ProposeStatus
     /// </summary>
     Busy,
 
+    /// <summary>Too many proposals wait for <see cref="RaftOptions.MemoryBytes"/>; nothing was appended.</summary>
+    Backlogged,
+
     /// <summary>The node is stopping; as with a lost leadership, the entry may or may not be committed.</summary>
     Stopped,
 }

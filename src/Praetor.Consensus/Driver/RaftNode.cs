@@ -5,7 +5,6 @@ using Praetor.Consensus.Log;
 using Praetor.Consensus.Snapshots;
 using Praetor.Consensus.Transport;
 using Praetor.Foundation;
-using Praetor.Foundation.Diagnostics;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
@@ -20,7 +19,7 @@ namespace Praetor.Consensus.Driver;
 /// <param name="seams">What the node is given of the world.</param>
 public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAsyncDisposable
 {
-    private readonly CoreInbox _inbox = new();
+    private readonly CoreInbox _inbox = new(new LogMemory(options.MemoryBytes, seams.Time));
     private readonly RaftMetrics _metrics = new(seams.Meters, seams.Time);
     private readonly long _started = seams.Time.GetTimestamp();
     private RaftDisk? _disk;
@@ -201,57 +200,6 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         ending.Cancel();
         await Task.WhenAll(loops);
     }
-
-    /// <summary>Proposes an entry; completes when it is applied here, or will not be.</summary>
-    /// <param name="command">The payload. It must not be changed afterwards.</param>
-    /// <param name="type"><see cref="LogEntryType.Command"/> or <see cref="LogEntryType.Barrier"/>.</param>
-    /// <param name="cancellationToken">Ends the wait, not the proposal.</param>
-    public ValueTask<ProposeOutcome> ProposeAsync(
-        ReadOnlyMemory<byte> command,
-        LogEntryType type,
-        CancellationToken cancellationToken
-    ) => ProposeAsync(command, default, type, cancellationToken);
-
-    /// <summary>Proposes an entry with extensions, which the state machine gets with it.</summary>
-    public ValueTask<ProposeOutcome> ProposeAsync(
-        ReadOnlyMemory<byte> command,
-        ReadOnlyMemory<byte> extensions,
-        LogEntryType type,
-        CancellationToken cancellationToken
-    )
-    {
-        if (type is not (LogEntryType.Command or LogEntryType.Barrier))
-        {
-            throw new ArgumentOutOfRangeException(nameof(type), type, "Only commands and barriers are proposed.");
-        }
-
-        if (type == LogEntryType.Barrier)
-        {
-            _metrics.BarrierProposed();
-        }
-
-        // The usual proposal is not traced and finds room, and needs no state machine here.
-        var proposal = new PendingProposal(type, command) { Extensions = extensions };
-        return Spans.Current is null && _inbox.TryAdd(proposal)
-            ? CancellableWait.WaitAsync(proposal.Completion, cancellationToken)
-            : ProposeTracedAsync(proposal, cancellationToken);
-    }
-
-    private async ValueTask<ProposeOutcome> ProposeTracedAsync(
-        PendingProposal proposal,
-        CancellationToken cancellationToken
-    )
-    {
-        using var span = Spans.Begin("raft.propose");
-        proposal = proposal with { Trace = span is null ? null : new EntryTrace(seams.Time) };
-        var outcome = await SubmitAsync(proposal, proposal.Completion, cancellationToken);
-        proposal.Trace?.Report();
-        return outcome;
-    }
-
-    /// <summary>Completes when everything that was proposed before is applied here.</summary>
-    public ValueTask<ProposeOutcome> BarrierAsync(CancellationToken cancellationToken) =>
-        ProposeAsync(default, LogEntryType.Barrier, cancellationToken);
 
     /// <summary>
     /// Serves a connection that another server has opened for Raft, after the type byte. Completes when it has ended;
@@ -472,6 +420,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             DiskStallMax = options.DiskStallMax,
             TrailingLogs = options.TrailingLogs,
             KeptEntriesMax = options.CachesLog ? Core.CoreOptions.KeptEntriesDefault : 0,
+            KeptBytesMax = _inbox.Memory.CacheBytes,
             EntryBytesMax = options.EntryBytesMax,
         };
 

@@ -53,6 +53,9 @@ public sealed record RaftOptions
     /// </summary>
     public int EntryBytesMax { get; init; } = 64 << 20;
 
+    /// <summary>The memory for log entries: those that are not yet stored and applied, and the cache.</summary>
+    public long MemoryBytes { get; init; } = 64 << 20;
+
     /// <summary>A new log segment is begun when the last has reached this size.</summary>
     public int SegmentBytes { get; init; } = 16 << 20;
 

@@ -35,6 +35,9 @@ internal sealed record PendingProposal(LogEntryType Type, ReadOnlyMemory<byte> D
 
     public EntryTrace? Trace { get; init; }
 
+    /// <summary>What the proposal holds of <see cref="LogMemory"/>.</summary>
+    public long ClaimedBytes { get; init; }
+
     public void Apply(LogIndex index, ApplyResult? response)
     {
         Trace?.Applied();

@@ -75,7 +75,9 @@ public enum RpcErrorCode
     /// <summary>The agent could not connect to a server, and did not send the request.</summary>
     ServerUnreachable,
 
-    /// <summary>No server of the requested datacenter is available, or the agent is stopping.</summary>
+    /// <summary>
+    /// No server of the requested datacenter is available, too many writes wait for Raft, or the agent is stopping.
+    /// </summary>
     Unavailable,
 
     /// <summary>The connection broke, the request timed out, or the leader changed during the request.</summary>

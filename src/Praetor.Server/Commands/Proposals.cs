@@ -189,9 +189,11 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
 
         try
         {
-            // A large write keeps its reservation and its memory until it is applied, even if its client disconnects.
-            var ended = reservation.IsMeasured ? CancellationToken.None : cancellationToken;
-            return ResultOf(await AppendAsync(author.AddTo(command), ended), replyOf);
+            // Once Raft has a large write, the write keeps its reservation until it is applied, even without a client.
+            var outcome = reservation.IsMeasured
+                ? await AppendWholeAsync(author.AddTo(command), cancellationToken)
+                : await AppendAsync(author.AddTo(command), cancellationToken);
+            return ResultOf(outcome, replyOf);
         }
         finally
         {
@@ -202,7 +204,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
     private ValueTask<ProposeOutcome> AppendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken) =>
         command.Length <= CommandChunks.BytesMax
             ? raft.ProposeAsync(command, LogEntryType.Command, cancellationToken)
-            : ProposeChunksAsync(command);
+            : AppendWholeAsync(command, cancellationToken);
 
     private static RpcResult<TReply> ResultOf<TReply>(ProposeOutcome outcome, Func<ApplyResult?, TReply> replyOf) =>
         outcome.Status switch
@@ -212,6 +214,10 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
             ),
             ProposeStatus.Applied => replyOf(outcome.Response),
             ProposeStatus.NotLeader or ProposeStatus.Busy => RpcError.NoLeader,
+            ProposeStatus.Backlogged => new RpcError(
+                RpcErrorCode.Unavailable,
+                "The leader rejected the write, because too many writes wait for the Raft log. Retry later, and check the disks of the servers"
+            ),
             ProposeStatus.LeadershipLost => Interrupted(WellKnownErrors.LeadershipLost),
             ProposeStatus.Stopped => Interrupted("raft is already shutdown"),
             ProposeStatus.TooLarge => RpcError.Invalid("The command is too large for the log"),
@@ -219,18 +225,22 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         };
 
     /// <summary>
-    /// Proposes a command that is too large for one entry, as Consul does: an entry of many megabytes would hold up
-    /// heartbeats and the writes of others. All servers that a group can have join the parts again, Consul's among
-    /// them. Ignores that its caller goes away: parts of a command that is never complete would stay in the state of
-    /// every server.
+    /// Can be cancelled only until Raft has accepted the command: parts of a command that is never complete would stay
+    /// in the state of every server. A command that is too large for one entry is split as in Consul, because an entry
+    /// of many megabytes would hold up heartbeats and the writes of others.
     /// </summary>
-    private async ValueTask<ProposeOutcome> ProposeChunksAsync(ReadOnlyMemory<byte> command)
+    private async ValueTask<ProposeOutcome> AppendWholeAsync(
+        ReadOnlyMemory<byte> command,
+        CancellationToken cancellationToken
+    )
     {
-        var parts = CommandChunks.Split(command, Interlocked.Increment(ref _lastChunked));
-        var proposals = parts.Select(part =>
-            raft.ProposeAsync(part.Data, part.Extensions, LogEntryType.Command, CancellationToken.None).AsTask()
+        var outcomes = await raft.ProposeAllAsync(
+            command.Length <= CommandChunks.BytesMax
+                ? [(command, default)]
+                : CommandChunks.Split(command, Interlocked.Increment(ref _lastChunked)),
+            cancellationToken
         );
-        foreach (var outcome in await Task.WhenAll(proposals))
+        foreach (var outcome in outcomes)
         {
             if (!outcome.IsApplied || outcome.Response is not CommandResult.PartStored)
             {

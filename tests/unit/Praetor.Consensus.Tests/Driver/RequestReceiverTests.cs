@@ -38,7 +38,8 @@ public sealed class RequestReceiverTests
     [Fact]
     public void Staged_snapshot_outlasts_its_connection_until_the_core_has_decided()
     {
-        var (world, inbox) = (new SimWorld(1), new CoreInbox());
+        var world = new SimWorld(1);
+        var inbox = new CoreInbox(new LogMemory(1 << 20, world));
         var snapshots = new SnapshotStore(new MemoryDisk(), "raft", 2);
         using var metrics = new RaftMetrics(meters: null, world);
         var receiver = new RequestReceiver(inbox, () => NewServer, snapshots, null!, world, metrics); // Snapshots need no transport.

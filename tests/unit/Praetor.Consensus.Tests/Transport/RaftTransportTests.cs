@@ -20,7 +20,7 @@ public sealed class RaftTransportTests
     private static readonly ServerId Me = new("a");
     private static readonly MessageCodec Codec = new(Me, "a:8300");
     private readonly SimWorld _world = new(1);
-    private readonly CoreInbox _inbox = new();
+    private readonly CoreInbox _inbox = new(new LogMemory(1 << 20, TimeProvider.System));
     private readonly List<RaftMessage.VoteReply> _granted = [];
 
     [Fact]

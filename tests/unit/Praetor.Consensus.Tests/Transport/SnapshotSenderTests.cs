@@ -16,7 +16,7 @@ public sealed class SnapshotSenderTests : IRaftDialer
     private static readonly ServerId Follower = new("b");
     private static readonly MessageCodec Codec = new(new ServerId("a"), "a:8300");
     private readonly SimWorld _world = new(1);
-    private readonly CoreInbox _inbox = new();
+    private readonly CoreInbox _inbox = new(new LogMemory(1 << 20, TimeProvider.System));
 
     /// <summary>
     /// F8 (docs: the defects our Raft must not have). Each piece takes less than the time without progress that is

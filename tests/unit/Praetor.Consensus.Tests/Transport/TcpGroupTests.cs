@@ -162,7 +162,13 @@ internal sealed class TcpGroup(IReadOnlyList<TcpMember> members) : IAsyncDisposa
                 $"s{n}",
                 $"127.0.13.1:{firstPort + n}",
                 disk?.Invoke(n) ?? new MemoryDisk(),
-                NullLoggerFactory.Instance
+                NullLoggerFactory.Instance,
+                // Each entry needs the whole budget, so a leader or a follower that leaks a claim stops the test.
+                static options =>
+                    options with
+                    {
+                        MemoryBytes = 1024,
+                    }
             ))
             .ToList();
         foreach (var member in members)
