@@ -18,6 +18,12 @@ internal readonly record struct CommandAuthor(string? AccessorId)
     /// <summary>For a command that no token caused, such as that of a leader task or a login.</summary>
     public static CommandAuthor None => default;
 
+    /// <summary>For a copy from the primary datacenter, which may be an operator's revocation.</summary>
+    public static CommandAuthor Replication => new() { IsOperator = true };
+
+    /// <summary>Whether the token has <c>acl:write</c> or <c>operator:write</c>. Only the quota reads this.</summary>
+    public bool IsOperator { get; init; }
+
     // "AuthorID" in msgpack.
     private static ReadOnlySpan<byte> Field => [0xa8, 0x41, 0x75, 0x74, 0x68, 0x6f, 0x72, 0x49, 0x44];
 

@@ -182,7 +182,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
             return RpcError.Invalid(fault);
         }
 
-        if (quota.Reserve(command.Span) is not { } reservation)
+        if (quota.Reserve(command.Span, author) is not { } reservation)
         {
             return StateQuota.Exceeded;
         }

@@ -45,11 +45,19 @@ internal static class QuotaRules
     public static bool IsEssential(ReadOnlySpan<byte> command, StateView state) =>
         TypeOf(command) switch
         {
-            MessageType.Session or MessageType.Intention or MessageType.CoordinateBatchUpdate => true,
+            MessageType.Session or MessageType.CoordinateBatchUpdate => true,
             MessageType.Kvs => Read<KvsRequest>(command).Op is KvOp.Lock or KvOp.Unlock,
+            MessageType.Register => IsForAgentOrKnownChecks(Read<RegisterRequest>(command), state),
+            _ => ChangesAccess(command),
+        };
+
+    /// <summary>Whether the command writes intentions or ACL records, which can revoke access.</summary>
+    public static bool ChangesAccess(ReadOnlySpan<byte> command) =>
+        TypeOf(command) switch
+        {
+            MessageType.Intention => true,
             MessageType.ConfigEntry => Read<ConfigEntryRequest>(command).Entry.Kind
                 == ConfigEntryKinds.ServiceIntentions,
-            MessageType.Register => IsForAgentOrKnownChecks(Read<RegisterRequest>(command), state),
             var type => IsAclWrite(type),
         };
 

@@ -32,6 +32,9 @@ internal sealed partial class StateQuota(
     // room.
     private const int UnmeasuredDivisor = 8;
 
+    // The last fifth of the reserve is for operators. That is 1.2 MiB at a server of 200 MiB.
+    private const int OperatorsDivisor = 50;
+
     private static readonly StateCommands Trials = new(metrics: null);
 
     private readonly TokenBucket _warnings = new(perSecond: 1.0 / 60, burst: 1, time);
@@ -84,7 +87,7 @@ internal sealed partial class StateQuota(
     /// Reserves room for a command. The caller proposes the command, and then calls <see cref="Release"/>.
     /// </summary>
     /// <returns>Null if the quota has no room.</returns>
-    public Reservation? Reserve(ReadOnlySpan<byte> command)
+    public Reservation? Reserve(ReadOnlySpan<byte> command, CommandAuthor author)
     {
         var quota = BytesMax;
         if (quota == 0 || !QuotaRules.Covers(command))
@@ -112,6 +115,11 @@ internal sealed partial class StateQuota(
             || TryReserve(growth, quota - Bytes)
             || (
                 (conditionFails || QuotaRules.IsEssential(command, store.View()))
+                && TryReserve(growth, BytesMaxWithReserve - (quota / OperatorsDivisor) - Bytes)
+            )
+            || (
+                author.IsOperator
+                && QuotaRules.ChangesAccess(command)
                 && TryReserve(growth, BytesMaxWithReserve - Bytes)
             )
         )

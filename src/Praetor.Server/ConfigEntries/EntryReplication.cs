@@ -109,7 +109,7 @@ internal sealed partial class EntryReplication(
                     {
                         Datacenter = settings.Datacenter,
                     },
-                    CommandAuthor.None,
+                    CommandAuthor.Replication,
                     cancellationToken
                 );
             // A refused entry may need one that comes later in this round. The next round then writes it.

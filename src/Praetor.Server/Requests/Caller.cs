@@ -23,5 +23,11 @@ internal readonly record struct Caller(string Method, string Token, Authorizer P
     public bool IsAuthor { get; init; }
 
     /// <summary>The author of the commands that this request proposes.</summary>
-    public CommandAuthor Author => IsAuthor ? new CommandAuthor(Permissions.AccessorId) : CommandAuthor.None;
+    public CommandAuthor Author =>
+        new(IsAuthor ? Permissions.AccessorId : null)
+        {
+            IsOperator =
+                Permissions.Allows(AclResource.Acl, AclAccess.Write, "")
+                || Permissions.Allows(AclResource.Operator, AclAccess.Write, ""),
+        };
 }

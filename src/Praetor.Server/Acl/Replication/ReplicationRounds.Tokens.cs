@@ -43,7 +43,7 @@ internal sealed partial class ReplicationRounds
                     proposals.WriteAsync(
                         MessageType.AclTokenDelete,
                         new AclTokenDeleteEntry { TokenIDs = ids },
-                        CommandAuthor.None,
+                        CommandAuthor.Replication,
                         cancellationToken
                     )
             )
@@ -113,7 +113,12 @@ internal sealed partial class ReplicationRounds
                 FromReplication = true,
             };
             if (
-                await proposals.WriteAsync(MessageType.AclTokenSet, entry, CommandAuthor.None, cancellationToken) is
+                await proposals.WriteAsync(
+                    MessageType.AclTokenSet,
+                    entry,
+                    CommandAuthor.Replication,
+                    cancellationToken
+                ) is
                 { } refusal
             )
             {

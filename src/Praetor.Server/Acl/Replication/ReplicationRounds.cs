@@ -82,14 +82,14 @@ internal sealed partial class ReplicationRounds(
                 proposals.WriteAsync(
                     MessageType.AclPolicyDelete,
                     new AclPolicyDeleteEntry { PolicyIDs = ids },
-                    CommandAuthor.None,
+                    CommandAuthor.Replication,
                     cancellationToken
                 ),
             Write = batch =>
                 proposals.WriteAsync(
                     MessageType.AclPolicySet,
                     new AclPolicySetEntry { Policies = batch },
-                    CommandAuthor.None,
+                    CommandAuthor.Replication,
                     cancellationToken
                 ),
         };
@@ -126,14 +126,14 @@ internal sealed partial class ReplicationRounds(
                 proposals.WriteAsync(
                     MessageType.AclRoleDelete,
                     new AclRoleDeleteEntry { RoleIDs = ids },
-                    CommandAuthor.None,
+                    CommandAuthor.Replication,
                     cancellationToken
                 ),
             Write = batch =>
                 proposals.WriteAsync(
                     MessageType.AclRoleSet,
                     new AclRoleSetEntry { Roles = batch, AllowMissingLinks = true },
-                    CommandAuthor.None,
+                    CommandAuthor.Replication,
                     cancellationToken
                 ),
         };

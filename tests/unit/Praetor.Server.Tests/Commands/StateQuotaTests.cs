@@ -4,6 +4,7 @@ using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Coordinates;
 using Praetor.Model.Kv;
 using Praetor.Model.PreparedQueries;
@@ -37,7 +38,7 @@ public sealed class StateQuotaTests : IAsyncLifetime
     public async ValueTask InitializeAsync()
     {
         _server = await RunningServer.StartAsync(
-            RunningServer.Settings with
+            RunningServer.WithMesh with
             {
                 Acl = new AclSettings
                 {
@@ -206,6 +207,53 @@ public sealed class StateQuotaTests : IAsyncLifetime
             )
         );
         Assert.Null(await RegisterAsync(OnNode with { Service = new() { Service = "a" } }));
+    }
+
+    /// <summary>Bug: a service filled the reserve with its instances, and the operator could not lock it out.</summary>
+    [Theory]
+    [InlineData("acl")]
+    [InlineData("operator")]
+    public async Task Last_part_of_the_reserve_is_for_revocations_by_operators(string resource)
+    {
+        const string Intentions = "service \"bank\" {\npolicy = \"read\"\nintentions = \"write\"\n}\n";
+        var ofOwner = await TokenWithAsync(Intentions);
+        var ofOperator = await TokenWithAsync($"{Intentions}{resource} = \"write\"");
+        var deny = ConfigEntry.Of(
+            ConfigEntryKinds.ServiceIntentions,
+            new ServiceIntentions
+            {
+                Name = "bank",
+                Sources =
+                [
+                    new()
+                    {
+                        Name = "a",
+                        Action = "deny",
+                        Description = Text[..500],
+                    },
+                ],
+            }
+        );
+        await FillAsync("a", _token);
+
+        // Agents and applications often have a management token, so their other writes must not use that part either.
+        var session = new SessionRequest
+        {
+            Token = Management,
+            Op = SessionOp.Create,
+            Session = new Session { Node = "a" },
+        };
+        for (var count = 0; await ErrorOfAsync(SessionMethods.Apply, session) is null; count++)
+        {
+            Assert.InRange(count, 0, 1000);
+        }
+
+        Assert.Equal(
+            StateQuota.Exceeded,
+            await ErrorOfAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOwner))
+        );
+        Assert.Null(await ErrorOfAsync(ConfigEntryMethods.Apply, new ConfigEntryRequest(deny, Token: ofOperator)));
+        Assert.NotEmpty(await TokenForAsync("b"));
     }
 
     /// <summary>Many such transactions at once would each be credited with the same deletion.</summary>
@@ -503,9 +551,11 @@ public sealed class StateQuotaTests : IAsyncLifetime
 
     private static DirEntry EntryOf(string key) => new() { Key = key, Value = new byte[RecordBytes] };
 
-    private async Task<string> TokenForAsync(string prefix)
+    private Task<string> TokenForAsync(string prefix) =>
+        TokenWithAsync(string.Concat(Resources.Select(it => $"{it}_prefix \"{prefix}\" {{ policy = \"write\" }}\n")));
+
+    private async Task<string> TokenWithAsync(string rules)
     {
-        var rules = string.Concat(Resources.Select(it => $"{it}_prefix \"{prefix}\" {{ policy = \"write\" }}\n"));
         var policy = await _server.CallAsync(
             AclMethods.PolicySet,
             new AclPolicySetRequest
