@@ -48,19 +48,22 @@ internal sealed class ProgressReader(
             }
         }
 
-        UpdateQuota([.. responses.Where((_, i) => others[i].Suffrage == Suffrage.Voter)]);
+        UpdateQuota(others.Where(static it => it.Suffrage == Suffrage.Voter), found);
         return found;
     }
 
     /// <summary>
     /// The quota does not rise while a voter is silent, because that voter may be the one with the least memory.
     /// </summary>
-    private void UpdateQuota(IReadOnlyList<RaftProgress?> voters) =>
-        quota.VotersBytesMax = voters
-            .Select(it => it?.StateQuotaBytes ?? quota.VotersBytesMax)
-            .Where(static bytes => bytes > 0)
-            .DefaultIfEmpty(long.MaxValue)
-            .Min();
+    private void UpdateQuota(IEnumerable<RaftServer> voters, SortedList<ServerId, RaftProgress> responses) =>
+        quota.SmallestVoter = voters
+            .Select(it =>
+                responses.TryGetValue(it.Id, out var progress)
+                    ? new StateQuota.Voter(directory.Find(it)?.Server.Name ?? it.Address, progress.StateQuotaBytes)
+                    : quota.SmallestVoter
+            )
+            .Where(static it => it?.BytesMax > 0)
+            .MinBy(static it => it?.BytesMax);
 
     private async Task<RaftProgress?> RequestAsync(RaftServer server, CancellationToken cancellationToken)
     {

@@ -184,7 +184,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
 
         if (quota.Reserve(command.Span, author) is not { } reservation)
         {
-            return StateQuota.Exceeded;
+            return quota.Rejection;
         }
 
         try

@@ -1,6 +1,7 @@
 using System.Diagnostics.Metrics;
 using Microsoft.Extensions.Logging;
 using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Rpc;
 using Praetor.Server.Sessions;
@@ -51,21 +52,34 @@ internal sealed partial class StateQuota(
     /// <inheritdoc cref="ServerSettings.StateBytesMax"/>
     public long ConfiguredBytes { get; set; } = settings.StateBytesMax;
 
-    /// <summary>The smallest <see cref="OwnBytesMax"/> of the other voters. Only a leader learns it.</summary>
-    public long VotersBytesMax { get; set; } = long.MaxValue;
+    /// <summary>The other voter with the smallest <see cref="OwnBytesMax"/>. Only a leader learns it.</summary>
+    public Voter? SmallestVoter { get; set; }
 
     /// <summary>The quota by this server's setting and memory; 0 if it is switched off.</summary>
     public long OwnBytesMax =>
         ConfiguredBytes == 0 ? ServerSettings.DefaultQuotaFor(settings.MemoryBytes) : Math.Max(0, ConfiguredBytes);
 
     /// <summary>The quota in effect; 0 if it is switched off.</summary>
-    public long BytesMax => ConfiguredBytes == 0 ? Math.Min(OwnBytesMax, VotersBytesMax) : OwnBytesMax;
+    public long BytesMax => LimitingVoter?.BytesMax ?? OwnBytesMax;
+
+    /// <summary><see cref="Exceeded"/>, with the name of the server that has lowered the quota, if any.</summary>
+    public RpcError Rejection =>
+        LimitingVoter is { } voter
+            ? Exceeded with
+            {
+                Text =
+                    $"{Exceeded.Text}. The memory or the setting of server {GoQuote.Quote(voter.Name)} lowers the quota from {OwnBytesMax >> 20} MiB to {voter.BytesMax >> 20} MiB",
+            }
+            : Exceeded;
 
     /// <summary>The quota with the further tenth that essential writes may use.</summary>
     public long BytesMaxWithReserve => BytesMax is > 0 and var quota ? quota + (quota / 10) : long.MaxValue;
 
     /// <summary>The estimated memory of the state.</summary>
     public long Bytes => store.Bytes + lockDelays.Bytes;
+
+    private Voter? LimitingVoter =>
+        ConfiguredBytes == 0 && SmallestVoter is { } voter && voter.BytesMax < OwnBytesMax ? voter : null;
 
     public void Observe(Meter meter)
     {
@@ -168,6 +182,8 @@ internal sealed partial class StateQuota(
         Message = "The state uses more than 80% of its quota, and the leader rejects writes that would exceed the quota. Delete KV entries or services, give the servers more memory, or raise limits.state_max_size_mb: size_mb={SizeMb} quota_mb={QuotaMb}"
     )]
     private static partial void LogNearlyFull(ILogger logger, long sizeMb, long quotaMb);
+
+    internal sealed record Voter(string Name, long BytesMax);
 
     /// <summary>Room for a command that is not applied yet.</summary>
     /// <param name="Bytes">How much the command may add.</param>

@@ -17,6 +17,7 @@ check(
     "the writer is rejected, and the error names the setting",
     last,
 )
+check(f'server "{small.node}"' in last.text, "the error names the server that has lowered the quota", last)
 check(
     {"state-quota", "overload"} <= {it["Kind"] for it in status()["Findings"]},
     "status reports the quota and the rejections",
