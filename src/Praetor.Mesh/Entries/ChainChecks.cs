@@ -71,11 +71,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
                 [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
             ),
             _ => (
-                RoutingEntries
-                    .AllIn(_after)
-                    .Where(it => RoutingEntries.ServicesNamedBy(it).Contains(name, NameCase.Comparer))
-                    .Select(static it => it.Name)
-                    .Prepend(name),
+                EntryLinks.Naming(_after, name).Select(static it => it.Name).Prepend(name),
                 [
                     .. _after
                         .OfKind(ConfigEntryKinds.IngressGateway)

@@ -36,11 +36,16 @@ public readonly record struct ChainLimits(bool BoundsCost, bool HasConsulServers
 
         try
         {
-            var oversized = CheckedChain
-                .AllIn(before.With(changed.Kind, changed.Name, isDeleted ? null : changed), changed)
-                .FirstOrDefault(it =>
-                    it.ExceedsLimit && CheckedChain.Of(before, it.Service, changed: null) is not { ExceedsLimit: true }
-                );
+            var after = before.With(changed.Kind, changed.Name, isDeleted ? null : changed);
+            var chains = changed.Kind is ConfigEntryKinds.ProxyDefaults or ConfigEntryKinds.SamenessGroup
+                ? CheckedChain.AllIn(after, changed)
+                : EntryLinks
+                    .ChainsReading(after, changed.Name)
+                    .Select(service => CheckedChain.Of(after, service, changed))
+                    .OfType<CheckedChain>();
+            var oversized = chains.FirstOrDefault(it =>
+                it.ExceedsLimit && CheckedChain.Of(before, it.Service, changed: null) is not { ExceedsLimit: true }
+            );
             return oversized?.Fault;
         }
         catch (WireFormatException)

@@ -12,7 +12,12 @@ namespace Praetor.Mesh.Entries;
 /// Gives the entry of a kind and a name, which it compares without regard to case; null if there is none.
 /// </param>
 /// <param name="list">Gives the entries of a kind, in an order that is the same on every server.</param>
-public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<string, IEnumerable<ConfigEntry>> list)
+/// <param name="linked">Looks up a kind and a key in the index of <see cref="EntryLinks"/>, if there is one.</param>
+public sealed class EntrySet(
+    Func<string, string, ConfigEntry?> find,
+    Func<string, IEnumerable<ConfigEntry>> list,
+    Func<string, string, IEnumerable<ConfigEntry>>? linked = null
+)
 {
     /// <summary>The defaults of all proxies; an empty record if there is no such entry.</summary>
     public ProxyDefaults Proxies =>
@@ -49,6 +54,9 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
 
     public SamenessGroup? GroupOf(string name) => find(ConfigEntryKinds.SamenessGroup, name)?.As<SamenessGroup>();
 
+    internal IEnumerable<ConfigEntry> Linked(string kind, string key) =>
+        linked?.Invoke(kind, key) ?? (key == EntryLinks.Any ? list(kind) : []);
+
     /// <summary>The set in which an entry is written, or deleted if it is null. This set stays as it is.</summary>
     /// <param name="changedKind">The kind of the config entry that changes.</param>
     /// <param name="changedName">The name of that config entry.</param>
@@ -67,6 +75,12 @@ public sealed class EntrySet(Func<string, string, ConfigEntry?> find, Func<strin
                     ? list(kind)
                         .Where(it => !NameCase.Same(it.Name, changedName))
                         .Concat(written is null ? [] : [written])
-                    : list(kind)
+                    : list(kind),
+            (kind, key) =>
+                kind == changedKind
+                    ? Linked(kind, key)
+                        .Where(it => !NameCase.Same(it.Name, changedName))
+                        .Concat(written is not null && key == EntryLinks.Any ? [written] : [])
+                    : Linked(kind, key)
         );
 }

@@ -6,7 +6,12 @@ namespace Praetor.State;
 
 public sealed partial class StateTransaction
 {
-    private EntrySet Entries => new((kind, name) => Schema.ConfigEntries.Find(_store, Keys.Of(kind, name)), EntriesOf);
+    private EntrySet Entries =>
+        new(
+            (kind, name) => Schema.ConfigEntries.Find(_store, Keys.Of(kind, name)),
+            EntriesOf,
+            (kind, key) => StateView.ListOf(Schema.ConfigEntriesByLink.Prefix(_store, Keys.Of(kind, key)))
+        );
 
     /// <summary>
     /// Writes a configuration entry, unless it conflicts with others. The status of gateways and routes belongs to the

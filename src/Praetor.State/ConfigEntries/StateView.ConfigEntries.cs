@@ -38,8 +38,18 @@ public sealed partial class StateView
     public Indexed<EntrySet> EntrySet(WatchSet? watch) =>
         new(
             ConfigEntriesIndex(),
-            new((kind, name) => ConfigEntry(watch, kind, name).Value, kind => ConfigEntries(watch, kind).Value)
+            new(
+                (kind, name) => ConfigEntry(watch, kind, name).Value,
+                kind => ConfigEntries(watch, kind).Value,
+                (kind, key) => LinkedEntries(watch, Keys.Of(kind, key))
+            )
         );
+
+    private List<ConfigEntry> LinkedEntries(WatchSet? watch, byte[] prefix)
+    {
+        watch?.AddPrefix(this, Schema.ConfigEntriesByLink.Tree, prefix);
+        return ListOf(Schema.ConfigEntriesByLink.Prefix(_view, prefix));
+    }
 
     private ulong ConfigEntriesIndex() => IndexTable.Max(_view, IndexTable.ConfigEntries);
 }

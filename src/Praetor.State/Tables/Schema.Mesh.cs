@@ -1,3 +1,4 @@
+using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
 using Praetor.Model.Mesh;
@@ -9,10 +10,24 @@ namespace Praetor.State.Tables;
 /// <summary>The tables of the service mesh, of peerings and of federation.</summary>
 internal static partial class Schema
 {
+    /// <summary>Routers, splitters and resolvers by their kind and by each service that they name.</summary>
+    public static readonly TableIndex<ConfigEntry> ConfigEntriesByLink = new(
+        StoreTree.ConfigEntriesByLink,
+        isUnique: false,
+        static (entry, ref keys) =>
+        {
+            foreach (var key in EntryLinks.KeysOf(entry))
+            {
+                keys.Add(entry.Kind, key);
+            }
+        }
+    );
+
     /// <summary>Configuration entries by kind and name.</summary>
     public static readonly Table<ConfigEntry> ConfigEntries = new(
         StoreTree.ConfigEntries,
-        static entry => Keys.Of(entry.Kind, entry.Name)
+        static entry => Keys.Of(entry.Kind, entry.Name),
+        ConfigEntriesByLink
     );
 
     /// <summary>Intentions by ID, from before they were configuration entries (Consul 1.9).</summary>

@@ -41,6 +41,7 @@ internal enum StoreTree
     AclBindingRulesByAuthMethod,
     AclAuthMethods,
     ConfigEntries,
+    ConfigEntriesByLink,
     Intentions,
     CARoots,
     CAProviderStates,
