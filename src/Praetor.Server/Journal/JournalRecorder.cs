@@ -13,10 +13,6 @@ namespace Praetor.Server.Journal;
 /// </summary>
 internal sealed class JournalRecorder(JournalSettings settings, JournalFile file)
 {
-    // After the deletion of a large tree, the list gives its memory back.
-    private const int ChangesKeptMax = 1024;
-
-    private readonly List<RecordChange> _changes = [];
     private JournalCore _core = new(settings);
     private volatile JournalView _view = new JournalCore(settings).ViewAt(0);
     private GoTime _time;
@@ -40,8 +36,7 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
         }
 
         string? author = null;
-        transaction.ListChanges(_changes);
-        foreach (var change in _changes)
+        foreach (var change in transaction.ListChanges())
         {
             if (change.After is SystemMetadataEntry { Key: KeptKeys.MetadataKey } prefixes)
             {
@@ -53,9 +48,6 @@ internal sealed class JournalRecorder(JournalSettings settings, JournalFile file
                 Add(changed, author ??= CommandAuthor.Of(command));
             }
         }
-
-        _changes.Clear();
-        _changes.Capacity = Math.Min(_changes.Capacity, ChangesKeptMax);
 
         void Add(JournalEvent it, string accessorId) =>
             _core.Add(it with { Index = transaction.Index, Part = part++, Time = _time, AccessorID = accessorId });

@@ -7,30 +7,50 @@ namespace Praetor.State;
 public sealed partial class StateTransaction
 {
     /// <summary>
-    /// Adds each record that this transaction has changed in the tables that the journal follows, once, in the order of
-    /// their first writes. An observer would not do: it makes the store publish every entry by itself.
+    /// Lists each record that this transaction has changed in the tables that the journal follows, once, in the order
+    /// of their first writes. An observer would not do: it makes the store publish every entry by itself.
     /// </summary>
-    public void ListChanges(List<RecordChange> changes)
+    public IEnumerable<RecordChange> ListChanges()
     {
-        // Most entries write one record, and need no set.
-        (int, ByteString)? first = null;
-        HashSet<(int, ByteString)>? others = null;
-        foreach (var (tree, key, replaced) in CollectionsMarshal.AsSpan(_store.Touched)[_firstWrite..])
+        var seen = MayRepeatKeys() ? new HashSet<(int, ByteString)>() : null;
+        for (var at = _firstWrite; at < _store.Touched.Count; at++)
         {
-            var place = (tree, ByteString.Adopt(key));
-            if (!IsInJournal((StoreTree)tree) || place == first || (first is not null && !(others ??= []).Add(place)))
+            var (tree, key, replaced) = _store.Touched[at];
+            if (!IsInJournal((StoreTree)tree) || seen?.Add((tree, ByteString.Adopt(key))) == false)
             {
                 continue;
             }
 
-            first ??= place;
             var (before, after) = (replaced?.Value, _store.Tree(tree).Find(key)?.Value);
-            changes.Add(
-                (after ?? before) is ServiceRecord instance
-                    ? new((before as ServiceRecord)?.Service, (after as ServiceRecord)?.Service, instance.Node)
-                    : new(before, after, "")
-            );
+            yield return (after ?? before) is ServiceRecord instance
+                ? new((before as ServiceRecord)?.Service, (after as ServiceRecord)?.Service, instance.Node)
+                : new(before, after, "");
         }
+    }
+
+    /// <summary>
+    /// False if the keys ascend, as for a single write or the deletion of a prefix. A set of all deleted keys would
+    /// need much memory just when the state is full.
+    /// </summary>
+    private bool MayRepeatKeys()
+    {
+        byte[]? previous = null;
+        foreach (var (tree, key, _) in CollectionsMarshal.AsSpan(_store.Touched)[_firstWrite..])
+        {
+            if (!IsInJournal((StoreTree)tree))
+            {
+                continue;
+            }
+
+            if (previous is not null && key.AsSpan().SequenceCompareTo(previous) <= 0)
+            {
+                return true;
+            }
+
+            previous = key;
+        }
+
+        return false;
     }
 
     private static bool IsInJournal(StoreTree tree) =>

@@ -73,7 +73,10 @@ internal sealed class StoreTransaction : StoreView
     /// <summary>Removes all values whose keys begin with the prefix, and returns a cursor over them.</summary>
     public RadixCursor RemovePrefix(int tree, ReadOnlySpan<byte> prefix)
     {
-        var removed = Builder(tree).RemovePrefix(prefix, out _);
+        var removed = Builder(tree).RemovePrefix(prefix, out var count);
+
+        // Growing by doubling would need up to three times the memory. The eighth is for the writes that follow.
+        _touched.EnsureCapacity(_touched.Count + count + (count / 8));
         var leaves = RadixCursor.Below(removed);
         while (leaves.MoveNext())
         {

@@ -10,6 +10,26 @@ public sealed class KvTests
 {
     private readonly StateStoreTesting _state = new();
 
+    /// <summary>Bug: the lists of the deleted keys needed about as much memory as the keys themselves.</summary>
+    [Fact]
+    public void Deleting_a_prefix_needs_a_small_part_of_the_memory_that_it_frees()
+    {
+        const int Count = 10_000;
+        for (var n = 0; n < Count; n++)
+        {
+            _state.Set($"faulty/{n}");
+        }
+
+        using var transaction = _state.Store.Begin(Count + 1);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        transaction.KvDeleteTree("faulty/");
+        var changes = transaction.ListChanges().Count();
+        var allocated = GC.GetAllocatedBytesForCurrentThread() - before;
+
+        Assert.Equal(Count, changes);
+        Assert.InRange(allocated, 0, _state.Store.Bytes / 7);
+    }
+
     [Fact]
     public void A_key_has_the_indexes_of_its_first_and_its_last_change()
     {
