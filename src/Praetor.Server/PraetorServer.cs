@@ -92,6 +92,9 @@ public sealed partial class PraetorServer : IAsyncDisposable
     /// <summary>Replaces <see cref="ServerSettings.StateBytesMax"/>. From any thread.</summary>
     public void LimitState(long bytesMax) => _core.Quota.ConfiguredBytes = bytesMax;
 
+    /// <summary>Returns the bytes of the state, and of a second state that a restore is building.</summary>
+    public (long State, long Restoring) MeasureState() => (_core.Quota.Bytes, _core.Store.RestoringBytes);
+
     /// <summary>Replaces the policy for snapshots of a server that has started. From any thread.</summary>
     public void ScheduleSnapshots(SnapshotPolicy policy) => _raft.Apply(policy);
 

@@ -2,6 +2,7 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Server.Acl.Resolution;
 using Praetor.Server.Catalog;
@@ -143,7 +144,7 @@ internal sealed class ServerCore
         new(
             options with
             {
-                MemoryBytes = Settings.MemoryBytes / 16,
+                MemoryBytes = MemoryShares.RaftLog.ToBytes(Settings.MemoryBytes),
             },
             new RaftSeams
             {

@@ -103,7 +103,7 @@ public sealed record ServerSettings
     public long StateBytesMax { get; init; }
 
     /// <summary>40% of the heap limit. A server holds two states while it restores a snapshot.</summary>
-    public static long DefaultQuotaFor(long heapBytes) => heapBytes / 5 * 2;
+    public static long DefaultQuotaFor(long heapBytes) => MemoryShares.State.ToBytes(heapBytes);
 
     /// <summary>How long a request waits for a leader before it is refused.</summary>
     public TimeSpan RpcHoldTimeout { get; init; } = TimeSpan.FromSeconds(7);

@@ -19,6 +19,9 @@ public sealed class StateStore
     /// <summary>About how much memory the records and their indexes take. From any thread.</summary>
     public long Bytes => _versions.Current.Bytes;
 
+    /// <summary>The estimated memory of a state that is being read from a snapshot; 0 outside of a restore.</summary>
+    public long RestoringBytes { get; set; }
+
     /// <summary>How many watches are registered: one for each thing that each waiting query looked at.</summary>
     public int WatchCount => _versions.Watches.Count;
 

@@ -83,6 +83,9 @@ public sealed class XdsServer
 
     internal KeptProxies Kept { get; }
 
+    /// <summary>The number of upstreams in the configuration that was rendered last, for any proxy.</summary>
+    internal int LatestUpstreamCount { get; set; }
+
     internal XdsMetrics Metrics { get; }
 
     /// <summary>Null in a client agent.</summary>

@@ -38,10 +38,10 @@ public sealed class TokenResolver : IDisposable
     // Secrets are UUIDs. A huge one is not sent to a server, where a failed call would count as an outage.
     private const int SecretLengthMax = 1024;
 
-    // The tokens in use in a large estate; one that is not among them costs a look-up. Logins can fill both generations
-    // with 4 KiB each.
+    // The tokens in use in a large cluster. Any other token costs a lookup. A usual token takes 1 KiB in each of the two
+    // generations.
     private static readonly int GenerationSize = (int)
-        Math.Clamp(HeapLimit.Bytes / (96 * 1024), ClientGenerationSize, 32_768);
+        Math.Clamp(MemoryShares.OfCaches.Tokens.Bytes / 2048, ClientGenerationSize, 32_768);
 
     // How long servers that have access control off are not asked again, as in Consul.
     private static readonly TimeSpan DisabledTtl = TimeSpan.FromSeconds(30);
@@ -129,6 +129,15 @@ public sealed class TokenResolver : IDisposable
             && !SecretText.Matches(secret, view.ServerSecret)
             && !SecretText.Matches(secret, AgentTokens[AgentTokenKind.AgentRecovery]);
         return isInvalid ? withoutToken : ClientId.OfAddress(address);
+    }
+
+    /// <summary>Resolves a token in the background, so that <see cref="ClientOf"/> knows it from then on.</summary>
+    public void Recognize(string secret)
+    {
+        if (secret is not ("" or AnonymousToken.Secret))
+        {
+            _tasks.Begin(stopping => ResolveAsync(secret, stopping).AsTask());
+        }
     }
 
     /// <summary>Whether the token exists and has the rules that a request was decided with before it waited.</summary>

@@ -53,7 +53,11 @@ public sealed class AgentCache(
     /// The memory of all requests and replies: with 2 GiB some 60,000 usual instances. At the limit replies are dropped
     /// as for the number.
     /// </summary>
-    private static readonly long BytesMax = Math.Clamp(HeapLimit.Bytes / 16, 32 * 1024 * 1024, 128 * 1024 * 1024);
+    private static readonly long BytesMax = Math.Clamp(
+        MemoryShares.OfCaches.Responses.Bytes,
+        16 * 1024 * 1024,
+        128 * 1024 * 1024
+    );
 
     private static readonly TimeSpan WaitMax = TimeSpan.FromMinutes(10);
 

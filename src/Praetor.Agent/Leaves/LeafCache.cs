@@ -24,8 +24,8 @@ public sealed partial class LeafCache
     // is dropped.
     private const int EntriesMax = 8000;
 
-    // A leaf with the longest name takes some 16 KiB, so a small agent gives leaves at most an eighth of its memory.
-    private const int MemoryBytesPerEntry = 128 * 1024;
+    // A usual leaf certificate with its private key, as UTF-16 text.
+    private const int BytesPerEntry = 2560;
 
     // A leaf holds its name several times, and a caller may choose any. Four times what DNS allows.
     private const int ServiceLengthMax = 1024;
@@ -322,7 +322,11 @@ public sealed partial class LeafCache
             {
                 // Entries in use stay; the limit of connections bounds them.
                 if (
-                    _entries.Count >= Math.Min(EntriesMax, MemoryBytes / MemoryBytesPerEntry)
+                    _entries.Count
+                        >= Math.Min(
+                            EntriesMax,
+                            MemoryShares.OfCaches.LeafCertificates.ToBytes(MemoryBytes) / BytesPerEntry
+                        )
                     && _entries.MinBy(static it => (it.Value.Users, it.Value.LastUse)) is { Value.Users: 0 } oldest
                 )
                 {

@@ -45,7 +45,7 @@ public sealed class ServiceViews(
 
     private readonly ChildTasks _followers = new(logger);
     private readonly CancellationTokenSource _leaving = new();
-    private readonly ByteBudget _unusedViews = new(Math.Min(UnusedBytesMax, HeapLimit.Bytes / 6));
+    private readonly ByteBudget _unusedViews = new(Math.Min(UnusedBytesMax, MemoryShares.Ceilings.UnusedViews.Bytes));
     private readonly InstancePool _pool = new();
     private readonly Jitter _jitter = new(new Random(random.Next()));
 

@@ -112,7 +112,7 @@ internal static class LimitKeys
     public static readonly ConfigKey<GoDuration> QueueTimeout = Keys.Duration(
             "limits.queue_timeout",
             "10s",
-            "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429. The value must be positive. Consul does not have this setting."
+            "How long a request may wait for a processor or for memory at an overloaded agent. After that time the agent responds with status 429, or with 500 to a request that may keep a lock. The value must be positive. Consul does not have this setting."
         )
         .Reloads(ReloadPart.RequestLimits)
         .HasEffect();

@@ -13,6 +13,10 @@ namespace Praetor.Foundation.Limits;
 /// </param>
 public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFree) : IDisposable
 {
+    // A client on a local network transfers the largest response in less time.
+    private static readonly TimeSpan SlowAfter = TimeSpan.FromSeconds(2);
+
+    private volatile Transfer? _transfer;
     private bool _isDisposed;
 
     public long BytesFree => bytesFree;
@@ -25,25 +29,44 @@ public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFre
 
     internal object Client => client ?? budget;
 
-    internal long Held { get; set; }
+    public long Held { get; internal set; }
+
+    /// <summary>Null unless the owner has been waiting for its client for long. Any thread may read it.</summary>
+    internal Transfer? SlowTransfer =>
+        _transfer is { } transfer && Queue?.Time.GetElapsedTime(transfer.BeganAt) > SlowAfter ? transfer : null;
 
     /// <summary>
     /// Holds this many bytes from now on. Returns false, and changes nothing, if the budget has no room.
     /// </summary>
-    public bool TryResize(long bytes)
+    /// <param name="isNew">
+    /// Whether the owner can release everything after a failure and call <see cref="ResizeAsync"/>. Such a claim leaves
+    /// room for the work that cannot wait.
+    /// </param>
+    public bool TryResize(long bytes, bool isNew = false)
     {
         var counted = Counted(bytes);
-        return counted == Held || budget.TryResize(this, counted);
+        return counted == Held || budget.TryResize(this, counted, isNew);
     }
 
     /// <summary>
-    /// Like <see cref="TryResize"/>, but waits for room, for at most <see cref="FairQueue.Timeout"/>.
+    /// Like <see cref="TryResize"/>, but a claim that holds nothing waits for room, for at most
+    /// <see cref="FairQueue.Timeout"/>.
     /// </summary>
     /// <exception cref="OperationCanceledException">The client has disconnected.</exception>
     public ValueTask<bool> ResizeAsync(long bytes, CancellationToken cancellationToken) =>
-        Queue is not null && Counted(bytes) > Held && bytes <= BytesMax
+        Queue is not null && Held == 0 && Counted(bytes) > 0 && bytes <= BytesMax
             ? WaitAsync(Queue, bytes, cancellationToken)
             : new(TryResize(bytes));
+
+    /// <summary>
+    /// Notes that the owner waits for its client to send or to read, until <see cref="EndTransfer"/>. Further calls
+    /// before that do nothing.
+    /// </summary>
+    /// <param name="disconnect">Called from any thread if the client is slow and others need the memory.</param>
+    public void BeginTransfer(Action disconnect) =>
+        _transfer ??= Queue is null ? null : new Transfer(Queue.Time.GetTimestamp(), disconnect);
+
+    public void EndTransfer() => _transfer = null;
 
     public void Dispose()
     {
@@ -58,11 +81,13 @@ public sealed class BudgetClaim(ByteBudget budget, object? client, long bytesFre
         using var deadline = new ResettableTimeout(queue.Timeout, queue.Time, cancellationToken);
         try
         {
-            return await budget.GrowAsync(this, bytes, deadline.Token);
+            return await budget.WaitAsync(this, bytes, deadline.Token);
         }
         catch (OperationCanceledException) when (deadline.IsOver)
         {
             return false;
         }
     }
+
+    internal sealed record Transfer(long BeganAt, Action Disconnect);
 }

@@ -5,16 +5,18 @@ namespace Praetor.Foundation.Limits;
 /// <summary>Limits the memory that many <see cref="BudgetClaim"/>s hold together. Thread-safe.</summary>
 /// <remarks>
 /// <list type="number">
-/// <item>A claim that cannot wait, because its bytes exist already, may use the whole budget.</item>
 /// <item>
-/// A claim that can wait does so while half of the budget is in use. The client that holds least is served first.
+/// Work that has begun never waits, because it holds memory here or at another agent, and two such requests could wait
+/// for each other. It may use the whole budget, and fails if that is not enough.
 /// </item>
 /// <item>
-/// One claim at a time need not wait. Otherwise requests that have half arrived could all wait for each other.
+/// New work waits while a third of the budget is in use, or half if its client holds nothing. The client that holds
+/// least is served first.
 /// </item>
 /// <item>
 /// A further quarter is reserved for clients that hold little, so that one client cannot lock out the others.
 /// </item>
+/// <item>While claims wait or fail, slow clients may keep only a quarter of the budget.</item>
 /// </list>
 /// </remarks>
 public sealed class ByteBudget(long bytesMax)
@@ -28,23 +30,41 @@ public sealed class ByteBudget(long bytesMax)
     // Guards the fields below, and BudgetClaim.Held.
     private readonly Lock _gate = new();
     private readonly Dictionary<object, long> _byClient = [];
+    private readonly HashSet<BudgetClaim> _holders = [];
     private readonly List<Waiter> _waiting = [];
-    private BudgetClaim? _unblocked;
     private long _held;
+    private bool _hasRejected;
 
     /// <summary>The most that one claim can hold.</summary>
-    public long BytesMax => bytesMax;
+    public long BytesMax { get; private set; } = bytesMax;
 
     /// <summary>The bytes that all claims hold at this moment.</summary>
     public long Held => Volatile.Read(ref _held);
 
-    internal bool TryResize(BudgetClaim claim, long bytes)
+    /// <summary>Returns how much of <see cref="BytesMax"/> is available now. It must take no lock.</summary>
+    internal Func<long>? GetLimit { get; init; }
+
+    private long Limit => GetLimit?.Invoke() ?? BytesMax;
+
+    /// <summary>Also serves the waiting claims for which there is room by now.</summary>
+    internal void SetBytesMax(long bytes)
+    {
+        lock (_gate)
+        {
+            BytesMax = bytes;
+            GrantLocked();
+        }
+    }
+
+    /// <param name="isNew">Whether the work has not begun, so that its owner can still wait.</param>
+    internal bool TryResize(BudgetClaim claim, long bytes, bool isNew)
     {
         lock (_gate)
         {
             var growth = bytes - claim.Held;
-            if (growth > 0 && _held + growth > bytesMax && !FitsReserveLocked(claim, growth))
+            if (growth > 0 && !FitsLocked(claim, growth, isNew))
             {
+                _hasRejected = true;
                 return false;
             }
 
@@ -58,8 +78,9 @@ public sealed class ByteBudget(long bytesMax)
         }
     }
 
+    /// <summary>Waits for room for a claim that holds nothing.</summary>
     /// <returns>False if too many claims wait already.</returns>
-    internal async ValueTask<bool> GrowAsync(BudgetClaim claim, long bytes, CancellationToken cancellationToken)
+    internal async ValueTask<bool> WaitAsync(BudgetClaim claim, long bytes, CancellationToken cancellationToken)
     {
         var waiter = new Waiter(claim, bytes);
         lock (_gate)
@@ -88,36 +109,62 @@ public sealed class ByteBudget(long bytesMax)
         }
     }
 
-    private void GrantLocked()
+    /// <summary>
+    /// Disconnects slow clients if a claim waits, or has failed since the previous call. The oldest transfers continue,
+    /// so that clients which retry do not keep disconnecting each other.
+    /// </summary>
+    internal void DisconnectSlowClients()
     {
-        if (_unblocked?.Held == 0 || _held <= bytesMax / 2)
+        List<(BudgetClaim.Transfer? Transfer, long Bytes)> holders;
+        lock (_gate)
         {
-            _unblocked = null;
-        }
-
-        while (_waiting.Count > 0 && _waiting.Where(FitsLocked).MinBy(it => HeldByClientLocked(it.Claim)) is { } next)
-        {
-            if (!FitsShareLocked(next))
+            if (!_hasRejected && _waiting.Count == 0)
             {
-                _unblocked = next.Claim;
+                return;
             }
 
+            _hasRejected = false;
+            holders = [.. _holders.Select(static it => (it.SlowTransfer, it.Held))];
+        }
+
+        var room = Limit / 4;
+        foreach (var (transfer, bytes) in holders.OrderBy(static it => it.Transfer?.BeganAt))
+        {
+            if (transfer is not null && bytes > room)
+            {
+                Rejections.Close(transfer.Disconnect, RejectionReason.RequestMemory);
+            }
+            else if (transfer is not null)
+            {
+                room -= bytes;
+            }
+        }
+    }
+
+    private void GrantLocked()
+    {
+        while (_waiting.Count > 0 && _waiting.Where(FitsLocked).MinBy(it => HeldByClientLocked(it.Claim)) is { } next)
+        {
             _waiting.Remove(next);
             ResizeLocked(next.Claim, next.Bytes);
             next.Granted.TrySetResult(true);
         }
     }
 
-    private bool FitsLocked(Waiter waiter) =>
-        FitsShareLocked(waiter)
-        || ((_unblocked is null || _unblocked == waiter.Claim) && _held + waiter.Growth <= bytesMax);
+    private bool FitsLocked(Waiter waiter) => FitsLocked(waiter.Claim, waiter.Bytes, isNew: true);
 
-    private bool FitsShareLocked(Waiter waiter) =>
-        _held + waiter.Growth <= bytesMax / 2 || FitsReserveLocked(waiter.Claim, waiter.Growth);
+    private bool FitsLocked(BudgetClaim claim, long growth, bool isNew)
+    {
+        var limit = Limit;
+        var ofClient = HeldByClientLocked(claim);
+        if (ofClient + growth <= limit / SmallClientDivisor)
+        {
+            return _held + growth - limit <= limit / 4;
+        }
 
-    private bool FitsReserveLocked(BudgetClaim claim, long growth) =>
-        HeldByClientLocked(claim) + growth <= bytesMax / SmallClientDivisor
-        && _held + growth - bytesMax <= bytesMax / 4;
+        var newWorkMax = ofClient == claim.Held ? limit / 2 : limit / 3;
+        return _held + growth <= limit && (!isNew || _held - claim.Held <= newWorkMax);
+    }
 
     private long HeldByClientLocked(BudgetClaim claim) => _byClient.GetValueOrDefault(claim.Client);
 
@@ -126,6 +173,7 @@ public sealed class ByteBudget(long bytesMax)
         var growth = bytes - claim.Held;
         claim.Held = bytes;
         _held += growth;
+        _ = bytes > 0 ? _holders.Add(claim) : _holders.Remove(claim);
         if ((_byClient[claim.Client] = HeldByClientLocked(claim) + growth) == 0)
         {
             _byClient.Remove(claim.Client);
@@ -137,8 +185,6 @@ public sealed class ByteBudget(long bytesMax)
         public BudgetClaim Claim => claim;
 
         public long Bytes => bytes;
-
-        public long Growth => bytes - claim.Held;
 
         public TaskCompletionSource<bool> Granted { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
     }

@@ -5,46 +5,17 @@ using System.Net;
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// What a request does, as far as <see cref="FairQueue"/> and <see cref="MemoryPressure"/> need to know.
-/// </summary>
-public enum RequestKind
-{
-    /// <summary>
-    /// Never waits for a seat and is never shed: session renewals, check results and status requests.
-    /// </summary>
-    Exempt,
-
-    /// <summary>A read, which may be a blocking query that holds memory for minutes.</summary>
-    Read,
-
-    /// <summary>A gRPC stream, such as that of a proxy.</summary>
-    Stream,
-
-    /// <summary>Work that finishes by itself: a write, a unary gRPC call, or a step of a TLS handshake.</summary>
-    Brief,
-
-    /// <summary>
-    /// A write of at most <see cref="FairQueue.SmallWriteBytes"/> from a normal client. It needs a seat only to begin,
-    /// because it then mostly waits for Raft. Queuing its continuations cost a tenth of the throughput.
-    /// </summary>
-    SmallWrite,
-
-    /// <summary>Adds a service or a check to the agent's own memory.</summary>
-    LocalRegistration,
-}
-
-/// <summary>
 /// Divides an agent's processors, and its memory for requests in flight, among its HTTP, RPC and gRPC clients.
 /// Thread-safe.
 /// </summary>
 /// <remarks>
-/// A port finds the client of each request here, and then calls <see cref="QueueClient.AdmitAsync"/> and
-/// <see cref="QueueClient.RunAsync"/>. See docs/decisions/0012-four-mechanisms-against-overload.md.
+/// A port finds the client of each request here, and then calls <see cref="QueueClient.TryLease"/>,
+/// <see cref="QueueClient.AdmitAsync"/> and <see cref="QueueClient.RunAsync"/>. See
+/// docs/decisions/0012-four-mechanisms-against-overload.md.
 /// </remarks>
 /// <param name="processors">How many processors the process may use.</param>
-/// <param name="requestBytes">The memory for requests and responses in flight.</param>
 [SuppressMessage("Naming", "CA1711", Justification = "It is a queue of requests, although it is no collection.")]
-public sealed class FairQueue(int processors, long requestBytes, TimeProvider time)
+public sealed class FairQueue(int processors, MemoryAccount memory, TimeProvider time)
 {
     /// <summary>Decoding so many bytes takes about a millisecond at worst.</summary>
     public const int SmallWriteBytes = 4096;
@@ -70,26 +41,38 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     /// </summary>
     public Func<string, IPAddress?, ClientId>? Identify { get; init; }
 
+    /// <summary>
+    /// Starts to resolve a token that the servers have accepted, so that <see cref="Identify"/> knows it from then on.
+    /// Null if <see cref="Identify"/> needs no such help.
+    /// </summary>
+    public Action<string>? Recognize { get; init; }
+
     /// <summary>Called for each request that had to wait for a seat, with the length of the wait.</summary>
     public Action<ClientLevel, TimeSpan>? Waited { get; set; }
 
     public MemoryPressure Pressure { get; } = new();
 
-    /// <summary>The memory for the requests of normal clients.</summary>
-    public ByteBudget Memory { get; } = new(requestBytes);
-
-    /// <summary>The memory for the requests of anonymous clients.</summary>
-    public ByteBudget AnonymousMemory { get; } = new(requestBytes / 4);
+    public MemoryAccount Memory => memory;
 
     internal TimeProvider Time => time;
 
+    /// <summary>
+    /// The seats for the ordinary reads of all normal clients. With seats for each client, a thousand clients would put
+    /// many seconds of work into the thread pool's queue, in front of every renewal.
+    /// </summary>
+    internal Seats ReadSeats { get; } = new(processors + SpareSeats);
+
     /// <summary>A queue for the processors and the memory of this process.</summary>
-    /// <param name="isServer">A server needs most of its memory for the state, and a client agent has no state.</param>
     public static FairQueue OfProcess(
-        bool isServer,
         TimeProvider time,
-        Func<string, IPAddress?, ClientId>? identify = null
-    ) => new(Environment.ProcessorCount, HeapLimit.Bytes / (isServer ? 5 : 3), time) { Identify = identify };
+        Func<string, IPAddress?, ClientId>? identify = null,
+        Action<string>? recognize = null
+    ) =>
+        new(Environment.ProcessorCount, new MemoryAccount(HeapLimit.Bytes, MemoryShares.Ceilings.Buffers.Bytes), time)
+        {
+            Identify = identify,
+            Recognize = recognize,
+        };
 
     public QueueClient ClientOf(string token, IPAddress? address) =>
         ClientOf(Identify?.Invoke(token, address) ?? ClientId.OfAddress(address));
@@ -97,13 +80,41 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
     public QueueClient ClientOf(ClientId id) =>
         _clients.GetOrAdd(id, static (key, queue) => new QueueClient(key, queue, queue.SeatsFor(key.Level)), this);
 
+    /// <summary>Charges an address for a new connection or RPC stream.</summary>
+    /// <returns>Null if there is no room. The caller then closes the connection.</returns>
+    public MemoryLease? TryLeaseConnection(IPAddress? address, int bytes) =>
+        ClientOf(ClientId.OfAddress(address)).TryLease(RequestKind.Connection, bytes);
+
+    /// <summary>Like <see cref="TryLeaseConnection"/>, for code whose connection is closed by an exception.</summary>
+    /// <exception cref="IOException">There is no room.</exception>
+    public MemoryLease LeaseConnection(IPAddress address, int bytes) =>
+        TryLeaseConnection(address, bytes)
+        ?? throw new IOException("the agent has no memory for another connection. Give the agent more memory");
+
+    /// <summary>
+    /// Adapts the account to the state, and closes the requests that are in the way of the state or of other requests.
+    /// One loop calls it periodically.
+    /// </summary>
+    /// <param name="restoringBytes">The size of a second state that a restore is building; 0 if there is none.</param>
+    public void Rebalance(long stateBytes, long restoringBytes)
+    {
+        var excess = memory.Update(stateBytes, restoringBytes) / (MemoryCosts.Request + MemoryCosts.HttpConnection);
+        if (excess > 0)
+        {
+            MemoryPressure.Close([.. Clients], excess);
+        }
+
+        memory.Buffers.DisconnectSlowClients();
+        memory.AnonymousBuffers.DisconnectSlowClients();
+    }
+
     /// <summary>
     /// Runs a loop that works for many clients, and all tasks that it starts, in the seats of one further client.
     /// </summary>
     public async Task RunLoopAsync(Func<CancellationToken, Task> loop, CancellationToken stopping)
     {
         var client = new QueueClient(new ClientId(loop, ClientLevel.Normal), this, SeatsFor(ClientLevel.Normal));
-        using var context = RequestContext.Enter(client);
+        using var context = RequestContext.Enter(client, RequestKind.Stream);
         await loop(stopping);
     }
 
@@ -119,6 +130,10 @@ public sealed class FairQueue(int processors, long requestBytes, TimeProvider ti
                 _clients.TryRemove(client.Id, out _);
             }
         }
+
+        ReadSeats.Reorder();
+        _anonymousSeats.Reorder();
+        _handshakeSeats.Reorder();
     }
 #pragma warning restore RS0030
 

@@ -15,15 +15,15 @@ public sealed class KeptEncodings<TRecord, TEncoding>(long bytesMax)
     where TRecord : class
     where TEncoding : class
 {
-    // In a container of 1 GiB, the JSON of 10,000 usual instances.
-    private const int MemoryDivisor = 64;
+    // So many kinds of record divide the share. In a container of 1 GiB, one part holds the JSON of 7,500 instances.
+    private const int KindCount = 5;
 
     private readonly ConditionalWeakTable<TRecord, object> _kept = [];
     private long _added;
 
     /// <summary>With a share of the memory of the machine or container.</summary>
     public KeptEncodings()
-        : this(HeapLimit.Bytes / MemoryDivisor) { }
+        : this(MemoryShares.OfCaches.Encodings.Bytes / KindCount) { }
 
     public TEncoding? Find(TRecord record) => _kept.TryGetValue(record, out var kept) ? (TEncoding)kept : null;
 

@@ -12,24 +12,25 @@ public enum PressureLevel
 }
 
 /// <summary>
-/// Decides which requests an agent sheds when its heap is nearly full, in the manner of Envoy's overload manager. One
-/// loop calls <see cref="Update"/>, and any thread may read.
+/// Decides which requests an agent sheds when its heap is nearly full, in the manner of Envoy's overload manager. This
+/// is the last resort, for memory that the <see cref="MemoryAccount"/> has underestimated or does not count. One loop
+/// calls <see cref="Update"/>, and any thread may read.
 /// </summary>
 public sealed class MemoryPressure
 {
     /// <summary>The share of the heap limit at which the first action begins.</summary>
     public const double DropCachesAt = 0.75;
 
-    private const double RejectRequestsAt = 0.85;
-    private const double CloseRequestsAt = 0.92;
+    private const double RejectRequestsAt = 0.82;
 
-    // The requests of a client with fewer are never closed. An idle client agent keeps up to 32 streams open.
-    private const int OpenCountFree = 64;
+    // Allocations have failed from 90%, because the garbage collector needs room too.
+    private const double CloseRequestsAt = 0.86;
 
-    private volatile int _openCountMax = int.MaxValue;
+    // Requests differ in size, so at most this part of them is closed before the result is looked at.
+    private const int ClosedDivisor = 8;
 
-    // Set if no client stands out, for example if thousands of proxies each have their own token.
-    private volatile bool _rejectsAllStreams;
+    // Closing a request needs memory before it frees any, so only so many are closed at a time.
+    private const int ClosedMax = 512;
 
     /// <summary>
     /// The live heap as a share of the heap limit. Below <see cref="DropCachesAt"/> it may include garbage.
@@ -49,27 +50,29 @@ public sealed class MemoryPressure
     public void Update(double share, IEnumerable<QueueClient> clients)
     {
         Share = share;
-        if (Level < PressureLevel.RejectRequests)
-        {
-            _openCountMax = int.MaxValue;
-            return;
-        }
-
-        // Clients with a token are spared while the anonymous clients have more requests open than any of them.
-        var byAnonymity = clients.ToLookup(static it => it.IsAnonymous);
-        var most = byAnonymity[false].Select(static it => it.OpenCount).DefaultIfEmpty().Max();
-        var anonymous = byAnonymity[true].Sum(static it => it.OpenCount);
-        _openCountMax = anonymous > most ? int.MaxValue : Math.Max(OpenCountFree, most / 2);
-        _rejectsAllStreams = Level == PressureLevel.CloseRequests || Math.Max(anonymous, most) < OpenCountFree;
         if (Level == PressureLevel.CloseRequests)
         {
-            foreach (
-                var client in byAnonymity[true].Concat(byAnonymity[false].Where(it => it.OpenCount >= _openCountMax))
-            )
+            Close([.. clients], long.MaxValue);
+        }
+    }
+
+    /// <summary>
+    /// Closes the requests of anonymous clients first, and then the newest requests of the clients that have the most.
+    /// </summary>
+    internal static void Close(List<QueueClient> clients, long countMax)
+    {
+        var count = Math.Min(countMax, 1 + (clients.Sum(static it => it.OpenCount) / ClosedDivisor));
+        var largest = new PriorityQueue<QueueClient, (bool, int)>(clients.Select(static it => (it, GetRank(it))));
+        for (var left = Math.Min(count, ClosedMax); left > 0 && largest.TryDequeue(out var client, out _); )
+        {
+            if (client.TryCloseNewest())
             {
-                client.CloseNewerHalf();
+                largest.Enqueue(client, GetRank(client));
+                left--;
             }
         }
+
+        static (bool, int) GetRank(QueueClient client) => (!client.IsAnonymous, -client.OpenCount);
     }
 
     /// <summary>Whether a new request must be rejected.</summary>
@@ -77,10 +80,9 @@ public sealed class MemoryPressure
         Share >= RejectRequestsAt
         && kind switch
         {
-            RequestKind.Read => client.IsAnonymous || client.OpenCount >= _openCountMax,
-            RequestKind.Stream => _rejectsAllStreams || Sheds(client, RequestKind.Read),
-            RequestKind.Brief => client.IsAnonymous,
-            RequestKind.LocalRegistration => true,
-            _ => false,
+            RequestKind.Exempt => false,
+            RequestKind.Stream or RequestKind.LocalRegistration => true,
+            RequestKind.BlockingQuery when Share >= CloseRequestsAt => true,
+            _ => client.IsAnonymous || (kind.IsOrdinaryRead && client.IsBusy),
         };
 }

@@ -5,6 +5,9 @@ namespace Praetor.Foundation.Limits;
 /// </summary>
 public sealed class QueueClient
 {
+    // An idle client agent keeps up to 32 streams open on each of its two connections.
+    private const int BusyOpenCount = 100;
+
     private readonly FairQueue _queue;
     private readonly Seats _seats;
     private long _processorTicks;
@@ -35,11 +38,33 @@ public sealed class QueueClient
     /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
     public int OpenCount => _open.Count;
 
+    /// <summary>Whether the client has so many requests open that it is shed before other clients.</summary>
+    internal bool IsBusy => OpenCount >= BusyOpenCount;
+
+    /// <summary>False if ACLs are enabled and the client has no token that the agent knows to be valid.</summary>
+    public bool IsVerified => _queue.Identify is null || Id.Name is string;
+
+    /// <summary>Charges the <see cref="MemoryAccount"/> for a new request, before the request waits for a seat.</summary>
+    /// <returns>Null if there is no room. The rejection has then been counted.</returns>
+    public MemoryLease? TryLease(RequestKind kind, long bytes = MemoryCosts.Request)
+    {
+        var lease = _queue.Memory.TryLease(this, kind, bytes);
+        if (lease is null)
+        {
+            Rejections.Count(RejectionReason.RequestMemory);
+        }
+
+        return lease;
+    }
+
     /// <summary>
     /// A claim on the memory for requests in flight. Up to <paramref name="bytesFree"/> it takes nothing.
     /// </summary>
     public BudgetClaim NewClaim(long bytesFree) =>
-        new(IsAnonymous ? _queue.AnonymousMemory : _queue.Memory, Id.Name, bytesFree) { Queue = _queue };
+        new(IsAnonymous ? _queue.Memory.AnonymousBuffers : _queue.Memory.Buffers, Id.Name, bytesFree)
+        {
+            Queue = _queue,
+        };
 
     /// <summary>Waits for a seat for a new request.</summary>
     /// <returns>Why the request is rejected. If null, the caller must call <see cref="RunAsync"/> at once.</returns>
@@ -50,7 +75,7 @@ public sealed class QueueClient
             return new(Reject(RejectionReason.MemoryPressure));
         }
 
-        return kind == RequestKind.Exempt || _seats.TryTake() ? default : WaitForSeatAsync();
+        return kind == RequestKind.Exempt || GetSeats(kind).TryTake() ? default : WaitForSeatAsync(kind);
     }
 
     /// <summary>
@@ -68,8 +93,8 @@ public sealed class QueueClient
         kind switch
         {
             RequestKind.Exempt => handle(request),
-            RequestKind.SmallWrite => BeginInSeatAsync(request, handle),
-            _ => RunInContextAsync(request, handle, close),
+            RequestKind.SmallWrite => BeginInSeatAsync(kind, request, handle),
+            _ => RunInContextAsync(kind, request, handle, close),
         };
 
     /// <summary>Counts a request or a stream as open until the result is disposed.</summary>
@@ -86,59 +111,60 @@ public sealed class QueueClient
 
     internal bool IsOverdue(long queuedAt) => _queue.Time.GetElapsedTime(queuedAt) > _queue.Timeout;
 
-    internal void Continue(Action continuation) => _seats.Continue(this, continuation);
+    internal void Continue(RequestKind kind, Action continuation) => GetSeats(kind).Continue(this, continuation);
 
-    internal void ReleaseSeat(long takenAt)
+    internal void ReleaseSeat(RequestKind kind, long takenAt)
     {
-        Charge(_queue.Time.GetElapsedTime(takenAt));
-        _seats.Release();
+        var occupied = _queue.Time.GetElapsedTime(takenAt);
+        Charge(occupied);
+        GetSeats(kind).Release(occupied);
     }
+
+    private Seats GetSeats(RequestKind kind) => kind.IsOrdinaryRead && !IsAnonymous ? _queue.ReadSeats : _seats;
 
     /// <returns>Whether the client is still active.</returns>
     internal bool Age()
     {
         Charge(-ProcessorTime / 2);
-        return _seats.RejectOverdue(this) || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
+        var isWaiting = _seats.RejectOverdue(this) | _queue.ReadSeats.RejectOverdue(this);
+        return isWaiting || OpenCount > 0 || ProcessorTime > TimeSpan.FromMilliseconds(1);
     }
 
     private void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);
 
-    /// <summary>Aborts the newer half of the open requests.</summary>
-    internal void CloseNewerHalf()
+    /// <returns>False if the client has no open request.</returns>
+    internal bool TryCloseNewest()
     {
-        List<Action> newer;
+        Action close;
         lock (_gate)
         {
-            newer = [.. _open.Skip(_open.Count / 2)];
+            if (_open.Last is not { } newest)
+            {
+                return false;
+            }
+
+            close = newest.Value;
+            _open.Remove(newest);
         }
 
-        foreach (var close in newer)
-        {
-            try
-            {
-                close();
-                Rejections.Count(RejectionReason.MemoryPressure);
-            }
-            catch (ObjectDisposedException)
-            {
-                // The request has just ended by itself.
-            }
-        }
+        Rejections.Close(close, RejectionReason.MemoryPressure);
+        return true;
     }
 
     private async ValueTask RunInContextAsync<TRequest>(
+        RequestKind kind,
         TRequest request,
         Func<TRequest, ValueTask> handle,
         Action? close
     )
     {
-        using var context = RequestContext.Enter(this);
-        var running = BeginInSeatAsync(request, handle);
+        using var context = RequestContext.Enter(this, kind);
+        var running = BeginInSeatAsync(kind, request, handle);
         using var open = running.IsCompleted || close is null ? default : Open(close);
         await running;
     }
 
-    private ValueTask BeginInSeatAsync<TRequest>(TRequest request, Func<TRequest, ValueTask> handle)
+    private ValueTask BeginInSeatAsync<TRequest>(RequestKind kind, TRequest request, Func<TRequest, ValueTask> handle)
     {
         var began = Now;
         try
@@ -147,14 +173,14 @@ public sealed class QueueClient
         }
         finally
         {
-            ReleaseSeat(began);
+            ReleaseSeat(kind, began);
         }
     }
 
-    private async ValueTask<RejectionReason?> WaitForSeatAsync()
+    private async ValueTask<RejectionReason?> WaitForSeatAsync(RequestKind kind)
     {
         var began = Now;
-        var hasSeat = await _seats.WaitAsync(this);
+        var hasSeat = await GetSeats(kind).WaitAsync(this);
         _queue.Waited?.Invoke(Id.Level, _queue.Time.GetElapsedTime(began));
         return hasSeat ? null : Reject(RejectionReason.QueueTimeout);
     }

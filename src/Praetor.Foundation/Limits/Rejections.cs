@@ -17,9 +17,7 @@ public enum RejectionReason
     /// <summary>The request has waited too long for a processor.</summary>
     QueueTimeout,
 
-    /// <summary>
-    /// The memory for requests and responses in flight has no room for the request or for its response.
-    /// </summary>
+    /// <summary>The <see cref="MemoryAccount"/> has no room for a connection, a request or a response.</summary>
     RequestMemory,
 
     /// <summary>The heap is nearly full.</summary>
@@ -35,6 +33,20 @@ public static class Rejections
     private static readonly long[] Totals = new long[Enum.GetValues<RejectionReason>().Length];
 
     public static void Count(RejectionReason reason) => Interlocked.Increment(ref Totals[(int)reason]);
+
+    /// <summary>Closes a request to free its memory, and counts it as rejected.</summary>
+    internal static void Close(Action close, RejectionReason reason)
+    {
+        try
+        {
+            close();
+            Count(reason);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The request has just ended by itself.
+        }
+    }
 
     /// <summary>The number of rejections since the process started.</summary>
     public static long TotalOf(RejectionReason reason) => Volatile.Read(ref Totals[(int)reason]);

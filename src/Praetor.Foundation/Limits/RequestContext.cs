@@ -6,16 +6,16 @@ namespace Praetor.Foundation.Limits;
 /// again after each change. With this context the handlers need no code for that. A task that outlives its request
 /// moves to the plain thread pool at its next await.
 /// </remarks>
-internal sealed class RequestContext(QueueClient client) : SynchronizationContext, IDisposable
+internal sealed class RequestContext(QueueClient client, RequestKind kind) : SynchronizationContext, IDisposable
 {
     private volatile bool _hasEnded;
 
     public QueueClient Client => client;
 
     /// <summary>Call it from an async method, which restores the context of its caller when it first awaits.</summary>
-    public static RequestContext Enter(QueueClient client)
+    public static RequestContext Enter(QueueClient client, RequestKind kind)
     {
-        var context = new RequestContext(client);
+        var context = new RequestContext(client, kind);
         SetSynchronizationContext(context);
         return context;
     }
@@ -32,7 +32,7 @@ internal sealed class RequestContext(QueueClient client) : SynchronizationContex
         }
         else
         {
-            client.Continue(() => RunInSeat(d, state));
+            client.Continue(kind, () => RunInSeat(d, state));
         }
     }
 
@@ -56,7 +56,7 @@ internal sealed class RequestContext(QueueClient client) : SynchronizationContex
         finally
         {
             SetSynchronizationContext(null);
-            client.ReleaseSeat(began);
+            client.ReleaseSeat(kind, began);
         }
     }
 }

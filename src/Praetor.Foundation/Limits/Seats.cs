@@ -1,7 +1,7 @@
 namespace Praetor.Foundation.Limits;
 
 /// <summary>
-/// Limits how many work items one client, or one level of clients, has in the thread pool at a time. Thread-safe.
+/// Limits how many work items one client, or a group of clients, has in the thread pool at a time. Thread-safe.
 /// </summary>
 /// <remarks>
 /// The pool's global queue is first in, first out, so it serves the owners of different seats in rotation. Among
@@ -13,19 +13,33 @@ internal sealed class Seats(int count)
     // once.
     private const int WaitingMax = 16_384;
 
-    // Requests that have begun go first, because they hold memory and locks. Every eighth seat goes to a new request.
-    private const int NewRequestPeriod = 8;
+    // Requests that have begun go first, because they hold memory and locks. Every fourth seat goes to a new request.
+    private const int NewRequestPeriod = 4;
+
+    // A lookup takes microseconds, and a long list takes longer than this.
+    private static readonly TimeSpan CostlyMin = TimeSpan.FromMilliseconds(2);
+
+    private readonly int _count = count;
 
     // Changed without the lock, so that a request takes no lock while seats are free.
     private int _free = count;
-    private int _backlogCount;
+    private int _waitingCount;
 
-    // Guards the backlogs and their content.
+    // How many of the latest work items were costly. A lost update does no harm.
+    private int _costlyInRow;
+
+    // Guards the fields below. A client's open requests bound the number of its continuations.
     private readonly Lock _gate = new();
-    private readonly Dictionary<QueueClient, Backlog> _backlogs = [];
+    private readonly Backlog<Action> _continuations = new();
+    private readonly Backlog<NewRequest> _newRequests = new();
+    private int _dispatched;
 
     /// <summary>Takes a seat if one is free and no work waits. The caller must <see cref="Release"/> it.</summary>
-    public bool TryTake() => Volatile.Read(ref _backlogCount) == 0 && TryTakeFree();
+    /// <remarks>
+    /// While the work is costly, all work is queued. The pool has fewer threads than there are seats, so each request of
+    /// a burst would otherwise find a free seat, and the burst would wait in the pool, in front of the vital calls.
+    /// </remarks>
+    public bool TryTake() => Volatile.Read(ref _waitingCount) == 0 && _costlyInRow <= _count && TryTakeFree();
 
     /// <summary>Queues a new request. True means that it has a seat, and false that its deadline has passed.</summary>
     public Task<bool> WaitAsync(QueueClient client)
@@ -34,13 +48,13 @@ internal sealed class Seats(int count)
         var seated = new TaskCompletionSource<bool>();
         lock (_gate)
         {
-            var waiting = BacklogLocked(client).NewRequests;
-            if (waiting.Count >= WaitingMax)
+            if (_newRequests.Find(client)?.Count >= WaitingMax)
             {
                 return Task.FromResult(false);
             }
 
-            waiting.Enqueue((seated, client.Now));
+            _newRequests.Add(client, new NewRequest(client, seated, client.Now));
+            Interlocked.Increment(ref _waitingCount);
             DispatchLocked();
         }
 
@@ -58,15 +72,18 @@ internal sealed class Seats(int count)
 
         lock (_gate)
         {
-            BacklogLocked(client).Continuations.Enqueue(continuation);
+            _continuations.Add(client, continuation);
+            Interlocked.Increment(ref _waitingCount);
             DispatchLocked();
         }
     }
 
-    public void Release()
+    /// <param name="occupied">For how long the seat was held.</param>
+    public void Release(TimeSpan occupied)
     {
+        _costlyInRow = occupied > CostlyMin ? _costlyInRow + 1 : 0;
         Interlocked.Increment(ref _free);
-        if (Volatile.Read(ref _backlogCount) > 0)
+        if (Volatile.Read(ref _waitingCount) > 0)
         {
             lock (_gate)
             {
@@ -76,16 +93,32 @@ internal sealed class Seats(int count)
     }
 
     /// <summary>
-    /// Rejects overdue requests, as each release does. Call it periodically, because all seats may be blocked for long.
+    /// Rejects overdue requests. Call it periodically, because the client may not be served for long.
     /// </summary>
     /// <returns>Whether the client had any work waiting.</returns>
     public bool RejectOverdue(QueueClient client)
     {
         lock (_gate)
         {
-            var backlog = _backlogs.GetValueOrDefault(client);
-            backlog?.RejectOverdue(client);
-            return backlog is not null;
+            var waiting = _newRequests.Find(client);
+            var hadWork = waiting?.Count > 0 || _continuations.Find(client)?.Count > 0;
+            while (waiting?.Count > 0 && waiting.Peek().IsOverdue)
+            {
+                Interlocked.Decrement(ref _waitingCount);
+                Schedule(waiting.Dequeue().Reject);
+            }
+
+            return hadWork;
+        }
+    }
+
+    /// <summary>Call it after the clients' processor times have decayed.</summary>
+    public void Reorder()
+    {
+        lock (_gate)
+        {
+            _continuations.Reorder();
+            _newRequests.Reorder();
         }
     }
 
@@ -102,55 +135,27 @@ internal sealed class Seats(int count)
         return false;
     }
 
-    private Backlog BacklogLocked(QueueClient client)
-    {
-        if (!_backlogs.TryGetValue(client, out var backlog))
-        {
-            _backlogs[client] = backlog = new Backlog();
-            Interlocked.Increment(ref _backlogCount);
-        }
-
-        return backlog;
-    }
-
     private void DispatchLocked()
     {
-        while (_backlogs.Count > 0 && TryTakeFree())
+        while (_waitingCount > 0 && TryTakeFree())
         {
-            var (client, backlog) = NextLocked();
-            if (backlog.Take() is { } work)
+            Interlocked.Decrement(ref _waitingCount);
+            var begun = _continuations.FindNext();
+            var fresh = begun is null || ++_dispatched % NewRequestPeriod == 0 ? _newRequests.FindNext() : null;
+            switch (fresh?.Dequeue())
             {
-                Schedule(work);
-            }
-            else
-            {
-                Interlocked.Increment(ref _free);
-            }
-
-            if (backlog.Continuations.Count + backlog.NewRequests.Count == 0)
-            {
-                _backlogs.Remove(client);
-                Interlocked.Decrement(ref _backlogCount);
+                case { IsOverdue: true } overdue:
+                    Interlocked.Increment(ref _free);
+                    Schedule(overdue.Reject);
+                    break;
+                case { } request:
+                    Schedule(request.Seat);
+                    break;
+                default:
+                    Schedule(begun!.Dequeue()); // Some work waits, and no new request was found.
+                    break;
             }
         }
-    }
-
-    /// <summary>
-    /// Finds the client that is served next, and rejects the overdue requests of all clients on the way.
-    /// </summary>
-    private KeyValuePair<QueueClient, Backlog> NextLocked()
-    {
-        KeyValuePair<QueueClient, Backlog> next = default;
-        foreach (var entry in _backlogs)
-        {
-            entry.Value.RejectOverdue(entry.Key);
-            if (next.Key is null || entry.Key.ProcessorTime < next.Key.ProcessorTime)
-            {
-                next = entry;
-            }
-        }
-
-        return next;
     }
 
 #pragma warning disable RS0030 // The simulations have no ports, and so no fair queue.
@@ -158,35 +163,12 @@ internal sealed class Seats(int count)
         ThreadPool.UnsafeQueueUserWorkItem(static it => it(), work, preferLocal: false);
 #pragma warning restore RS0030
 
-    /// <summary>The waiting work of one client. Its open requests bound the number of continuations.</summary>
-    private sealed class Backlog
+    private sealed class NewRequest(QueueClient client, TaskCompletionSource<bool> seated, long queuedAt)
     {
-        private int _taken;
+        public bool IsOverdue => client.IsOverdue(queuedAt);
 
-        public Queue<Action> Continuations { get; } = new();
+        public void Seat() => seated.SetResult(true);
 
-        public Queue<(TaskCompletionSource<bool> Seated, long QueuedAt)> NewRequests { get; } = new();
-
-        public void RejectOverdue(QueueClient client)
-        {
-            while (NewRequests.TryPeek(out var oldest) && client.IsOverdue(oldest.QueuedAt))
-            {
-                Schedule(Completion(NewRequests.Dequeue().Seated, hasSeat: false));
-            }
-        }
-
-        public Action? Take()
-        {
-            var prefersNew = Continuations.Count == 0 || ++_taken % NewRequestPeriod == 0;
-            if (prefersNew && NewRequests.TryDequeue(out var request))
-            {
-                return Completion(request.Seated, hasSeat: true);
-            }
-
-            return Continuations.TryDequeue(out var continuation) ? continuation : null;
-        }
-
-        private static Action Completion(TaskCompletionSource<bool> seated, bool hasSeat) =>
-            () => seated.SetResult(hasSeat);
+        public void Reject() => seated.SetResult(false);
     }
 }

@@ -69,7 +69,7 @@ public sealed class HandshakeLimit(FairQueue queue, IPAddress? address) : IDispo
         if (_seatedAt is { } seatedAt)
         {
             _seatedAt = null;
-            _client.ReleaseSeat(seatedAt);
+            _client.ReleaseSeat(RequestKind.Brief, seatedAt);
         }
     }
 }

@@ -40,7 +40,11 @@ internal sealed partial class PoolStreams(
     /// <summary>
     /// For all messages that are still arriving: one of the largest possible, or thousands of usual ones.
     /// </summary>
-    private static readonly long ArrivingBytesMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 8);
+    private static readonly long ArrivingBytesMax = Math.Clamp(
+        MemoryShares.Gossip.Bytes,
+        8 * 1024 * 1024,
+        64 * 1024 * 1024
+    );
 
     // A peer with a wrong key is logged once an interval, not once for each of its streams.
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);

@@ -18,7 +18,7 @@ internal sealed class SubscriptionService(ISubscriptions source, RecentReads? re
 {
     // What an agent reads of one message. After this status it subscribes again, and a snapshot has a message for each
     // instance. Less at a small server, whose budget would refuse the message only after it is made.
-    private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, HeapLimit.Bytes / 24);
+    private static readonly long BatchLengthMax = Math.Min(64 * 1024 * 1024, MemoryShares.Ceilings.EventBatch.Bytes);
 
     private static readonly Status TooLong = new(StatusCode.ResourceExhausted, "the changes of one write are too long");
     private static readonly WriteOptions Buffered = new(WriteFlags.BufferHint);

@@ -51,6 +51,13 @@ internal sealed partial class GrpcApplication(
 
             var client = ClientOf(context, method.Limits);
             var kind = method.Limits.Type == MethodType.Unary ? RequestKind.Brief : RequestKind.Stream;
+            using var lease = client.TryLease(kind);
+            if (lease is null)
+            {
+                End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.TooManyOpen.Text));
+                return;
+            }
+
             if (await client.AdmitAsync(kind) is { } reason)
             {
                 End(context, new Status(StatusCode.ResourceExhausted, OverloadErrors.Of(reason).Text));

@@ -38,6 +38,7 @@ public sealed class GrpcServer(
     /// <summary>Serves a connection, and completes when the connection has closed.</summary>
     public async Task ServeAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
+        using var lease = queue.LeaseConnection(client, MemoryCosts.MultiplexedConnection);
         await StartedAsync();
         _metrics.Opened();
         try

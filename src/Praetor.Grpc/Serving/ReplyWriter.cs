@@ -91,6 +91,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
         finally
         {
             _unsent.Reader.AdvanceTo(unsent.Buffer.End);
+            claim.EndTransfer();
             claim.TryResize(0);
         }
     }
@@ -119,6 +120,7 @@ internal sealed class ReplyWriter(IHttpResponseBodyFeature body, BudgetClaim cla
     {
         Reserve(bytes.Length);
         using var late = new ResettableTimeout(CallLimits.TakingTimeMax((int)bytes.Length), time, cancellationToken);
+        claim.BeginTransfer(() => late.Restart(TimeSpan.Zero));
         var result = default(FlushResult);
         while (!bytes.IsEmpty && !result.IsCompleted && !result.IsCanceled)
         {

@@ -26,7 +26,11 @@ internal sealed class HealthEndpoints(ApiAgent agent)
     /// In msgpack; JSON can be six times as long, and is made outside of the budgets. In a container of 1 GiB, 1,000
     /// usual instances.
     /// </summary>
-    private static readonly long SharedBytesMax = Math.Clamp(HeapLimit.Bytes / 512, 1024 * 1024, 16 * 1024 * 1024);
+    private static readonly long SharedBytesMax = Math.Clamp(
+        MemoryShares.Ceilings.SharedResponse.Bytes,
+        1024 * 1024,
+        16 * 1024 * 1024
+    );
 
     private static readonly SharedResponse NotShared = new([]);
     private static readonly EncodedOnce<CheckServiceNode> Instances = new(Normalized.Of);

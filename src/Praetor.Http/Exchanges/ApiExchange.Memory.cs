@@ -21,14 +21,40 @@ internal sealed partial class ApiExchange
     // A body is kept as it arrived, decoded, encoded for the leader or the log, and decoded again to be applied.
     private const int CopiesOfBody = 4;
 
+    // The same with the records that usual JSON is decoded into.
+    private const int CopiesOfJson = 12;
+
+    // The default limit of a KV value and of a transaction.
+    private const int ChunkedLengthExpected = 512 * 1024;
+
     // A target is kept as it arrived, decoded, and as the names and keys that a blocking query watches, mostly in
     // UTF-16.
     private const int CopiesOfTarget = 8;
 
-    private BudgetClaim? _requestClaim;
+    private MemoryLease _lease;
     private BudgetClaim? _responseClaim;
     private long _headBytes;
+    private long _bodyBytesExpected;
     private long _replyBytes;
+
+    /// <summary>The client that the memory of the request counts for; null until the route is known.</summary>
+    public QueueClient? Client { get; private set; }
+
+    /// <summary>How the fair queue treats the request.</summary>
+    public RequestKind Kind { get; private set; } = RequestKind.Brief;
+
+    /// <summary>Null unless the request is large.</summary>
+    public BudgetClaim? RequestClaim { get; private set; }
+
+    /// <summary>Charges the client for the request, until it ends. Returns false if there is no room.</summary>
+    public bool TryAdmit(QueueClient client, RequestKind kind)
+    {
+        Client = client;
+        Kind = kind;
+        var lease = client.TryLease(kind);
+        _lease = lease.GetValueOrDefault();
+        return lease is not null;
+    }
 
     /// <summary>
     /// Claims the memory of the request's target and headers. They have arrived already, so waiting would not help.
@@ -66,7 +92,13 @@ internal sealed partial class ApiExchange
         }
 
         var bytes = _headBytes + (CopiesOfBody * length) + decoded.Bytes;
-        if (RequestClaimFor(bytes) is { } claim && !await claim.ResizeAsync(bytes, Aborted))
+        if (RequestClaimFor(bytes) is not { } claim || bytes <= claim.Held)
+        {
+            return;
+        }
+
+        // A claim can wait only once, so it asks at once for all that it will probably need.
+        if (!await claim.ResizeAsync(Math.Max(bytes, Math.Min(_bodyBytesExpected, claim.BytesMax / 16)), Aborted))
         {
             throw Reject(claim, bytes, StatusCodes.Status413PayloadTooLarge);
         }
@@ -113,7 +145,7 @@ internal sealed partial class ApiExchange
 
     private BudgetClaim? RequestClaimFor(long bytes) =>
         bytes > (Client is { IsAnonymous: true } ? AnonymousFreeBytes : RequestFreeBytes)
-            ? _requestClaim ??= Client?.NewClaim(bytesFree: 0)
+            ? RequestClaim ??= Client?.NewClaim(bytesFree: 0)
             : null;
 
     private static BadHttpRequestException Reject(BudgetClaim claim, long bytes, int statusIfTooLarge)
@@ -124,8 +156,10 @@ internal sealed partial class ApiExchange
 
     private void ReleaseClaims()
     {
-        _requestClaim?.Dispose();
-        _requestClaim = null;
+        _lease.Dispose();
+        _lease = default;
+        RequestClaim?.Dispose();
+        RequestClaim = null;
         _responseClaim?.Dispose();
         _responseClaim = null;
         _replyBytes = 0;

@@ -194,6 +194,7 @@ internal sealed partial class ApiExchange
 
     private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
     {
+        _responseClaim?.BeginTransfer(Close);
         var written = write.AsTask();
         await ((Task)written)
             .WaitAsync(StallMax)

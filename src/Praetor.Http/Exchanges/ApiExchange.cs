@@ -105,9 +105,6 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Has the agent's default token.</summary>
     public AgentTokens? AgentTokens { get; init; }
 
-    /// <summary>The client that the memory of the request counts for; null until the route is known.</summary>
-    public QueueClient? Client { get; set; }
-
     /// <summary><see cref="Abort"/> as a delegate that all requests of the connection share.</summary>
     public Action Close => field ??= Abort;
 
@@ -178,7 +175,7 @@ internal sealed partial class ApiExchange : IDisposable
     /// <exception cref="BadHttpRequestException">The budget has no room; status 429.</exception>
     public async ValueTask<RequestBody> ReadBodyAsync(long lengthMax)
     {
-        var body = await ReadOpaqueBodyAsync(lengthMax);
+        var body = await ReadBodyAsync(lengthMax, CopiesOfJson);
         if (body.Bytes is { } json)
         {
             await HoldBodyAsync(json.Length, DecodedSize.OfJson(json));
@@ -188,8 +185,14 @@ internal sealed partial class ApiExchange : IDisposable
     }
 
     /// <summary>Reads a body that is not decoded, such as the value of a key, whole and up to a limit.</summary>
-    public ValueTask<RequestBody> ReadOpaqueBodyAsync(long lengthMax) =>
-        RequestBody.ReadAsync(this, BodyReader(), _request.Headers.ContentLength, lengthMax, Aborted);
+    public ValueTask<RequestBody> ReadOpaqueBodyAsync(long lengthMax) => ReadBodyAsync(lengthMax, CopiesOfBody);
+
+    private ValueTask<RequestBody> ReadBodyAsync(long lengthMax, int copiesExpected)
+    {
+        var length = _request.Headers.ContentLength;
+        _bodyBytesExpected = copiesExpected * Math.Min(lengthMax, length ?? ChunkedLengthExpected);
+        return RequestBody.ReadAsync(this, BodyReader(), length, lengthMax, Aborted);
+    }
 
     /// <summary>Waits until the body has ended or is longer than this, and leaves it unread.</summary>
     public async ValueTask<bool> BodyEndsWithinAsync(int lengthMax)
@@ -303,6 +306,15 @@ internal sealed partial class ApiExchange : IDisposable
 
     /// <summary>Closes the connection without an answer, or in the middle of one.</summary>
     public void Abort() => _lifetime.Abort();
+
+    /// <summary>Closes an HTTP/1 connection after the response. An HTTP/2 connection carries other requests.</summary>
+    public void CloseAfterResponse()
+    {
+        if (!HttpProtocol.IsHttp2(_request.Protocol))
+        {
+            Headers.Connection = "close";
+        }
+    }
 
     public void Dispose()
     {

@@ -21,6 +21,16 @@ internal static class ErrorResponses
     public static ValueTask RespondWithErrorAsync(this ApiExchange exchange, int status, RpcError error)
     {
         exchange.Headers[ErrorCodes.Header] = error.Code.Name;
+
+        // Vault, Patroni and `consul lock` retry status 500, but give up their lock at the first 429 or 503.
+        if (
+            error.Code == RpcErrorCode.Overloaded
+            && (exchange.Kind.IsVital || exchange.Route?.MayKeepLock(exchange) == true)
+        )
+        {
+            status = StatusCodes.Status500InternalServerError;
+        }
+
         if (status == StatusCodes.Status429TooManyRequests)
         {
             exchange.Headers.RetryAfter = "1";

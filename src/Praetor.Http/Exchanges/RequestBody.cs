@@ -29,6 +29,7 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
         await exchange.HoldBodyAsync(declaredLength ?? 0);
         while (true)
         {
+            exchange.RequestClaim?.BeginTransfer(exchange.Close);
             var read = await reader.ReadAsync(cancellationToken);
             if (read.Buffer.Length > lengthMax)
             {
@@ -42,6 +43,7 @@ internal readonly record struct RequestBody(byte[]? Bytes, long? DeclaredLength)
             await exchange.HoldBodyAsync(declaredLength ?? length);
             if (bytes is not null)
             {
+                exchange.RequestClaim?.EndTransfer();
                 return new RequestBody(bytes, declaredLength);
             }
         }

@@ -1,4 +1,3 @@
-using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 
 namespace Praetor.Http.Routing;
@@ -17,7 +16,7 @@ internal delegate ValueTask ApiHandler(ApiExchange exchange);
 /// rest of the path.
 /// </param>
 /// <param name="Handler">What answers them.</param>
-internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiHandler Handler)
+internal sealed partial record Route(string Pattern, IReadOnlyList<string> Methods, ApiHandler Handler)
 {
     /// <summary>The value of the <c>Allow</c> header.</summary>
     public string Allow { get; } = "OPTIONS," + string.Join(',', Methods);
@@ -39,41 +38,6 @@ internal sealed record Route(string Pattern, IReadOnlyList<string> Methods, ApiH
 
     /// <summary>Whether only a token in a header counts.</summary>
     public bool IgnoresTokenParameter { get; init; }
-
-    /// <summary>Null if the kind depends on the method.</summary>
-    private RequestKind? Kind { get; } =
-        Pattern switch
-        {
-            "/v1/session/renew/" or "/v1/agent/check/update/" => RequestKind.Exempt,
-            "/v1/agent/check/pass/" or "/v1/agent/check/warn/" or "/v1/agent/check/fail/" => RequestKind.Exempt,
-            "/v1/status/leader" or "/v1/status/peers" or "/v1/praetor/status" => RequestKind.Exempt,
-            "/v1/agent/metrics" or "/v1/agent/reload" or "/v1/snapshot" => RequestKind.Exempt,
-            "/v1/agent/service/register" or "/v1/agent/check/register" => RequestKind.LocalRegistration,
-
-            // A small transaction can read a large tree.
-            "/v1/txn" => RequestKind.Brief,
-            _ => null,
-        };
-
-    /// <summary>
-    /// How the fair queue treats a request. Without a token, only what readiness probes request is exempt.
-    /// </summary>
-    public RequestKind KindOf(string method, long? bodyLength, QueueClient client)
-    {
-        if (Kind is { } kind && (!client.IsAnonymous || Pattern.StartsWith("/v1/status/", StringComparison.Ordinal)))
-        {
-            return kind;
-        }
-
-        if (method == "GET")
-        {
-            return RequestKind.Read;
-        }
-
-        return bodyLength <= FairQueue.SmallWriteBytes && !client.IsAnonymous
-            ? RequestKind.SmallWrite
-            : RequestKind.Brief;
-    }
 
     public bool Takes(string method)
     {

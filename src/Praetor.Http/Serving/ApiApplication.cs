@@ -99,6 +99,7 @@ internal sealed partial class ApiApplication(
             var latency = Stopwatch.GetElapsedTime(began);
             metrics.RecordResponse(context, route, latency);
             _requests.Add(context, latency);
+            RecognizeLockHolder(context, route);
         }
 
         if (span is not null)
@@ -108,6 +109,21 @@ internal sealed partial class ApiApplication(
     }
 
     public void DisposeContext(ApiExchange context, Exception? exception) => context.End();
+
+    /// <summary>
+    /// A client agent forwards most requests without resolving their tokens. A lock holder needs a reserve of its own,
+    /// and must not count as one client with the other programs on its host.
+    /// </summary>
+    private void RecognizeLockHolder(ApiExchange exchange, Route route)
+    {
+        if (
+            exchange is { Kind: RequestKind.Exempt or RequestKind.LockQuery, Client.IsVerified: false, Status: 200 }
+            && route.MayKeepLock(exchange)
+        )
+        {
+            settings.Queue.Recognize?.Invoke(exchange.Token);
+        }
+    }
 
     private ApiExchange NewExchange() =>
         new() { IndentAlways = settings.IndentJson, AgentTokens = settings.AgentTokens };
@@ -238,8 +254,18 @@ internal sealed partial class ApiApplication(
             settings.Queue.Identify is null ? "" : exchange.Token,
             exchange.ClientAddress
         );
-        var kind = route.KindOf(exchange.Method, exchange.RequestHeaders.ContentLength, client);
-        exchange.Client = client;
+        var kind = route.Classify(exchange, client);
+        if (!exchange.TryAdmit(client, kind))
+        {
+            // The idle connections of rejected clients would otherwise fill the rest of the account.
+            if (!kind.IsVital)
+            {
+                exchange.CloseAfterResponse();
+            }
+
+            return exchange.RespondWithErrorAsync(OverloadErrors.TooManyOpen);
+        }
+
         exchange.HoldHead();
 
         // Most requests get a seat at once, and then need no state machine here.
@@ -271,7 +297,7 @@ internal sealed partial class ApiApplication(
         }
 
         // Closing a write would leave its client in doubt about the outcome.
-        var mayClose = kind == RequestKind.Read || client.IsAnonymous;
+        var mayClose = kind.IsOrdinaryRead || client.IsAnonymous;
         return client.RunAsync(
             kind,
             (route, exchange),

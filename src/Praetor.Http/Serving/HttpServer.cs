@@ -60,7 +60,7 @@ public sealed class HttpServer : IAsyncDisposable
                     options.Listen(address, listen => Configure(listen, settings.Https));
                 }
             },
-            settings.Descriptors,
+            settings,
             loggers
         );
         _kestrel = _services.GetRequiredService<IServer>();

@@ -7,7 +7,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
-using Praetor.Foundation.Network;
 
 namespace Praetor.Http.Serving;
 
@@ -19,7 +18,7 @@ internal static class KestrelServices
 {
     public static ServiceProvider Create(
         Action<KestrelServerOptions> configure,
-        DescriptorLimit? descriptors,
+        ApiSettings settings,
         ILoggerFactory loggers
     )
     {
@@ -34,7 +33,7 @@ internal static class KestrelServices
         services.RemoveAll<IConnectionListenerFactory>();
         services.AddSingleton<IConnectionListenerFactory>(provider => new LimitedTransport(
             new SocketTransportFactory(provider.GetRequiredService<IOptions<SocketTransportOptions>>(), loggers),
-            descriptors
+            settings
         ));
         services.Configure<SocketTransportOptions>(static sockets =>
         {

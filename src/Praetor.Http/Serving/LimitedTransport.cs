@@ -1,24 +1,29 @@
 using System.Net;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Connections.Features;
-using Praetor.Foundation.Network;
+using Microsoft.AspNetCore.Http.Features;
+using Praetor.Foundation.Limits;
 
 namespace Praetor.Http.Serving;
 
 /// <summary>
-/// Kestrel's transport, which closes connections that the process has no file descriptors for. It does so where they
-/// are accepted, before the next one is: in a burst, Kestrel's middleware would see them when the descriptors are gone
-/// already.
+/// Kestrel's transport, which closes the connections that the process has no file descriptors or no memory for. It
+/// decides before it accepts the next connection, because Kestrel's middleware would see a burst too late.
 /// </summary>
-internal sealed class LimitedTransport(IConnectionListenerFactory sockets, DescriptorLimit? descriptors)
+internal sealed class LimitedTransport(IConnectionListenerFactory sockets, ApiSettings settings)
     : IConnectionListenerFactory
 {
     public async ValueTask<IConnectionListener> BindAsync(
         EndPoint endpoint,
         CancellationToken cancellationToken = default
-    ) => new Listener(await sockets.BindAsync(endpoint, cancellationToken), descriptors);
+    )
+    {
+        var hasTls = settings.Https?.Addresses.Contains(endpoint) == true;
+        var bytes = hasTls ? MemoryCosts.HttpsConnection : MemoryCosts.HttpConnection;
+        return new Listener(await sockets.BindAsync(endpoint, cancellationToken), settings, bytes);
+    }
 
-    private sealed class Listener(IConnectionListener inner, DescriptorLimit? descriptors) : IConnectionListener
+    private sealed class Listener(IConnectionListener inner, ApiSettings settings, int bytes) : IConnectionListener
     {
         public EndPoint EndPoint => inner.EndPoint;
 
@@ -27,10 +32,7 @@ internal sealed class LimitedTransport(IConnectionListenerFactory sockets, Descr
             while (true)
             {
                 var connection = await inner.AcceptAsync(cancellationToken);
-                if (
-                    connection?.Features.Get<IConnectionSocketFeature>()?.Socket is not { } socket
-                    || descriptors?.Allows(socket.Handle) != false
-                )
+                if (connection is null || TryAdmit(connection))
                 {
                     return connection;
                 }
@@ -44,5 +46,21 @@ internal sealed class LimitedTransport(IConnectionListenerFactory sockets, Descr
             inner.UnbindAsync(cancellationToken);
 
         public ValueTask DisposeAsync() => inner.DisposeAsync();
+
+        private bool TryAdmit(ConnectionContext connection)
+        {
+            var socket = connection.Features.GetRequiredFeature<IConnectionSocketFeature>().Socket;
+            var address = (connection.RemoteEndPoint as IPEndPoint)?.Address;
+            if (
+                settings.Descriptors?.Allows(socket.Handle) == false
+                || settings.Queue.TryLeaseConnection(address, bytes) is not { } lease
+            )
+            {
+                return false;
+            }
+
+            connection.ConnectionClosed.Register(lease.Dispose);
+            return true;
+        }
     }
 }

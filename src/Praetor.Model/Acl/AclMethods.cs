@@ -17,7 +17,7 @@ public static class AclMethods
     public static readonly RpcMethod<AclTokenReadRequest, AclTokenReply> TokenRead = Family.Add<
         AclTokenReadRequest,
         AclTokenReply
-    >("ACL.TokenRead", MethodTraits.Read);
+    >("ACL.TokenRead", MethodTraits.VitalRead);
 
     /// <summary>Creates or changes a token.</summary>
     public static readonly RpcMethod<AclTokenSetRequest, AclToken> TokenSet = Family.Add<AclTokenSetRequest, AclToken>(
@@ -82,7 +82,7 @@ public static class AclMethods
     public static readonly RpcMethod<AclPolicyBatchRequest, AclPolicyBatchReply> PolicyResolve = Family.Add<
         AclPolicyBatchRequest,
         AclPolicyBatchReply
-    >("ACL.PolicyResolve", MethodTraits.Read);
+    >("ACL.PolicyResolve", MethodTraits.VitalRead);
 
     public static readonly RpcMethod<AclRoleReadRequest, AclRoleReply> RoleRead = Family.Add<
         AclRoleReadRequest,
@@ -117,7 +117,7 @@ public static class AclMethods
     public static readonly RpcMethod<AclRoleBatchRequest, AclRoleListReply> RoleResolve = Family.Add<
         AclRoleBatchRequest,
         AclRoleListReply
-    >("ACL.RoleResolve", MethodTraits.Read);
+    >("ACL.RoleResolve", MethodTraits.VitalRead);
 
     public static readonly RpcMethod<AclBindingRuleReadRequest, AclBindingRuleReply> BindingRuleRead = Family.Add<
         AclBindingRuleReadRequest,

@@ -6,7 +6,10 @@ public enum CallPriority
     /// <summary>A call waits in the fair queue, and counts toward the rate limits.</summary>
     Normal,
 
-    /// <summary>The method must keep working under overload, so a small call is exempt from the fair queue.</summary>
+    /// <summary>
+    /// The method must keep working under overload. A small call waits for no seat, and has reserved memory and a
+    /// reserved connection.
+    /// </summary>
     Vital,
 
     /// <summary>

@@ -7,5 +7,6 @@ internal sealed record MethodTraits(bool IsRead, bool IsShared = false, CallPrio
     public static readonly MethodTraits Read = new(IsRead: true);
     public static readonly MethodTraits SharedRead = Read with { IsShared = true };
     public static readonly MethodTraits VitalRead = Read with { Priority = CallPriority.Vital };
+    public static readonly MethodTraits VitalWrite = Write with { Priority = CallPriority.Vital };
     public static readonly MethodTraits Probe = Read with { Priority = CallPriority.Probe };
 }

@@ -17,6 +17,11 @@ public static class OverloadErrors
         "other requests use the memory for requests in flight. Give the agent more memory, or raise limits.queue_timeout"
     );
 
+    /// <summary>The error for a request that <see cref="QueueClient.TryLease"/> has rejected.</summary>
+    public static readonly RpcError TooManyOpen = Overloaded(
+        "the agent has no memory for more open requests. Give the agent more memory, or open fewer blocking queries and streams"
+    );
+
     private static readonly RpcError HeapFull = Overloaded(
         "the agent is low on memory. Raise its container's memory limit or DOTNET_GCHeapHardLimit"
     );
@@ -30,6 +35,18 @@ public static class OverloadErrors
         Rejections.Count(RejectionReason.RequestMemory);
         return bytes > claim.BytesMax ? new RpcError(RpcErrorCode.TooLarge, WellKnownErrors.ReplyTooLong) : NoMemory;
     }
+
+    /// <summary>
+    /// Removes Consul's text for a rate limit from an overload error. A Consul agent would turn that text into status
+    /// 429, after which lock holders step down.
+    /// </summary>
+    public static RpcError ForVitalCall(RpcError error) =>
+        error.Code == RpcErrorCode.Overloaded
+            ? error with
+            {
+                Text = error.Text.Replace(Prefix, "", StringComparison.Ordinal),
+            }
+            : error;
 
     private static RpcError Overloaded(string cause) => new(RpcErrorCode.Overloaded, Prefix + cause);
 }

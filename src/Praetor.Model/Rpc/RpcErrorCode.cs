@@ -88,7 +88,10 @@ public enum RpcErrorCode
     /// </summary>
     NoResponse,
 
-    /// <summary>The agent or a server lacks the memory or the processor time for the request.</summary>
+    /// <summary>
+    /// The agent or a server lacks the memory or the processor time for the request. A request that may keep a lock
+    /// gets status 500.
+    /// </summary>
     Overloaded,
 
     /// <summary>The request exceeds a limit of one server. Another server may accept the request.</summary>

@@ -52,6 +52,9 @@ public abstract class RpcMethod
     /// <summary>Calls the visitor with the types of the request and the reply.</summary>
     public abstract TResult Accept<TResult>(IRpcMethodVisitor<TResult> visitor);
 
+    /// <summary>Decodes a request for code that does not know its type. Returns null if it is malformed.</summary>
+    public abstract object? TryDecodeRequest(ReadOnlySpan<byte> bytes);
+
     /// <summary>About how much memory a reply of this method refers to. Takes as long as encoding it.</summary>
     public abstract long MemoryOf(object reply);
 
@@ -135,6 +138,20 @@ public sealed class RpcMethod<TRequest, TReply> : RpcMethod
             GrowthLeft = bytes.Length > TextGrowthMax / 2 ? TextGrowthMax : null,
         };
         return RequestCodec.Read(ref reader);
+    }
+
+    /// <inheritdoc/>
+    public override object? TryDecodeRequest(ReadOnlySpan<byte> bytes)
+    {
+        try
+        {
+            return DecodeRequest(bytes);
+        }
+        catch (WireFormatException)
+        {
+            // The caller reports the error when it calls DecodeRequest.
+            return null;
+        }
     }
 
     /// <summary>Appends the encoded reply.</summary>

@@ -10,14 +10,14 @@ public static class SessionMethods
     /// <summary>Makes or ends a session; gives its ID.</summary>
     public static readonly RpcMethod<SessionRequest, string> Apply = Family.Add<SessionRequest, string>(
         "Session.Apply",
-        MethodTraits.Write,
+        MethodTraits.VitalWrite,
         WireCodecs.Text
     );
 
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> Get = Family.Add<
         SessionSpecificRequest,
         IndexedSessions
-    >("Session.Get", MethodTraits.Read);
+    >("Session.Get", MethodTraits.VitalRead);
 
     public static readonly RpcMethod<SessionSpecificRequest, IndexedSessions> List = Family.Add<
         SessionSpecificRequest,

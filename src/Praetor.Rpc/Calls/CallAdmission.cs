@@ -39,26 +39,27 @@ internal sealed record CallAdmission(
     public QueueClient ClientOf(ReadOnlySpan<byte> request) =>
         Queue.Identify is null ? ClientOfAddress : Queue.ClientOf(TokenOf(request), Address);
 
-    /// <summary>
-    /// Sessions, autopilot, consistent reads and <c>praetor status</c> must keep working under overload.
-    /// </summary>
-    public static RequestKind KindOf(RpcMethod method, int length, QueueClient client)
+    /// <summary>Whether a request is so cheap to decode that it is decoded before it is admitted.</summary>
+    public static bool IsSmall(RpcMethod method, int length, DecodedSize decoded) =>
+        length <= (method.Priority >= CallPriority.Vital ? CallLimits.FreeBytes : FairQueue.SmallWriteBytes)
+        && decoded.Bytes <= CallLimits.FreeBytes;
+
+    /// <param name="request">Null unless the request <see cref="IsSmall"/>.</param>
+    public static RequestKind Classify(RpcMethod method, object? request, QueueClient client)
     {
-        if (method.Priority >= CallPriority.Vital && length <= CallLimits.FreeBytes)
+        // The lookup of a deleted token is anonymous too, and the token keeps working at its agent until the reply.
+        if (request is not null && (!client.IsAnonymous || method.Priority >= CallPriority.Vital))
         {
-            return RequestKind.Exempt;
+            return CallKinds.Classify(method, request);
         }
 
-        if (method.IsRead)
-        {
-            return RequestKind.Read;
-        }
-
-        return length <= FairQueue.SmallWriteBytes && !client.IsAnonymous ? RequestKind.SmallWrite : RequestKind.Brief;
+        // The read may be a blocking query.
+        return method.IsRead ? RequestKind.BlockingQuery : RequestKind.Brief;
     }
 
     /// <summary>
-    /// Resizes the claim to the memory that a request will take when it is decoded, and waits for room.
+    /// Resizes the claim to the memory that a request will take when it is decoded. Only a request whose bytes
+    /// needed no claim waits for room.
     /// </summary>
     /// <returns>Why the request is rejected; null if it may be decoded.</returns>
     public async ValueTask<RpcError?> ClaimAsync(

@@ -42,7 +42,7 @@ internal sealed class CallClient(Stream stream)
             // An error is followed by an empty body.
             var body = await _messages.ReadAsync(CallLimits.ReplyBytesMax, cancellationToken);
             _messages.Trim();
-            return error ?? await DecodeAsync(method, body, cancellationToken);
+            return error ?? Decode(method, body);
         }
         // A write has been done, so its caller must not be told to repeat it.
         catch (IOException) when (_messages.Refusal is { } refusal && method.IsRead)
@@ -67,11 +67,7 @@ internal sealed class CallClient(Stream stream)
         return text.Length > 0 ? RpcError.FromReply(text, codeName) : null;
     }
 
-    private async ValueTask<RpcResult<TReply>> DecodeAsync<TRequest, TReply>(
-        RpcMethod<TRequest, TReply> method,
-        ReadOnlyMemory<byte> body,
-        CancellationToken cancellationToken
-    )
+    private RpcResult<TReply> Decode<TRequest, TReply>(RpcMethod<TRequest, TReply> method, ReadOnlyMemory<byte> body)
     {
         var estimate = _messages.Decoded.OfReply(body.Length);
         if (_messages.Claim is not { } claim || estimate <= claim.BytesFree)
@@ -79,7 +75,9 @@ internal sealed class CallClient(Stream stream)
             return method.DecodeReply(body.Span);
         }
 
-        if (!await claim.ResizeAsync(estimate, cancellationToken))
+        // The estimate allows two bytes for each byte of a KV value, so half of the buffer is counted in addition.
+        estimate += claim.Held / 2;
+        if (!claim.TryResize(estimate))
         {
             var refusal = OverloadErrors.Reject(claim, estimate);
             return method.IsRead ? refusal : throw new IOException(refusal.Text);

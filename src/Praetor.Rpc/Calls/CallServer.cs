@@ -52,15 +52,13 @@ internal sealed class CallServer(
     /// <returns>Whether the stream may carry another call.</returns>
     private async ValueTask<bool> ServeCallAsync(Stream stream, ServedStream served)
     {
-        var header = CallHeader.Read(
-            (await ReadAsync(served.Messages, Limited(CallLimits.HeaderBytesMax), served.Deadline)).Span
-        );
+        var header = CallHeader.Read((await ReadAsync(served, Limited(CallLimits.HeaderBytesMax))).Span);
         var method = ServerMethods.Find(header.Method) is { } known && isOffered(known) ? known : null;
         ReadOnlyMemory<byte> request;
         try
         {
             var bytesMax = Limited(method is null ? CallLimits.SkippedRequestBytesMax : CallLimits.RequestBytesMax);
-            request = await ReadAsync(served.Messages, bytesMax, served.Deadline);
+            request = await ReadAsync(served, bytesMax);
         }
         catch (IOException) when (served.Messages.Refusal is { } refusal)
         {
@@ -83,7 +81,7 @@ internal sealed class CallServer(
                 ? TraceAsync(parent, method, request, served)
                 : DispatchAsync(method, request, served)
         );
-        await RespondAsync(error);
+        await RespondAsync(error is not null && served.MayKeepLock ? OverloadErrors.ForVitalCall(error) : error);
         return FirstCallArrived is null;
 
         ValueTask RespondAsync(RpcError? failure)
@@ -92,8 +90,7 @@ internal sealed class CallServer(
             return SendAsync(
                 stream,
                 new ReplyHeader(Cut(failure?.Text ?? ""), header.Sequence, header.Method, failure?.Code.Name),
-                served.Reply,
-                served.Deadline
+                served
             );
         }
     }
@@ -105,22 +102,21 @@ internal sealed class CallServer(
     /// <summary>
     /// Reads a message of a call that has begun. Most messages are already buffered, and need no timer.
     /// </summary>
-    private static async ValueTask<ReadOnlyMemory<byte>> ReadAsync(
-        MessageReader messages,
-        int bytesMax,
-        ResettableTimeout late
-    )
+    private static async ValueTask<ReadOnlyMemory<byte>> ReadAsync(ServedStream served, int bytesMax)
     {
-        var reading = messages.ReadAsync(bytesMax, late.Token);
+        var late = served.Deadline;
+        var reading = served.Messages.ReadAsync(bytesMax, late.Token);
         if (reading.IsCompleted)
         {
             return await reading;
         }
 
         late.Restart(CallLimits.ArrivalTimeMax);
+        served.Claim.BeginTransfer(served.Close);
         try
         {
             var message = await reading;
+            served.Claim.EndTransfer();
             late.Restart(Timeout.InfiniteTimeSpan);
             return message;
         }
@@ -158,7 +154,15 @@ internal sealed class CallServer(
     )
     {
         var client = admission.ClientOf(request.Span);
-        var kind = CallAdmission.KindOf(method, request.Length, client);
+        var isSmall = CallAdmission.IsSmall(method, request.Length, served.Messages.Decoded);
+        var decoded = isSmall ? method.TryDecodeRequest(request.Span) : null;
+        var kind = CallAdmission.Classify(method, decoded, client);
+        served.MayKeepLock = CallKinds.MayKeepLock(kind, decoded);
+        using var lease = client.TryLease(kind);
+        if (lease is null)
+        {
+            return OverloadErrors.TooManyOpen;
+        }
 
         // A read can wait for minutes, so the read of an anonymous client must not stay charged to the memory budget of
         // normal clients.
@@ -182,7 +186,7 @@ internal sealed class CallServer(
         }
 
         using var gone = CancellationTokenSource.CreateLinkedTokenSource(served.Deadline.Token);
-        var call = new IncomingCall(link, request, served.Reply, gone.Token);
+        var call = new IncomingCall(link, request, served.Reply, gone.Token) { Decoded = decoded };
         served.Reply.Client = client;
         if (await client.AdmitAsync(kind) is { } reason)
         {
@@ -197,7 +201,7 @@ internal sealed class CallServer(
         }
 
         // Only a read may be closed under overload. Closing a write would leave its client in doubt about the outcome.
-        served.CountFor(kind == RequestKind.Read ? client : null);
+        served.CountFor(kind.IsOrdinaryRead ? client : null);
         await WatchClientAsync(running.AsTask(), served.Messages, served.Deadline, gone);
         served.CountForAddress();
         return call.Error;
@@ -241,13 +245,10 @@ internal sealed class CallServer(
     }
 
     /// <summary>Writes a reply. Most writes complete immediately, and need no timer.</summary>
-    private static async ValueTask SendAsync(
-        Stream stream,
-        ReplyHeader header,
-        ReplyBuffer reply,
-        ResettableTimeout late
-    )
+    private static async ValueTask SendAsync(Stream stream, ReplyHeader header, ServedStream served)
     {
+        var reply = served.Reply;
+        var late = served.Deadline;
         var writing = WriteAsync(stream, header, reply, late.Token);
         if (writing.IsCompleted)
         {
@@ -256,6 +257,7 @@ internal sealed class CallServer(
         }
 
         late.Restart(CallLimits.TakingTimeMax(reply.Length));
+        reply.BeginTransfer(served.Close);
         try
         {
             await writing;

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Wire;
 using Praetor.Links;
+using Praetor.Model.Kv;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Rpc.Calls;
@@ -14,6 +15,9 @@ internal sealed class IncomingCall(
     CancellationToken cancellationToken
 ) : IRpcMethodVisitor<ValueTask>
 {
+    /// <summary>The request, if it has already been decoded.</summary>
+    public object? Decoded { get; init; }
+
     /// <summary>Why the call has failed; null if the buffer has its reply.</summary>
     public RpcError? Error { get; private set; }
 
@@ -22,7 +26,7 @@ internal sealed class IncomingCall(
     {
         try
         {
-            return RunAsync(method, method.DecodeRequest(request.Span));
+            return RunAsync(method, Decoded is TRequest decoded ? decoded : method.DecodeRequest(request.Span));
         }
         catch (WireFormatException malformed)
         {
@@ -37,6 +41,11 @@ internal sealed class IncomingCall(
         {
             Error = error;
             return;
+        }
+
+        if (decoded is KeyRequest read && value is IndexedDirEntries found)
+        {
+            LockedKeys.Observe(read.Key, found.Entries);
         }
 
         Error = await reply.EncodeAsync(method, value, cancellationToken);

@@ -8,7 +8,8 @@ namespace Praetor.Rpc.Calls;
 /// <param name="lengthKept">A longer buffer is not kept for the messages that follow.</param>
 internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.ReceivedFreeBytes)
 {
-    private const int LengthFirst = 4096;
+    // Each blocking query has such a buffer at both of its ends. A usual request has 400 bytes.
+    private const int LengthFirst = 1024;
 
     private byte[] _buffer = new byte[LengthFirst];
     private int _start;
@@ -126,8 +127,7 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
         if (_end == _buffer.Length)
         {
             // Doubled only when it is full of one message, so a peer must send what it makes us hold.
-            var larger =
-                _start > _buffer.Length / 2 ? _buffer : await NewBufferAsync(_buffer.Length * 2, cancellationToken);
+            var larger = _start > _buffer.Length / 2 ? _buffer : NewBuffer(_buffer.Length * 2);
             _buffer.AsSpan(_start, _end - _start).CopyTo(larger);
             (_buffer, _start, _end) = (larger, 0, _end - _start);
         }
@@ -137,9 +137,10 @@ internal sealed class MessageReader(Stream stream, int lengthKept = CallLimits.R
         return read > 0;
     }
 
-    private async ValueTask<byte[]> NewBufferAsync(int length, CancellationToken cancellationToken)
+    /// <summary>Does not wait for memory, because the sender and the stream hold memory for the message.</summary>
+    private byte[] NewBuffer(int length)
     {
-        if (Claim is null || await Claim.ResizeAsync(length, cancellationToken))
+        if (Claim is null || Claim.TryResize(length))
         {
             return new byte[length];
         }

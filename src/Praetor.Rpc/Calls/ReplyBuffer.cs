@@ -23,11 +23,17 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
     // Whether the claim covers the whole reply already.
     private bool _isClaimed;
 
+    // Whether the reply can be dropped, and encoded again after a wait.
+    private bool _mayWait;
+
     // Set when the memory has run out. The encoding then goes on only to find the length, and its bytes are dropped.
     private long? _dropped;
 
     /// <summary>The client that the next reply counts for.</summary>
     public required QueueClient Client { get; set; }
+
+    /// <summary>The claim of the request. A reply does not wait for memory while its request holds some.</summary>
+    public BudgetClaim? RequestClaim { get; init; }
 
     public int Length => _fullLength + _last.WrittenCount;
 
@@ -53,6 +59,8 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
         CancellationToken cancellationToken
     )
     {
+        // A reply that another server has sent is a copy, which would stay in memory during a wait.
+        _mayWait = RequestClaim is not { Held: > 0 } && ReplyCopies.BytesOf(reply) == 0;
         try
         {
             method.EncodeReply(this, reply);
@@ -67,10 +75,9 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
             return null;
         }
 
-        // A reply that another server has sent is a copy, which stays in memory during the wait.
         var length = _dropped.Value + Length;
         Clear();
-        if (!Claim.TryResize(ReplyCopies.BytesOf(reply)) || !await Claim.ResizeAsync(length, cancellationToken))
+        if (!_mayWait || !await Claim.ResizeAsync(length, cancellationToken))
         {
             return OverloadErrors.Reject(Claim, length);
         }
@@ -79,6 +86,9 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
         method.EncodeReply(this, reply);
         return null;
     }
+
+    /// <inheritdoc cref="BudgetClaim.BeginTransfer"/>
+    public void BeginTransfer(Action disconnect) => _claim?.BeginTransfer(disconnect);
 
     public void Dispose() => Clear();
 
@@ -116,7 +126,7 @@ internal sealed class ReplyBuffer : IBufferWriter<byte>, IDisposable
 
         // The last part doubles, or a new part begins.
         var capacity = length + Math.Min(Length, PartLength);
-        if (_dropped is not null || !(_isClaimed || Claim.TryResize(capacity)))
+        if (_dropped is not null || !(_isClaimed || Claim.TryResize(capacity, isNew: _mayWait)))
         {
             _dropped = length - sizeHint;
             _full.Clear();

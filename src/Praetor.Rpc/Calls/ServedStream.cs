@@ -9,7 +9,6 @@ namespace Praetor.Rpc.Calls;
 internal sealed class ServedStream : IDisposable
 {
     private readonly CallAdmission _admission;
-    private readonly Action _close;
     private QueueClient? _countsFor;
     private QueueClient.OpenRequest _open;
 
@@ -19,13 +18,16 @@ internal sealed class ServedStream : IDisposable
         Deadline = new ResettableTimeout(Timeout.InfiniteTimeSpan, admission.Time, stopping);
         Claim = admission.NewClaim();
         Messages = new MessageReader(stream, CallLimits.FreeBytes) { Claim = Claim };
-        Reply = new ReplyBuffer { Client = admission.ClientOfAddress };
-        _close = () => Deadline.Restart(TimeSpan.Zero);
+        Reply = new ReplyBuffer { Client = admission.ClientOfAddress, RequestClaim = Claim };
+        Close = () => Deadline.Restart(TimeSpan.Zero);
         CountForAddress();
     }
 
     /// <summary>Closes the stream when a request or a reply takes too long, and under memory pressure.</summary>
     public ResettableTimeout Deadline { get; }
+
+    /// <summary>Closes the stream, from any thread.</summary>
+    public Action Close { get; }
 
     /// <summary>Holds the memory of a request from its first bytes until its reply is sent.</summary>
     public BudgetClaim Claim { get; }
@@ -33,6 +35,9 @@ internal sealed class ServedStream : IDisposable
     public MessageReader Messages { get; }
 
     public ReplyBuffer Reply { get; }
+
+    /// <summary>Whether a lock holder may have sent the latest call.</summary>
+    public bool MayKeepLock { get; set; }
 
     /// <summary>Between calls, the stream counts as an open request of its address.</summary>
     public void CountForAddress() => CountFor(_admission.ClientOfAddress);
@@ -46,7 +51,7 @@ internal sealed class ServedStream : IDisposable
         if (client != _countsFor)
         {
             _open.Dispose();
-            _open = client?.Open(_close) ?? default;
+            _open = client?.Open(Close) ?? default;
             _countsFor = client;
         }
     }

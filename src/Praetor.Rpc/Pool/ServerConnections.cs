@@ -12,8 +12,8 @@ using Praetor.Rpc.Port;
 namespace Praetor.Rpc.Pool;
 
 /// <summary>
-/// Calls other servers. It keeps one connection to each server, opens more while that connection is full, and closes
-/// idle connections.
+/// Calls other servers. It keeps one connection to each server, and another for vital calls, which must not wait
+/// behind large replies. It opens more while these are full, and closes idle connections.
 /// </summary>
 /// <param name="dialer">Opens the connections.</param>
 /// <param name="grpc">Makes the calls that Consul's servers offer only over gRPC.</param>
@@ -39,6 +39,9 @@ public sealed partial class ServerConnections(
     /// delay other calls.
     /// </summary>
     internal const int BacklogMin = 8;
+
+    // The number of the connection for vital calls, which comes in addition to the others.
+    private const int Reserved = -1;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
@@ -134,10 +137,10 @@ public sealed partial class ServerConnections(
             return await SendByGrpcAsync(server, method, request, cancellationToken);
         }
 
-        using var call = BeginCall(server, request);
+        using var call = BeginCall(server, method, request);
         if (call.Connection is not { } connection)
         {
-            return new RpcError(RpcErrorCode.ServerRateLimited, WellKnownErrors.RateLimited);
+            return new RpcError(RpcErrorCode.Overloaded, WellKnownErrors.RateLimited);
         }
 
         ServerSession session;
@@ -214,14 +217,15 @@ public sealed partial class ServerConnections(
     /// Takes the first connection that has room. A call that confirms an agent's views skips a connection with a
     /// backlog, because the agent keeps adding reads to that backlog until a confirmation gets through.
     /// </summary>
-    private Call BeginCall<TRequest>(ServerAddress server, TRequest request)
+    private Call BeginCall<TRequest>(ServerAddress server, RpcMethod method, TRequest request)
     {
+        var first = CallKinds.UsesReservedConnection(method, request) ? Reserved : 0;
         var waits = request is QueryOptions { MinQueryIndex: > 0 };
         var backlogMax = request is ServiceVersionsRequest ? BacklogMin : int.MaxValue;
         lock (_gate)
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
-            for (var number = 0; number < (waits ? ConnectionsMax - 1 : ConnectionsMax); number++)
+            for (var number = first; number < (waits ? ConnectionsMax - 1 : ConnectionsMax); number++)
             {
                 var entry = ConnectionLocked(server, number);
                 if (entry.Calls < CallsPerConnectionMax && entry.Backlog < backlogMax)

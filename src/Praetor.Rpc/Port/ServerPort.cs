@@ -187,13 +187,16 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             _ => throw new IOException($"unrecognized RPC byte: {(byte)kind}"),
         };
 
-    private Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping) =>
-        new CallServer(
+    private async Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping)
+    {
+        using var lease = options.Queue.LeaseConnection(client, MemoryCosts.RpcStream);
+        await new CallServer(
             new JoinSourceLink(options.LinkFor(client), client),
             static _ => true,
             AdmissionOf(client),
             _metrics.RecordResponse
         ).ServeAsync(stream, stopping);
+    }
 
     private async Task ServeRaftAsync(Stream stream, Socket socket, CancellationToken stopping)
     {
@@ -218,6 +221,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
 
     private async Task ServeSessionAsync(Stream connection, IPAddress client, CancellationToken stopping)
     {
+        using var lease = options.Queue.LeaseConnection(client, MemoryCosts.MultiplexedConnection);
         var session = new YamuxSession(connection, isClient: false, time) { NewClaim = AdmissionOf(client).NewClaim };
         var running = session.RunAsync(stopping);
         var open = new List<Task>();

@@ -36,6 +36,9 @@ public sealed class YamuxSession
     // of frames.
     private const int UnsentDataMax = UnsentMax / 2;
 
+    // A frame of this size passes the waiting writers, so that a small reply does not wait for a frame of each large one.
+    private const int SmallFrameMax = 4096;
+
     // What is written with one timeout.
     private const int PieceBytes = 64 * 1024;
 
@@ -202,15 +205,16 @@ public sealed class YamuxSession
     }
 
     /// <summary>
-    /// Counts the content of a data frame as unsent, and waits until there is room for it. Writers get room in the
-    /// order of their calls.
+    /// Counts the content of a data frame as unsent, and waits until there is room for it. Writers of large frames
+    /// get room in the order of their calls.
     /// </summary>
     internal ValueTask ReserveAsync(int length, CancellationToken cancellationToken)
     {
         TaskCompletionSource reserved;
         lock (_sending)
         {
-            if (_isEnded || (_waitingWriters.Count == 0 && _unsent < UnsentDataMax))
+            var mayPass = length <= SmallFrameMax && _unsent < UnsentDataMax + (2 * PieceBytes);
+            if (_isEnded || mayPass || (_waitingWriters.Count == 0 && _unsent < UnsentDataMax))
             {
                 _unsent += length;
                 return ValueTask.CompletedTask;

@@ -140,7 +140,11 @@ internal sealed class RequestPath(
         }
 
         Term? restartedIn = null;
-        while (IsLeaderless(result) && !leaving.IsCancellationRequested && hold.TryHold(out var pause))
+        while (
+            (IsLeaderless(result) || IsOverloaded(result))
+            && !leaving.IsCancellationRequested
+            && hold.TryHold(out var pause)
+        )
         {
             await Task.Delay(pause, time, cancellationToken);
             var term = raft.Term;
@@ -158,4 +162,8 @@ internal sealed class RequestPath(
     // A forwarded error comes from a server that has already held the request.
     private static bool IsLeaderless<TReply>(RpcResult<TReply> result) =>
         result.Error is { Code: RpcErrorCode.NoLeader, IsFailureOfCalledServer: true };
+
+    // A forwarded request and its reply do not wait for memory on their way, so a burst must be retried here.
+    private bool IsOverloaded<TReply>(RpcResult<TReply> result) =>
+        result.Error?.Code == RpcErrorCode.Overloaded && !raft.View.IsLeader;
 }

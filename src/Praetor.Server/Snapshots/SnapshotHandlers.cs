@@ -26,6 +26,7 @@ internal sealed class SnapshotHandlers(
     TokenResolver tokens,
     ISnapshotLink others,
     JournalNotes notes,
+    State.StateStore store,
     StateQuota quota,
     ServerSettings settings,
     TimeProvider time,
@@ -215,7 +216,7 @@ internal sealed class SnapshotHandlers(
     private bool FitsQuota(StateUpload upload)
     {
         using var state = upload.OpenWritten();
-        return StateArchive.Restore(new State.StateStore(), state, quota.BytesMaxWithReserve);
+        return StateArchive.Restore(new State.StateStore(), state, quota.BytesMaxWithReserve, live: store);
     }
 
     private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)

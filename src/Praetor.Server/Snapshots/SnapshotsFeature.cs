@@ -23,6 +23,7 @@ internal static class SnapshotsFeature
             core.Tokens,
             remote,
             journal,
+            core.Store,
             core.Quota,
             core.Settings,
             core.Time,

@@ -11,6 +11,7 @@ public static class StateArchive
     // Above the largest command the log takes, so that every record that was ever applied can be read back.
     private const int RecordLengthMax = 128 * 1024 * 1024;
 
+    /// <param name="live">The server's own store, if <paramref name="store"/> is only for a trial.</param>
     /// <returns>
     /// False if the records take more memory than <paramref name="bytesMax"/>. The store is then unchanged.
     /// </returns>
@@ -18,8 +19,9 @@ public static class StateArchive
     /// The bytes end inside a record, or a record is beyond all bounds.
     /// </exception>
     /// <exception cref="Foundation.Wire.WireFormatException">The bytes are no snapshot.</exception>
-    public static bool Restore(StateStore store, Stream state, long bytesMax = long.MaxValue)
+    public static bool Restore(StateStore store, Stream state, long bytesMax = long.MaxValue, StateStore? live = null)
     {
+        live ??= store;
         var restore = store.BeginRestore();
         var buffer = ArrayPool<byte>.Shared.Rent(256 * 1024);
         try
@@ -32,6 +34,7 @@ public static class StateArchive
                 var taken = restore.Read(buffer.AsSpan(0, held));
                 buffer.AsSpan(taken, held - taken).CopyTo(buffer);
                 held -= taken;
+                live.RestoringBytes = restore.Bytes;
                 if (restore.Bytes > bytesMax)
                 {
                     return false;
@@ -55,6 +58,7 @@ public static class StateArchive
         }
         finally
         {
+            live.RestoringBytes = 0;
             ArrayPool<byte>.Shared.Return(buffer);
         }
 

@@ -1,3 +1,4 @@
+using Praetor.Foundation.Limits;
 using Praetor.Model.Catalog;
 using Praetor.Model.Subscriptions;
 using Praetor.State;
@@ -25,7 +26,11 @@ internal sealed class InstanceFeeds(long memoryBytes, TimeProvider time) : IReco
     // How far a subscriber may be behind, in the weight of what all feeds got since the first entry that it lacks. So
     // it also bounds the memory of all feeds together. With 1 GiB it is some 30,000 usual changes, or seconds at full
     // speed. A slower subscriber must subscribe again.
-    private readonly long _behindMax = Math.Clamp(memoryBytes / 16, 1024 * 1024, 128 * 1024 * 1024);
+    private readonly long _behindMax = Math.Clamp(
+        MemoryShares.OfCaches.InstanceFeeds.ToBytes(memoryBytes),
+        1024 * 1024,
+        128 * 1024 * 1024
+    );
 
     // Guards the two fields below, and what the feeds hold.
     private readonly Lock _gate = new();

@@ -31,7 +31,7 @@ internal sealed class ListSubscriptions(
     );
 
     // For what all subscribers have seen: with 1 GiB, some 80 lists of 10,000 names.
-    private readonly ByteBudget _budget = new(memoryBytes / 8);
+    private readonly ByteBudget _budget = new(MemoryShares.Ceilings.SubscribedLists.ToBytes(memoryBytes));
 
     private readonly MethodEntry<ConfigEntryQuery, IndexedConfigEntries> _entries = new(
         ConfigEntryMethods.List,

@@ -31,6 +31,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
     );
 
     private readonly DeltaSession _session = new();
+    private readonly StreamMemory _memory = new(QueueClient.Current);
     private readonly SendDeadline _deadline = new(server.Time);
     private readonly long _began = server.Time.GetTimestamp();
     private ServedProxy? _proxy;
@@ -99,6 +100,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         _timer?.Dispose();
         _proxy?.Dispose();
         _deadline.Dispose();
+        _memory.Dispose();
     }
 
     private void Wake() => _wakes.Writer.TryWrite(true);
@@ -149,9 +151,11 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
             return;
         }
 
+        _memory.Expect(server.LatestUpstreamCount);
         var offer = await proxy.UpdateAsync(Waited, aborted);
         if (offer is var (resources, isPartial))
         {
+            _memory.Resize(server.LatestUpstreamCount = resources[ResourceType.Cluster].Count);
             _session.Offer(resources, isPartial);
             if (_session.Next() is { } first)
             {

@@ -4,6 +4,7 @@ using Praetor.Agent.AutoConfig;
 using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
 using Praetor.Configuration;
+using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
 using Praetor.Http.Requests;
@@ -126,7 +127,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         _overload = StartOverloadMonitor(role, interfaces);
         Action<AgentConfig>[] reloaded = [role.Apply, it => _overload.Apply(it.Limits), interfaces.Apply, watches.Use];
         var reload = StartReloads(enrollment, agent, certificates, reloaded);
-        RunProcessLoops(agent);
+        RunProcessLoops(agent, role.Queue.Memory);
 
         // 6. The interfaces.
         var control = new ProcessControl(reload.ReloadAsync, LeaveAndEndAsync, () => role.Stats(agent));
@@ -279,6 +280,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     {
         var overload = new OverloadMonitor(
             role.Queue,
+            role.MeasureState,
             interfaces.DropCaches,
             new OverloadMetrics(role.Queue, _telemetry.Metrics),
             PreciseClock.Instance,
@@ -293,13 +295,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
         return overload;
     }
 
-    private void RunProcessLoops(LocalAgent agent)
+    private void RunProcessLoops(LocalAgent agent, MemoryAccount requests)
     {
         var problems = new ProblemReporter(agent, _loggers.CreateLogger<ProblemReporter>());
         _background.Run("problem-reports", problems.RunAsync, _parts.Stopping);
         if (_signals.OwnsProcess)
         {
-            _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance).RunAsync, _parts.Stopping);
+            _background.Run("memory-trim", new MemoryTrim(PreciseClock.Instance, requests).RunAsync, _parts.Stopping);
             var dump = new MetricDump(_telemetry.Metrics, _signals.MetricDumps, _loggers.CreateLogger<MetricDump>());
             _background.Run("metric-dump", dump.RunAsync, _parts.Stopping);
             _background.Run("systemd-watchdog", _systemd.RunWatchdogAsync, _parts.Stopping);

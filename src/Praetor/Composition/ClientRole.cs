@@ -55,7 +55,7 @@ internal sealed class ClientRole : IAgentRole
                 Meters = meters,
             }
         );
-        Queue = FairQueue.OfProcess(isServer: false, TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
+        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null, Tokens.Recognize);
         Snapshots = new RemoteSnapshots(
             new SnapshotDialer(_outgoing.Dialer),
             _outgoing.Connections,
@@ -72,6 +72,8 @@ internal sealed class ClientRole : IAgentRole
     /// Chooses a server and sends calls to it. It is the last link of the <see cref="ServerLinkChain"/>.
     /// </summary>
     public RemoteServerLink RemoteLink { get; }
+
+    public (long State, long Restoring) MeasureState() => default;
 
     public IRemoteSubscriptions Subscriptions => _outgoing.Grpc;
 

@@ -20,6 +20,9 @@ internal interface IAgentRole : IAsyncDisposable
     /// <summary>The queue in front of all HTTP, RPC and gRPC handlers of the agent.</summary>
     FairQueue Queue { get; }
 
+    /// <summary>Returns the bytes of the state, and of a second state that a restore is building.</summary>
+    (long State, long Restoring) MeasureState();
+
     /// <summary>
     /// Calls a server. The agent and its interfaces use it through the <see cref="ServerLinkChain"/>.
     /// </summary>

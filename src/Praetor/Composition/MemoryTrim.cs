@@ -1,3 +1,5 @@
+using Praetor.Foundation.Limits;
+
 namespace Praetor.Composition;
 
 /// <summary>
@@ -5,7 +7,8 @@ namespace Praetor.Composition;
 /// collector runs only when memory is allocated: after a burst of requests an idle process would keep what the burst
 /// took.
 /// </summary>
-internal sealed class MemoryTrim(TimeProvider time)
+/// <param name="requests">Null if the process serves no requests.</param>
+internal sealed class MemoryTrim(TimeProvider time, MemoryAccount? requests = null)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
 
@@ -27,6 +30,7 @@ internal sealed class MemoryTrim(TimeProvider time)
     private const int BurstDivisor = 4;
 
     private long _trimAt;
+    private long _heldPeak;
     private bool _isCollected;
 
     public async Task RunAsync(CancellationToken stopping)
@@ -35,6 +39,7 @@ internal sealed class MemoryTrim(TimeProvider time)
         while (true)
         {
             await Task.Delay(allocated - _trimAt > GarbageMax ? Interval : IntervalWithoutGarbage, time, stopping);
+            NoteReleasedBuffers();
             var before = allocated;
             allocated = GC.GetTotalAllocatedBytes();
             if (allocated - before > IdleBytes)
@@ -45,6 +50,19 @@ internal sealed class MemoryTrim(TimeProvider time)
             {
                 Trim();
             }
+        }
+    }
+
+    /// <summary>A request that expires turns into garbage, although nothing has been allocated.</summary>
+    private void NoteReleasedBuffers()
+    {
+        var held = requests?.Buffers.Held + requests?.AnonymousBuffers.Held ?? 0;
+        _heldPeak = Math.Max(_heldPeak, held);
+        if (_heldPeak - held > GarbageMax)
+        {
+            _heldPeak = held;
+            _isCollected = false;
+            _trimAt = 0;
         }
     }
 

@@ -111,7 +111,7 @@ internal sealed class ServerRole : IAgentRole
             config.Audit.IncludesRpc ? access.Audit : null
         );
         _grpcCalls = calls with { Source = "grpc" };
-        Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
+        Queue = FairQueue.OfProcess(TimeProvider.System, Tokens.IsEnabled ? Tokens.ClientOf : null);
         _grpcServer = new GrpcServer(ServicesOfPort(config), Queue, TimeProvider.System, loggers, meters);
         _port = new ServerPort(
             PortOptionsOf(config, calls, tls, loggers, meters),
@@ -121,6 +121,8 @@ internal sealed class ServerRole : IAgentRole
     }
 
     public FairQueue Queue { get; }
+
+    public (long State, long Restoring) MeasureState() => _server.MeasureState();
 
     public IServerLink Link { get; }
 

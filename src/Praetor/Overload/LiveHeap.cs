@@ -18,7 +18,7 @@ internal sealed class LiveHeap(TimeProvider time)
     // A heap that has grown by less than this share is collected only after IdleInterval, to see whether memory was
     // freed.
     private const double GrowthMin = 0.03;
-    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan IdleInterval = TimeSpan.FromSeconds(2);
 
     private long _collection;
     private long _collectedAt;

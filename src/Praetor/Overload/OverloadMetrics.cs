@@ -28,9 +28,15 @@ internal sealed class OverloadMetrics
         );
         meter.CreateObservableGauge(
             "praetor.overload.request_memory",
-            () => queue.Memory.Held + queue.AnonymousMemory.Held,
+            () => queue.Memory.Buffers.Held + queue.Memory.AnonymousBuffers.Held,
             "By",
             "The memory that large requests and responses in flight have claimed"
+        );
+        meter.CreateObservableGauge(
+            "praetor.overload.account_usage",
+            () => (double)queue.Memory.Leased / queue.Memory.Capacity,
+            unit: null,
+            "The part of the memory account that connections, open requests and streams use. Shedding begins at 0.9"
         );
         var waits = meter.CreateHistogram<double>(
             "praetor.overload.queue_wait",

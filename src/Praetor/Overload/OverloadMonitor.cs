@@ -6,10 +6,13 @@ using Praetor.Model.Diagnosis;
 namespace Praetor.Overload;
 
 /// <summary>
-/// Drives the <see cref="MemoryPressure"/>, and reports overload in the log and in <c>praetor status</c>.
+/// Drives the <see cref="MemoryAccount"/> and the <see cref="MemoryPressure"/>, and reports overload in the log and in
+/// <c>praetor status</c>.
 /// </summary>
+/// <param name="measureState">Returns the bytes of the state, and of a second state that a restore is building.</param>
 internal sealed partial class OverloadMonitor(
     FairQueue queue,
+    Func<(long State, long Restoring)> measureState,
     Action dropCaches,
     OverloadMetrics metrics,
     TimeProvider time,
@@ -46,6 +49,8 @@ internal sealed partial class OverloadMonitor(
         var periodTotals = _reportedSince;
         while (true)
         {
+            var (stateBytes, restoringBytes) = measureState();
+            queue.Rebalance(stateBytes, restoringBytes);
             if (heap.Measure() is { } share)
             {
                 queue.Pressure.Update(share, queue.Clients);

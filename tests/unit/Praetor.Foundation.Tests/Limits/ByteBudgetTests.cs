@@ -11,7 +11,8 @@ public sealed class ByteBudgetTests
     private readonly TimerClock _clock = new();
     private readonly FairQueue _queue;
 
-    public ByteBudgetTests() => _queue = new FairQueue(processors: 1, BytesMax, _clock);
+    public ByteBudgetTests() =>
+        _queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes: 1 << 30, BytesMax), _clock);
 
     [Fact]
     public async Task Lone_client_may_use_everything_and_another_still_gets_a_little()
@@ -35,30 +36,46 @@ public sealed class ByteBudgetTests
         var earlierWait = earlier.ResizeAsync(1000, default).AsTask();
         var laterWait = later.ResizeAsync(1000, default).AsTask();
 
-        held.TryResize(BytesMax - 1000);
+        held.TryResize(BytesMax / 3);
         _clock.Advance(_queue.Timeout);
 
         Assert.Equal((false, true), (await earlierWait, await laterWait));
     }
 
-    /// <summary>Requests on the server port announce no length, so each holds memory while it waits for more.</summary>
+    /// <summary>Bug: two datacenters each held the memory that the other's requests waited for.</summary>
     [Fact]
-    public async Task Claims_that_grow_in_steps_do_not_wait_for_each_other_for_ever()
+    public async Task Claim_that_holds_memory_never_waits_and_new_work_leaves_room_for_it()
     {
-        await Task.WhenAll(Enumerable.Range(0, 200).Select(GrowAsync)).WaitAsync(TimeSpan.FromMinutes(1));
+        using var begun = ClaimOf("a");
+        Assert.True(begun.TryResize(200));
+        var admitted = Enumerable.Range(0, 100).Count(n => ClaimOf($"{n}").TryResize(200, isNew: true));
 
-        Assert.Equal(0, _queue.Memory.Held);
+        var fitting = begun.ResizeAsync(BytesMax / 2, default).AsTask();
+        var excessive = begun.ResizeAsync(BytesMax, default).AsTask();
 
-        async Task GrowAsync(int number)
+        Assert.True(fitting.IsCompleted && excessive.IsCompleted);
+        Assert.Equal((16, true, false), (admitted, await fitting, await excessive));
+    }
+
+    [Fact]
+    public void Newer_slow_client_is_disconnected_only_when_another_request_lacks_memory()
+    {
+        var disconnected = new List<string>();
+        foreach (var name in (string[])["older", "newer", "fast"])
         {
-            using var claim = ClaimOf($"{number % 3}");
-            for (var bytes = 50; bytes < BytesMax / 2; bytes *= 2)
-            {
-                Assert.True(await claim.ResizeAsync(bytes, default));
-                Assert.InRange(_queue.Memory.Held, bytes, BytesMax * 5 / 4);
-                await Task.Yield();
-            }
+            _clock.Advance(TimeSpan.FromSeconds(3));
+            var claim = ClaimOf(name);
+            Assert.True(claim.TryResize(BytesMax / 4));
+            claim.BeginTransfer(() => disconnected.Add(name));
         }
+
+        _queue.Rebalance(stateBytes: 0, restoringBytes: 0);
+        Assert.Empty(disconnected);
+
+        using var other = ClaimOf("other");
+        Assert.False(other.TryResize(BytesMax / 2));
+        _queue.Rebalance(stateBytes: 0, restoringBytes: 0);
+        Assert.Equal(["newer"], disconnected);
     }
 
     private BudgetClaim ClaimOf(string token) => _queue.ClientOf(ClientId.OfToken(token)).NewClaim(bytesFree: 0);

@@ -16,18 +16,43 @@ public sealed class FairQueueTests
     private readonly TimerClock _clock = new();
     private readonly FairQueue _queue;
 
-    public FairQueueTests() => _queue = new FairQueue(Processors, requestBytes: 0, _clock);
+    public FairQueueTests() =>
+        _queue = new FairQueue(Processors, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 0), _clock);
 
     [Fact]
     public void Busy_client_may_use_all_processors_and_delays_only_itself()
     {
         var busy = Token("busy");
 
-        var seated = Enumerable.Range(0, 100).Count(_ => AdmitAsync(busy).IsCompleted);
+        var seated = Enumerable.Range(0, 100).Count(_ => AdmitAsync(busy, RequestKind.Brief).IsCompleted);
 
         Assert.InRange(seated, Processors, 2 * Processors);
-        Assert.True(AdmitAsync(Token("other")).IsCompleted);
+        Assert.True(AdmitAsync(Token("other"), RequestKind.Brief).IsCompleted);
         Assert.True(AdmitAsync(busy, RequestKind.Exempt).IsCompleted);
+    }
+
+    /// <summary>Bug: the reads of 1,000 tokens filled the thread pool's queue, and sessions expired.</summary>
+    [Fact]
+    public void Ordinary_reads_of_all_clients_share_a_few_seats_that_vital_reads_do_not_need()
+    {
+        var seated = Enumerable.Range(0, 1000).Count(n => AdmitAsync(Token($"{n}")).IsCompleted);
+
+        Assert.InRange(seated, Processors, 2 * Processors);
+        Assert.True(AdmitAsync(Token("0"), RequestKind.SmallRead).IsCompleted);
+        Assert.True(AdmitAsync(Token("0"), RequestKind.LockQuery).IsCompleted);
+    }
+
+    [Fact]
+    public void Costly_work_is_queued_although_seats_are_free()
+    {
+        var seats = new Seats(2);
+        for (var run = 0; run < 3; run++)
+        {
+            Assert.True(seats.TryTake());
+            seats.Release(TimeSpan.FromMilliseconds(10));
+        }
+
+        Assert.False(seats.TryTake());
     }
 
     [Fact]
@@ -126,11 +151,10 @@ public sealed class FairQueueTests
     }
 
     [Theory]
-    [InlineData(0.84, 10, "", "")]
-    [InlineData(0.86, 10, "anonymous large", "")]
-    [InlineData(0.86, 2000, "anonymous", "")]
-    [InlineData(0.93, 10, "anonymous large", "anonymous large")]
-    [InlineData(0.93, 2000, "anonymous", "anonymous")]
+    [InlineData(0.80, 10, "", "")]
+    [InlineData(0.83, 10, "anonymous large", "")]
+    [InlineData(0.87, 10, "anonymous large", "anonymous large")]
+    [InlineData(0.87, 2000, "anonymous large", "anonymous")]
     public async Task Memory_pressure_sheds_anonymous_clients_first_and_then_those_with_most_open_requests(
         double share,
         int anonymousCount,
@@ -142,7 +166,7 @@ public sealed class FairQueueTests
         [
             ("anonymous", Anonymous(1), anonymousCount),
             ("large", Token("a"), 1000),
-            ("small", Token("b"), 100),
+            ("small", Token("b"), 50),
         ];
         var closedNames = new SortedSet<string>(StringComparer.Ordinal);
         foreach (var (name, client, _) in clients.SelectMany(static it => Enumerable.Repeat(it, it.Count)))
@@ -161,19 +185,21 @@ public sealed class FairQueueTests
         Assert.Null(await AdmitAsync(Token("a"), RequestKind.Brief));
     }
 
-    /// <summary>Bug: the streams of all proxies were closed, admitted again, and closed again.</summary>
+    /// <summary>Bug: the streams of transparent proxies grew until the server crashed, and none was closed.</summary>
     [Theory]
-    [InlineData(0.86)]
-    [InlineData(0.93)]
-    public async Task Many_clients_with_one_stream_each_keep_it_and_no_further_stream_is_admitted(double share)
+    [InlineData(0.83, 0)]
+    [InlineData(0.87, 26)]
+    public async Task Memory_pressure_closes_an_eighth_of_the_streams_of_small_clients(double share, int expected)
     {
+        var closed = 0;
         for (var number = 0; number < 200; number++)
         {
-            _ = Token($"{number}").Open(static () => Assert.Fail("A stream was closed."));
+            _ = Token($"{number}").Open(() => closed++);
         }
 
         _queue.Pressure.Update(share, _queue.Clients);
 
+        Assert.Equal(expected, closed);
         Assert.Equal(RejectionReason.MemoryPressure, await AdmitAsync(Token("new"), RequestKind.Stream));
         Assert.Null(await AdmitAsync(Token("new")));
     }

@@ -197,7 +197,7 @@ public sealed class GrpcCallTests : IAsyncLifetime, IServerLink, ISubscriptions
 
     public ValueTask InitializeAsync()
     {
-        var queue = FairQueue.OfProcess(isServer: true, TimeProvider.System);
+        var queue = FairQueue.OfProcess(TimeProvider.System);
         _grpc = new GrpcServer(
             ServerPortServices.Of(this, new NoDataplanes(), this),
             queue,

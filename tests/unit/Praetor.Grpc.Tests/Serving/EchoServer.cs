@@ -35,7 +35,7 @@ internal sealed class EchoServer : Echo.EchoBase, IGrpcService, IServerLink, IAs
 
     public EchoServer(ISubscriptions? subscriptions = null)
     {
-        Queue = new FairQueue(processors: 2, requestBytes: 2 << 20, _clock);
+        Queue = new FairQueue(processors: 2, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 2 << 20), _clock);
         _server = new GrpcServer(
             [this, .. ServerPortServices.Of(this, new NoDataplanes(), subscriptions)],
             Queue,

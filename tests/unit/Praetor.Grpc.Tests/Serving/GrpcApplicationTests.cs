@@ -14,11 +14,11 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
     public async Task Client_that_disconnects_within_its_request_is_no_error(string path)
     {
         var call = _server.SendAsync(path, EchoServer.Prefix(100_000), isEnded: false);
-        await _server.UntilAsync(() => _server.Queue.Memory.Held > 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held > 0);
 
         await _server.DisconnectAsync();
 
-        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held == 0);
         Assert.Empty(_server.Lines);
         Assert.False(call.IsCompletedSuccessfully);
     }
@@ -45,7 +45,7 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
         Assert.Equal(status, await _server.SendAsync(path, EchoServer.Prefix(0)));
 
     [Fact]
-    public async Task Memory_pressure_rejects_new_streams_of_the_largest_client_and_then_closes_some()
+    public async Task Memory_pressure_rejects_new_streams_and_then_closes_some()
     {
         var streams = Enumerable
             .Range(0, 100)
@@ -53,14 +53,14 @@ public sealed class GrpcApplicationTests : IAsyncDisposable
             .ToList();
         await _server.UntilAsync(() => _server.Queue.Clients.Sum(static it => it.OpenCount) == 100);
 
-        _server.Queue.Pressure.Update(0.86, _server.Queue.Clients);
+        _server.Queue.Pressure.Update(0.83, _server.Queue.Clients);
         using var further = _server.Client.Streamed(new(), cancellationToken: _server.Limit);
         var rejected = await Assert.ThrowsAsync<RpcException>(() => further.ResponseStream.MoveNext());
         Assert.Equal(StatusCode.ResourceExhausted, rejected.StatusCode);
         await _server.Client.OnceAsync(new());
 
-        _server.Queue.Pressure.Update(0.93, _server.Queue.Clients);
-        await _server.UntilAsync(() => _server.Measured["grpc.server.streams"] < 60);
+        _server.Queue.Pressure.Update(0.87, _server.Queue.Clients);
+        await _server.UntilAsync(() => _server.Measured["grpc.server.streams"] < 90);
         streams.ForEach(static stream => stream.Dispose());
     }
 

@@ -1,4 +1,5 @@
 using Grpc.Core;
+using Praetor.Foundation.Limits;
 using Xunit;
 
 namespace Praetor.Grpc.Tests.Serving;
@@ -11,9 +12,10 @@ public sealed class ReplyWriterTests : IAsyncDisposable
 
     /// <summary>Bug: each of a thousand subscriptions that were never read held two copies of a large event.</summary>
     [Fact]
-    public async Task Client_that_has_not_taken_its_share_of_messages_gets_only_small_ones()
+    public async Task Large_message_needs_room_in_the_budget_until_its_client_has_read_it()
     {
-        using var stalled = await StallAsync();
+        using var other = new BudgetClaim(_server.Queue.Memory.Buffers, client: null, bytesFree: 0);
+        Assert.True(other.TryResize(1 << 20));
 
         using var streamed = _server.Client.Streamed(Large, cancellationToken: _server.Limit);
         var refusals = new[]
@@ -25,9 +27,12 @@ public sealed class ReplyWriterTests : IAsyncDisposable
 
         Assert.All(refusals, static it => Assert.Equal(StatusCode.ResourceExhausted, it.StatusCode));
         Assert.Equal(1000, small.Content.Length);
+
+        other.Dispose();
+        using var stalled = await StallAsync();
         Assert.True(await stalled.ResponseStream.MoveNext());
         Assert.Equal(Large, stalled.ResponseStream.Current);
-        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held == 0);
     }
 
     [Fact]
@@ -38,7 +43,7 @@ public sealed class ReplyWriterTests : IAsyncDisposable
         await _server.PassTimeUntilAsync(() => _server.Measured["grpc.server.streams"] == 0);
 
         await Assert.ThrowsAsync<RpcException>(() => stalled.ResponseStream.MoveNext());
-        Assert.Equal(0, _server.Queue.Memory.Held);
+        Assert.Equal(0, _server.Queue.Memory.Buffers.Held);
         Assert.Equal(Large, await _server.Client.OnceAsync(Large));
         Assert.Equal(1, _server.Measured["grpc.server.connection.count"]);
         Assert.Empty(_server.Lines);
@@ -51,7 +56,7 @@ public sealed class ReplyWriterTests : IAsyncDisposable
     {
         var call = _server.Client.Each(cancellationToken: _server.Limit);
         await call.RequestStream.WriteAsync(Large, _server.Limit);
-        await _server.UntilAsync(() => _server.Queue.Memory.Held > 2 * Large.Content.Length);
+        await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held > 2 * Large.Content.Length);
         return call;
     }
 }

@@ -53,7 +53,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
     [Fact]
     public async Task Large_request_waits_for_memory_until_its_deadline_and_a_small_one_passes()
     {
-        using var other = new BudgetClaim(_server.Queue.Memory, client: null, bytesFree: 0);
+        using var other = new BudgetClaim(_server.Queue.Memory.Buffers, client: null, bytesFree: 0);
         Assert.True(other.TryResize(other.BytesMax));
 
         var large = _server.SendAsync(Once, EchoServer.Prefix(100_000), isEnded: false);
@@ -148,7 +148,7 @@ public sealed class RequestReaderTests : IAsyncDisposable
         using var call = _server.Client.Each(cancellationToken: _server.Limit);
         await call.RequestStream.WriteAsync(EchoServer.PayloadOf(20_000), _server.Limit);
         Assert.True(await call.ResponseStream.MoveNext());
-        await _server.UntilAsync(() => _server.Queue.Memory.Held == 0);
+        await _server.UntilAsync(() => _server.Queue.Memory.Buffers.Held == 0);
 
         var minutes = 0;
         await _server.PassTimeUntilAsync(() => ++minutes == 10);

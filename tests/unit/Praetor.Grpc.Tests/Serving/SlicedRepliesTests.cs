@@ -17,8 +17,8 @@ public sealed class SlicedRepliesTests : IAsyncDisposable
     [Fact]
     public async Task Replies_of_any_length_arrive_while_the_budget_has_no_room_for_them()
     {
-        using var other = new BudgetClaim(_server.Queue.Memory, client: null, bytesFree: 0);
-        Assert.True(other.TryResize(3 << 19));
+        using var other = new BudgetClaim(_server.Queue.Memory.Buffers, client: null, bytesFree: 0);
+        Assert.True(other.TryResize(1 << 20));
         using var call = _server.Client.Each(TokenHeader.Of("a"), cancellationToken: _server.Limit);
 
         foreach (var length in (int[])[450_000, 0, .. Enumerable.Range(16_370, 20), .. Enumerable.Range(32_750, 20)])

@@ -29,10 +29,10 @@ public sealed class StalledSubscriberTests : ISubscriptions
         await using var server = new EchoServer(this);
         using var call = Subscribe(server, key);
 
-        await server.UntilAsync(() => server.Queue.Memory.Held > 2 * _outputLength);
+        await server.UntilAsync(() => server.Queue.Memory.Buffers.Held > 2 * _outputLength);
 
         Assert.Equal(Events, await call.ResponseStream.ReadAllAsync(server.Limit).CountAsync(server.Limit));
-        Assert.Equal(0, server.Queue.Memory.Held);
+        Assert.Equal(0, server.Queue.Memory.Buffers.Held);
     }
 
     [Theory]

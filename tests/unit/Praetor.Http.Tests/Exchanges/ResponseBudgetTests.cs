@@ -11,7 +11,11 @@ namespace Praetor.Http.Tests.Exchanges;
 
 public sealed class ResponseBudgetTests
 {
-    private readonly FairQueue _queue = new(processors: 1, requestBytes: 1 << 19, TimeProvider.System);
+    private readonly FairQueue _queue = new(
+        processors: 1,
+        new MemoryAccount(heapBytes: 1 << 30, buffersMax: 1 << 19),
+        TimeProvider.System
+    );
 
     [Theory]
     [InlineData("GET", typeof(BadHttpRequestException))]
@@ -26,7 +30,7 @@ public sealed class ResponseBudgetTests
         await RespondAsync(second, 1000);
         first.End();
 
-        Assert.Equal(0, _queue.Memory.Held);
+        Assert.Equal(0, _queue.Memory.Buffers.Held);
     }
 
     [Fact]
@@ -47,7 +51,7 @@ public sealed class ResponseBudgetTests
         features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
         using var exchange = new ApiExchange();
         exchange.Begin(features);
-        exchange.Client = _queue.ClientOf("", address: null);
+        Assert.True(exchange.TryAdmit(_queue.ClientOf("", address: null), RequestKind.Read));
         exchange.RequestHeaders["x"] = new string('x', 1 << 20);
 
         Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
@@ -71,7 +75,7 @@ public sealed class ResponseBudgetTests
         var refusal = Assert.Throws<BadHttpRequestException>(() => second.Keep(KvMethods.List, RpcResult.Of(reply)));
         first.End();
 
-        Assert.Equal((429, 0L), (refusal.StatusCode, _queue.Memory.Held));
+        Assert.Equal((429, 0L), (refusal.StatusCode, _queue.Memory.Buffers.Held));
     }
 
     // The writer asks for three bytes for each character.
@@ -85,7 +89,7 @@ public sealed class ResponseBudgetTests
     {
         var exchange = new ApiExchange();
         exchange.Begin(RequestFeatures.Of(method));
-        exchange.Client = _queue.ClientOf("", address: null);
+        Assert.True(exchange.TryAdmit(_queue.ClientOf("", address: null), RequestKind.Read));
         return exchange;
     }
 }

@@ -3,13 +3,18 @@ using Praetor.Foundation.Limits;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Routing;
 using Praetor.Http.Serving;
+using Praetor.Model.Rpc;
 using Xunit;
 
 namespace Praetor.Http.Tests.Serving;
 
 public sealed class OverloadTests
 {
-    private readonly FairQueue _queue = new(processors: 1, requestBytes: 4 << 20, TimeProvider.System)
+    private readonly FairQueue _queue = new(
+        processors: 1,
+        new MemoryAccount(heapBytes: 1 << 30, buffersMax: 4 << 20),
+        TimeProvider.System
+    )
     {
         Timeout = TimeSpan.FromMinutes(1),
     };
@@ -29,7 +34,7 @@ public sealed class OverloadTests
     public async Task Request_gets_429_with_Retry_After_at_its_deadline_and_413_if_it_can_never_fit()
     {
         await using var server = await StartAsync();
-        using var other = new BudgetClaim(_queue.Memory, client: null, bytesFree: 0);
+        using var other = new BudgetClaim(_queue.Memory.Buffers, client: null, bytesFree: 0);
         Assert.True(other.TryResize(other.BytesMax));
         _queue.Timeout = TimeSpan.FromMilliseconds(10);
 
@@ -60,17 +65,101 @@ public sealed class OverloadTests
     }
 
     [Theory]
-    [InlineData("/v1/status/leader", RequestKind.Exempt)]
-    [InlineData("/v1/agent/metrics", RequestKind.Read)]
-    public void Anonymous_client_is_exempt_only_for_readiness_probes(string path, RequestKind kind) =>
-        Assert.Equal(
-            kind,
-            new Route(path, ["GET"], ReadAsync).KindOf(
-                "GET",
-                bodyLength: 0,
-                _queue.ClientOf(ClientId.OfAddress(null, ClientLevel.Anonymous))
-            )
+    [InlineData("GET", "/v1/status/leader", "", ClientLevel.Anonymous, RequestKind.Exempt)]
+    [InlineData("GET", "/v1/agent/metrics", "", ClientLevel.Anonymous, RequestKind.Read)]
+    [InlineData("PUT", "/v1/kv/", "acquire=s", ClientLevel.Anonymous, RequestKind.Brief)]
+    [InlineData("PUT", "/v1/kv/", "acquire=s", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("PUT", "/v1/kv/", "", ClientLevel.Normal, RequestKind.SmallWrite)]
+    [InlineData("GET", "/v1/kv/", "index=0", ClientLevel.Normal, RequestKind.SmallRead)]
+    [InlineData("PUT", "/v1/session/create", "", ClientLevel.Normal, RequestKind.Exempt)]
+    [InlineData("GET", "/v1/session/info/", "index=5", ClientLevel.Normal, RequestKind.BlockingQuery)]
+    public void Kind_of_a_request_depends_on_its_route_its_parameters_and_its_client(
+        string method,
+        string pattern,
+        string query,
+        ClientLevel level,
+        RequestKind kind
+    )
+    {
+        using var exchange = new ApiExchange();
+        exchange.Begin(RequestFeatures.Of(method));
+        exchange.RequestHeaders.ContentLength = 0;
+        Assert.True(exchange.Query.TryParse(query));
+        var client = _queue.ClientOf(ClientId.OfAddress(null, level));
+
+        Assert.Equal(kind, new Route(pattern, [method], ReadAsync).Classify(exchange, client));
+    }
+
+    /// <summary>Bug: Vault and Patroni gave up their locks after one response with status 429.</summary>
+    [Theory]
+    [InlineData("?consistent&index=5", RpcErrorCode.Overloaded, 500)]
+    [InlineData("?recurse", RpcErrorCode.Overloaded, 500)]
+    [InlineData("?index=5", RpcErrorCode.Overloaded, 429)]
+    [InlineData("?recurse", RpcErrorCode.RateLimited, 429)]
+    public async Task Overload_fails_a_lock_holder_with_500_but_an_operators_limit_keeps_its_status(
+        string query,
+        RpcErrorCode code,
+        int status
+    )
+    {
+        var route = new Route("/v1/kv/", ["GET"], it => it.RespondWithErrorAsync(new RpcError(code, "busy")));
+        await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
+
+        using var response = await server.Client.GetAsync($"/v1/kv/overloaded{query}");
+
+        Assert.Equal(status, (int)response.StatusCode);
+    }
+
+    [Fact]
+    public async Task Full_account_rejects_a_blocking_query_closes_its_connection_and_serves_a_small_read()
+    {
+        var route = new Route("/v1/kv/", ["GET"], static it => it.RespondAsync(200));
+        await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = _queue });
+        using var all = _queue.ClientOf("", IPAddress.Any).TryLease(RequestKind.Brief, _queue.Memory.Capacity);
+
+        using var query = await server.Client.GetAsync("/v1/kv/overloaded?index=5");
+        using var read = await server.Client.GetAsync("/v1/kv/overloaded");
+
+        Assert.Equal((429, true, 200), ((int)query.StatusCode, query.Headers.ConnectionClose, (int)read.StatusCode));
+    }
+
+    [Fact]
+    public async Task Connection_is_charged_until_it_is_closed()
+    {
+        await using (var server = await StartAsync())
+        {
+            using var response = await PutAsync(server, "/v1/put", 10);
+            Assert.InRange(
+                _queue.Memory.Leased,
+                MemoryCosts.HttpConnection,
+                MemoryCosts.HttpConnection + MemoryCosts.Request
+            );
+        }
+
+        Assert.True(SpinWait.SpinUntil(() => _queue.Memory.Leased == 0, TimeSpan.FromMinutes(1)));
+    }
+
+    [Fact]
+    public async Task Token_of_a_successful_session_call_is_resolved_for_the_fair_queue()
+    {
+        var recognized = new TaskCompletionSource<string>();
+        var queue = FairQueue.OfProcess(
+            TimeProvider.System,
+            static (_, address) => ClientId.OfAddress(address),
+            recognized.SetResult
         );
+        var route = new Route(
+            "/v1/session/renew/",
+            ["PUT"],
+            static it => it.RespondAsync(it.Token == "valid" ? 200 : 403)
+        );
+        await using var server = await RunningServer.StartAsync([route], new ApiSettings { Queue = queue });
+
+        using var denied = await PutAsync(server, "/v1/session/renew/s?token=invented", 0);
+        using var renewed = await PutAsync(server, "/v1/session/renew/s?token=valid", 0);
+
+        Assert.Equal("valid", await recognized.Task.WaitAsync(TimeSpan.FromMinutes(1)));
+    }
 
     private Task<RunningServer> StartAsync(string path = "/v1/put") =>
         RunningServer.StartAsync([new Route(path, ["PUT"], ReadAsync)], new ApiSettings { Queue = _queue });

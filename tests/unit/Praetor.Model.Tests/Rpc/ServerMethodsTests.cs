@@ -31,9 +31,21 @@ public sealed class ServerMethodsTests
     }
 
     [Fact]
-    public void Only_probes_and_three_other_methods_are_exempt_from_limits()
+    public void Only_probes_and_vital_methods_are_exempt_from_limits()
     {
-        Assert.Equal(["Praetor.AgentReport", "Praetor.ReadIndex", "Session.Renew"], FindNames(CallPriority.Vital));
+        Assert.Equal(
+            [
+                "ACL.PolicyResolve",
+                "ACL.RoleResolve",
+                "ACL.TokenRead",
+                "Praetor.AgentReport",
+                "Praetor.ReadIndex",
+                "Session.Apply",
+                "Session.Get",
+                "Session.Renew",
+            ],
+            FindNames(CallPriority.Vital)
+        );
         Assert.Equal(
             ["Status.Leader", "Status.Peers", "Status.Ping", "Status.RaftStats"],
             FindNames(CallPriority.Probe)

@@ -7,6 +7,7 @@ using Praetor.Foundation.Limits;
 using Praetor.Foundation.Wire;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Encoded;
@@ -36,7 +37,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
     public CallTests()
     {
-        _queue = new FairQueue(processors: 1, BudgetBytes, _clock)
+        _queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes: 1 << 30, BudgetBytes), _clock)
         {
             Identify = static (token, address) =>
                 ClientId.OfAddress(address, token == "anonymous" ? ClientLevel.Anonymous : ClientLevel.Normal),
@@ -149,7 +150,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     public async Task Unfinished_request_counts_for_the_budget_until_its_deadline()
     {
         await SendUnfinishedAsync(4 << 20);
-        Assert.InRange(_queue.Memory.Held, 2 << 20, 8 << 20);
+        Assert.InRange(_queue.Memory.Buffers.Held, 2 << 20, 8 << 20);
 
         // The test cannot see when the server sets its timer, so it moves the clock until the server ends.
         while (!_serving.IsCompleted)
@@ -162,7 +163,43 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             "a request did not arrive in time",
             (await Assert.ThrowsAsync<IOException>(() => _serving)).Message
         );
-        Assert.Equal(0, _queue.Memory.Held);
+        Assert.Equal(0, _queue.Memory.Buffers.Held);
+    }
+
+    /// <summary>A Consul agent turns the text of a rate limit into status 429.</summary>
+    [Theory]
+    [InlineData(false, true)]
+    [InlineData(true, false)]
+    public async Task Rejected_query_has_the_text_of_a_rate_limit_unless_it_may_watch_a_lock(
+        bool isConsistent,
+        bool hasText
+    )
+    {
+        using var all = Admission.ClientOfAddress.TryLease(RequestKind.Brief, _queue.Memory.Capacity);
+        var query = new KeyRequest
+        {
+            Key = "a",
+            MinQueryIndex = 1,
+            RequireConsistent = isConsistent,
+        };
+
+        var error = (await _client.CallAsync(KvMethods.Get, query, _stop.Token)).Error;
+
+        Assert.Equal(RpcErrorCode.Overloaded, error?.Code);
+        Assert.Equal(hasText, error?.Text.Contains(WellKnownErrors.RateLimited, StringComparison.Ordinal));
+    }
+
+    /// <summary>Bug: the lookup waited behind costly anonymous requests, and the token kept working meanwhile.</summary>
+    [Fact]
+    public void Lookup_of_a_deleted_token_waits_for_no_seat()
+    {
+        var client = _queue.ClientOf("anonymous", IPAddress.Loopback);
+
+        Assert.Equal(
+            RequestKind.Exempt,
+            CallAdmission.Classify(AclMethods.TokenRead, new AclTokenReadRequest(), client)
+        );
+        Assert.False(CallAdmission.Classify(KvMethods.Get, new KeyRequest(), client).IsVital);
     }
 
     [Fact]
@@ -199,7 +236,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             await Task.Yield();
         }
 
-        Assert.Equal(0, _queue.Memory.Held);
+        Assert.Equal(0, _queue.Memory.Buffers.Held);
         await Assert.ThrowsAsync<IOException>(() => _serving);
     }
 
@@ -242,15 +279,15 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             .AsTask();
         await _waiting.Task;
 
-        Assert.Equal(0, _queue.Memory.Held);
-        Assert.InRange(_queue.AnonymousMemory.Held, 500_000, 600_000);
+        Assert.Equal(0, _queue.Memory.Buffers.Held);
+        Assert.InRange(_queue.Memory.AnonymousBuffers.Held, 500_000, 600_000);
     }
 
     /// <summary>Bug: the client of a write got "stream reset", and could not know that a retry was safe.</summary>
     [Theory]
     [InlineData(10_000)]
     [InlineData(1_000_000)]
-    public async Task Request_that_finds_no_memory_in_time_gets_a_rate_limit_error(int length)
+    public async Task Request_that_finds_no_memory_gets_a_rate_limit_error(int length)
     {
         using var others = Admission.NewClaim();
         Assert.True(others.TryResize(BudgetBytes));
@@ -280,7 +317,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
 
         Assert.Null(await encoding);
         Assert.Equal(WireRecords.Encode(reply), buffer.Parts.SelectMany(static it => it.ToArray()).ToArray());
-        Assert.Equal(buffer.Length, _queue.Memory.Held);
+        Assert.Equal(buffer.Length, _queue.Memory.Buffers.Held);
     }
 
     /// <summary>Bug: clients were told to try again, for ever.</summary>
@@ -289,7 +326,10 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     {
         using var buffer = new ReplyBuffer
         {
-            Client = new FairQueue(1, requestBytes: 100_000, _clock).ClientOf("", null),
+            Client = new FairQueue(1, new MemoryAccount(heapBytes: 1 << 30, buffersMax: 100_000), _clock).ClientOf(
+                "",
+                null
+            ),
         };
 
         var error = await buffer.EncodeAsync(KvMethods.List, ListOf(300), _stop.Token);
@@ -304,7 +344,11 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
     [InlineData(900_000, WellKnownErrors.ReplyTooLong)]
     public async Task Received_reply_counts_for_the_client_of_the_request(int length, string? error)
     {
-        var follower = new FairQueue(processors: 1, requestBytes: 1_000_000, _clock);
+        var follower = new FairQueue(
+            processors: 1,
+            new MemoryAccount(heapBytes: 1 << 30, buffersMax: 1_000_000),
+            _clock
+        );
         var client = follower.ClientOf("", address: null);
         RpcResult<IndexedDirEntries> result = default;
 
@@ -316,7 +360,7 @@ public sealed class CallTests : IServerLink, IAsyncDisposable
             close: null
         );
 
-        Assert.Equal((error, 0), (result.Error?.Text, (int)follower.Memory.Held));
+        Assert.Equal((error, 0), (result.Error?.Text, (int)follower.Memory.Buffers.Held));
         Assert.Equal(result.TryGet(out var reply, out _), ReplyCopies.BytesOf(reply) >= length);
     }
 

@@ -23,7 +23,7 @@ public sealed class ServerSessionTests : IServerLink
         var server = new YamuxSession(far, isClient: false, TimeProvider.System);
         var running = server.RunAsync(stop.Token);
         var admission = new CallAdmission(
-            FairQueue.OfProcess(isServer: true, TimeProvider.System),
+            FairQueue.OfProcess(TimeProvider.System),
             IPAddress.Loopback,
             null,
             TimeProvider.System

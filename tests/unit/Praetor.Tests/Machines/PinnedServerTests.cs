@@ -122,7 +122,7 @@ public sealed class PinnedServerTests : IDisposable
         {
             Address = FreeAddress(),
             LinkFor = _ => server,
-            Queue = FairQueue.OfProcess(isServer: true, TimeProvider.System),
+            Queue = FairQueue.OfProcess(TimeProvider.System),
             Raft = static (_, _) => Task.CompletedTask,
             Tls = () => new PortTls { AcceptInsecure = server.AcceptAsync },
         };

@@ -1,0 +1,80 @@
+namespace Praetor.Foundation.Limits;
+
+/// <summary>A part of the heap limit.</summary>
+public readonly record struct MemoryShare(double Percent)
+{
+    /// <summary>The share of this process's <see cref="HeapLimit"/>.</summary>
+    public long Bytes => ToBytes(HeapLimit.Bytes);
+
+    public long ToBytes(long heapBytes) => (long)(heapBytes * Percent / 100);
+}
+
+/// <summary>
+/// Divides the heap limit. Every bound that depends on the agent's memory is declared here, and
+/// <c>MemorySharesTests</c> adds the shares up. See docs/decisions/0012-four-mechanisms-against-overload.md.
+/// </summary>
+/// <remarks>
+/// The shares describe a server whose state is full. Requests may also use what a smaller state leaves free (see
+/// <see cref="MemoryAccount"/>). A restore or a large deletion takes the shares of the caches and of the requests.
+/// </remarks>
+public static class MemoryShares
+{
+    /// <summary>The default quota of the state.</summary>
+    public static readonly MemoryShare State = new(40);
+
+    /// <summary>What essential writes may add to a full state.</summary>
+    public static readonly MemoryShare StateReserve = new(4);
+
+    public static readonly MemoryShare Requests = new(22);
+
+    /// <summary>Data that the agent can drop and make again.</summary>
+    public static readonly MemoryShare Caches = new(22);
+
+    /// <summary>Raft entries that are not yet stored and applied.</summary>
+    public static readonly MemoryShare RaftLog = new(4);
+
+    /// <summary>Gossip streams that are still arriving.</summary>
+    public static readonly MemoryShare Gossip = new(4);
+
+    /// <summary>The objects of an idle agent.</summary>
+    public static readonly MemoryShare Runtime = new(4);
+
+    /// <summary>The parts of <see cref="Caches"/>.</summary>
+    public static class OfCaches
+    {
+        public static readonly MemoryShare Responses = new(6);
+        public static readonly MemoryShare InstanceFeeds = new(6);
+        public static readonly MemoryShare Encodings = new(6);
+        public static readonly MemoryShare Tokens = new(2);
+        public static readonly MemoryShare LeafCertificates = new(2);
+    }
+
+    /// <summary>The parts of <see cref="Requests"/> that connections and blocking queries cannot take.</summary>
+    public static class OfRequests
+    {
+        /// <summary>For small requests while the account is full.</summary>
+        public static readonly MemoryShare Reserves = new(4);
+
+        /// <summary>For large requests and responses.</summary>
+        public static readonly MemoryShare BuffersMin = new(6);
+    }
+
+    /// <summary>Upper bounds for single uses of the requests' memory. They reserve nothing.</summary>
+    public static class Ceilings
+    {
+        /// <summary>All large requests and responses in flight.</summary>
+        public static readonly MemoryShare Buffers = new(60);
+
+        /// <summary>The views of services that a client agent keeps between two queries.</summary>
+        public static readonly MemoryShare UnusedViews = new(16);
+
+        /// <summary>What the subscribers of lists have seen.</summary>
+        public static readonly MemoryShare SubscribedLists = new(12);
+
+        /// <summary>One message of a subscription.</summary>
+        public static readonly MemoryShare EventBatch = new(4);
+
+        /// <summary>One health response that many watchers share, in msgpack.</summary>
+        public static readonly MemoryShare SharedResponse = new(0.2);
+    }
+}

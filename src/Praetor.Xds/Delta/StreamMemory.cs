@@ -1,0 +1,68 @@
+using Grpc.Core;
+using Praetor.Foundation.Limits;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Xds.Delta;
+
+/// <summary>
+/// Charges the memory account for an xDS stream. The stream of a transparent proxy grows with the mesh, long after it
+/// was admitted. For the stream's loop alone.
+/// </summary>
+/// <param name="client">Null if the stream has not passed through the fair queue.</param>
+internal sealed class StreamMemory(QueueClient? client) : IDisposable
+{
+    // The charge changes in steps, so that the stream needs few leases.
+    private const int UpstreamsPerLease = 8;
+
+    // One huge gateway must not keep small proxies from connecting.
+    private const int ExpectedMax = 256;
+
+    private readonly Stack<MemoryLease> _leases = [];
+    private bool _isMeasured;
+
+    /// <summary>
+    /// Charges a guess, until the first <see cref="Resize"/>. A full agent would otherwise spend its time rendering the
+    /// proxies that it then rejects.
+    /// </summary>
+    /// <inheritdoc cref="Resize"/>
+    public void Expect(int upstreams)
+    {
+        if (!_isMeasured)
+        {
+            Charge(Math.Min(upstreams, ExpectedMax));
+        }
+    }
+
+    /// <exception cref="RpcException">
+    /// There is no room. The proxy keeps its last configuration, and reconnects.
+    /// </exception>
+    public void Resize(int upstreams)
+    {
+        _isMeasured = true;
+        Charge(upstreams);
+    }
+
+    public void Dispose() => ShrinkTo(0);
+
+    private void Charge(int upstreams)
+    {
+        var wanted = 1 + ((upstreams + UpstreamsPerLease - 1) / UpstreamsPerLease);
+        ShrinkTo(wanted);
+        while (client is not null && _leases.Count < wanted)
+        {
+            var bytes = _leases.Count == 0 ? MemoryCosts.Proxy : UpstreamsPerLease * MemoryCosts.ProxyUpstream;
+            _leases.Push(
+                client.TryLease(RequestKind.Stream, bytes)
+                    ?? throw new RpcException(new Status(StatusCode.ResourceExhausted, OverloadErrors.TooManyOpen.Text))
+            );
+        }
+    }
+
+    private void ShrinkTo(int count)
+    {
+        while (_leases.Count > count)
+        {
+            _leases.Pop().Dispose();
+        }
+    }
+}
