@@ -83,7 +83,7 @@ public sealed class XdsServer
 
     internal KeptProxies Kept { get; }
 
-    /// <summary>The number of upstreams in the configuration that was rendered last, for any proxy.</summary>
+    /// <summary>The number of upstreams in the configuration that was admitted last, for any proxy.</summary>
     internal int LatestUpstreamCount { get; set; }
 
     internal XdsMetrics Metrics { get; }

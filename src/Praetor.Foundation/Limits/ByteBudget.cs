@@ -132,7 +132,7 @@ public sealed class ByteBudget(long bytesMax)
         {
             if (transfer is not null && bytes > room)
             {
-                Rejections.Close(transfer.Disconnect, RejectionReason.RequestMemory);
+                MemoryPressure.CloseOne(transfer.Disconnect, RejectionReason.RequestMemory);
             }
             else if (transfer is not null)
             {

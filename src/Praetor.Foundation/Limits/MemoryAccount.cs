@@ -21,10 +21,10 @@ public sealed class MemoryAccount
     private const double AnonymousLevel = 0.7;
     private const double BusyWaitingLevel = 0.9;
     private const double WaitingLevel = 0.94;
+    private const double LockQueryLevel = 0.97;
 
-    private const int ReserveCount = 4;
+    private const int ReserveCount = 5;
     private const int ClientsPerReserveMin = 8;
-    private const int AnonymousBuffersDivisor = 10;
 
     private readonly long _heapBytes;
     private readonly long _buffersMin;
@@ -33,6 +33,7 @@ public sealed class MemoryAccount
     private readonly ClientCounts<object> _forVitalCalls;
     private readonly ClientCounts<object> _forLockQueries;
     private readonly ClientCounts<object> _forUnverifiedCalls;
+    private readonly ClientCounts<object> _forConnections;
     private readonly ClientCounts<object> _forOthers;
     private long _capacity;
     private long _leased;
@@ -49,16 +50,17 @@ public sealed class MemoryAccount
         _forVitalCalls = new(reserved);
         _forLockQueries = new(reserved);
         _forUnverifiedCalls = new(reserved);
+        _forConnections = new(reserved);
         _forOthers = new(reserved);
         Buffers = new ByteBudget(buffersMax) { GetLimit = () => GetBuffersLimit(Leased) };
-        AnonymousBuffers = new ByteBudget(buffersMax / AnonymousBuffersDivisor);
+        AnonymousBuffers = new ByteBudget(MemoryShares.Ceilings.AnonymousBuffers.ToBytes(heapBytes));
         Update(stateBytes: 0, restoringBytes: 0);
     }
 
     /// <summary>The memory for the large requests and responses of normal clients.</summary>
     public ByteBudget Buffers { get; }
 
-    /// <summary>The same for anonymous clients.</summary>
+    /// <summary>The memory for the large requests and responses of anonymous clients.</summary>
     public ByteBudget AnonymousBuffers { get; }
 
     /// <summary>The bytes that leases may have together, without the reserves.</summary>
@@ -113,6 +115,7 @@ public sealed class MemoryAccount
         {
             _ when client.IsAnonymous => AnonymousLevel,
             RequestKind.BlockingQuery or RequestKind.Stream => client.IsBusy ? BusyWaitingLevel : WaitingLevel,
+            RequestKind.LockQuery => client.IsBusy ? WaitingLevel : LockQueryLevel,
             _ => 1,
         };
 
@@ -124,13 +127,17 @@ public sealed class MemoryAccount
         {
             RequestKind.BlockingQuery or RequestKind.Stream => null,
             not RequestKind.Exempt when client.IsAnonymous => null,
+            RequestKind.Connection => _forConnections,
             _ when !kind.IsVital => _forOthers,
             _ when !client.IsVerified => _forUnverifiedCalls,
             RequestKind.LockQuery => _forLockQueries,
             _ => _forVitalCalls,
         };
 
-    /// <summary>A <see cref="ByteBudget"/> lets small clients exceed its limit by a quarter.</summary>
+    /// <summary>
+    /// Returns four fifths of the free memory, because a <see cref="ByteBudget"/> lets small clients exceed its limit
+    /// by a quarter.
+    /// </summary>
     private long GetBuffersLimit(long leased) =>
         Math.Min(_buffersMax, (_buffersMin + Math.Max(0, (long)(BusyWaitingLevel * Capacity) - leased)) * 4 / 5);
 }

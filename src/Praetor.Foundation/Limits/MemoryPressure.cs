@@ -75,6 +75,20 @@ public sealed class MemoryPressure
         static (bool, int) GetRank(QueueClient client) => (!client.IsAnonymous, -client.OpenCount);
     }
 
+    /// <summary>Closes a request to free its memory, and counts it as rejected.</summary>
+    internal static void CloseOne(Action close, RejectionReason reason)
+    {
+        try
+        {
+            close();
+            Rejections.Count(reason);
+        }
+        catch (ObjectDisposedException)
+        {
+            // The request has just ended by itself.
+        }
+    }
+
     /// <summary>Whether a new request must be rejected.</summary>
     internal bool Sheds(QueueClient client, RequestKind kind) =>
         Share >= RejectRequestsAt

@@ -14,8 +14,9 @@ public readonly record struct MemoryShare(double Percent)
 /// <c>MemorySharesTests</c> adds the shares up. See docs/decisions/0012-four-mechanisms-against-overload.md.
 /// </summary>
 /// <remarks>
-/// The shares describe a server whose state is full. Requests may also use what a smaller state leaves free (see
-/// <see cref="MemoryAccount"/>). A restore or a large deletion takes the shares of the caches and of the requests.
+/// The shares describe a server whose state is full. As the state gets smaller, <see cref="MemoryAccount"/> lends the
+/// shares of the state and of the caches to requests. A restore takes the shares of the caches and of the requests.
+/// <see cref="MemoryPressure"/> drops the caches if their share is needed twice.
 /// </remarks>
 public static class MemoryShares
 {
@@ -33,13 +34,13 @@ public static class MemoryShares
     /// <summary>Raft entries that are not yet stored and applied.</summary>
     public static readonly MemoryShare RaftLog = new(4);
 
-    /// <summary>Gossip streams that are still arriving.</summary>
+    /// <summary>The gossip streams that are still arriving, half for accepted and half for dialed streams.</summary>
     public static readonly MemoryShare Gossip = new(4);
 
     /// <summary>The objects of an idle agent.</summary>
     public static readonly MemoryShare Runtime = new(4);
 
-    /// <summary>The parts of <see cref="Caches"/>.</summary>
+    /// <summary>The parts of <see cref="Caches"/>. Tokens and certificates count with their usual sizes.</summary>
     public static class OfCaches
     {
         public static readonly MemoryShare Responses = new(6);
@@ -59,11 +60,16 @@ public static class MemoryShares
         public static readonly MemoryShare BuffersMin = new(6);
     }
 
-    /// <summary>Upper bounds for single uses of the requests' memory. They reserve nothing.</summary>
+    /// <summary>
+    /// Upper bounds that reserve nothing. The account counts the two kinds of buffers, and only the memory pressure sees
+    /// the others.
+    /// </summary>
     public static class Ceilings
     {
         /// <summary>All large requests and responses in flight.</summary>
         public static readonly MemoryShare Buffers = new(60);
+
+        public static readonly MemoryShare AnonymousBuffers = new(6);
 
         /// <summary>The views of services that a client agent keeps between two queries.</summary>
         public static readonly MemoryShare UnusedViews = new(16);

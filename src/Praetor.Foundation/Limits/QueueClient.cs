@@ -12,9 +12,10 @@ public sealed class QueueClient
     private readonly Seats _seats;
     private long _processorTicks;
 
-    // Guards the list, which has an action for each open request that closes the request.
+    // Guards the lists, which have an action for each open request that closes the request.
     private readonly Lock _gate = new();
     private readonly LinkedList<Action> _open = [];
+    private readonly LinkedList<Action> _lockQueries = [];
 
     internal QueueClient(ClientId id, FairQueue queue, Seats seats)
     {
@@ -36,7 +37,7 @@ public sealed class QueueClient
     public TimeSpan ProcessorTime => new(Volatile.Read(ref _processorTicks));
 
     /// <summary>How many blocking queries, streams and other slow requests the client has open.</summary>
-    public int OpenCount => _open.Count;
+    public int OpenCount => _open.Count + _lockQueries.Count;
 
     /// <summary>Whether the client has so many requests open that it is shed before other clients.</summary>
     internal bool IsBusy => OpenCount >= BusyOpenCount;
@@ -99,11 +100,12 @@ public sealed class QueueClient
 
     /// <summary>Counts a request or a stream as open until the result is disposed.</summary>
     /// <param name="close">Aborts it under memory pressure. May be called just after the disposal.</param>
-    public OpenRequest Open(Action close)
+    /// <param name="isLockQuery">Whether to close it only if the client has very many such queries.</param>
+    public OpenRequest Open(Action close, bool isLockQuery = false)
     {
         lock (_gate)
         {
-            return new OpenRequest(this, _open.AddLast(close));
+            return new OpenRequest(this, (isLockQuery ? _lockQueries : _open).AddLast(close));
         }
     }
 
@@ -132,22 +134,23 @@ public sealed class QueueClient
 
     private void Charge(TimeSpan time) => Interlocked.Add(ref _processorTicks, time.Ticks);
 
-    /// <returns>False if the client has no open request.</returns>
+    /// <returns>False if the client has no request that may be closed.</returns>
     internal bool TryCloseNewest()
     {
         Action close;
         lock (_gate)
         {
-            if (_open.Last is not { } newest)
+            var requests = _open.Count == 0 && _lockQueries.Count > BusyOpenCount ? _lockQueries : _open;
+            if (requests.Last is not { } newest)
             {
                 return false;
             }
 
             close = newest.Value;
-            _open.Remove(newest);
+            requests.Remove(newest);
         }
 
-        Rejections.Close(close, RejectionReason.MemoryPressure);
+        MemoryPressure.CloseOne(close, RejectionReason.MemoryPressure);
         return true;
     }
 
@@ -160,7 +163,7 @@ public sealed class QueueClient
     {
         using var context = RequestContext.Enter(this, kind);
         var running = BeginInSeatAsync(kind, request, handle);
-        using var open = running.IsCompleted || close is null ? default : Open(close);
+        using var open = running.IsCompleted || close is null ? default : Open(close, kind == RequestKind.LockQuery);
         await running;
     }
 

@@ -34,20 +34,6 @@ public static class Rejections
 
     public static void Count(RejectionReason reason) => Interlocked.Increment(ref Totals[(int)reason]);
 
-    /// <summary>Closes a request to free its memory, and counts it as rejected.</summary>
-    internal static void Close(Action close, RejectionReason reason)
-    {
-        try
-        {
-            close();
-            Count(reason);
-        }
-        catch (ObjectDisposedException)
-        {
-            // The request has just ended by itself.
-        }
-    }
-
     /// <summary>The number of rejections since the process started.</summary>
     public static long TotalOf(RejectionReason reason) => Volatile.Read(ref Totals[(int)reason]);
 }

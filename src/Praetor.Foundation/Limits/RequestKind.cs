@@ -48,9 +48,10 @@ public static class RequestKinds
         /// <summary>Whether a program can lose its lock if the request fails.</summary>
         public bool IsVital => kind is RequestKind.Exempt or RequestKind.SmallRead or RequestKind.LockQuery;
 
-        /// <summary>
-        /// Whether it is a read that is not vital. Such reads share their seats, and are closed to free memory.
-        /// </summary>
+        /// <summary>Whether it is a read that is not vital. Such reads share their seats.</summary>
         public bool IsOrdinaryRead => kind is RequestKind.Read or RequestKind.BlockingQuery;
+
+        /// <summary>Closing a write to free memory would leave its client in doubt about the outcome.</summary>
+        public bool MayBeClosed => kind.IsOrdinaryRead || kind == RequestKind.LockQuery;
     }
 }

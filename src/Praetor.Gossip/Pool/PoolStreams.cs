@@ -41,7 +41,7 @@ internal sealed partial class PoolStreams(
     /// For all messages that are still arriving: one of the largest possible, or thousands of usual ones.
     /// </summary>
     private static readonly long ArrivingBytesMax = Math.Clamp(
-        MemoryShares.Gossip.Bytes,
+        MemoryShares.Gossip.Bytes / 2,
         8 * 1024 * 1024,
         64 * 1024 * 1024
     );

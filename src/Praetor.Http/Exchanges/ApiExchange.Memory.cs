@@ -21,7 +21,7 @@ internal sealed partial class ApiExchange
     // A body is kept as it arrived, decoded, encoded for the leader or the log, and decoded again to be applied.
     private const int CopiesOfBody = 4;
 
-    // The same with the records that usual JSON is decoded into.
+    // A JSON body needs the copies above, and the records that it is decoded into.
     private const int CopiesOfJson = 12;
 
     // The default limit of a KV value and of a transaction.
@@ -41,13 +41,13 @@ internal sealed partial class ApiExchange
     public QueueClient? Client { get; private set; }
 
     /// <summary>How the fair queue treats the request.</summary>
-    public RequestKind Kind { get; private set; } = RequestKind.Brief;
+    public RequestKind Kind { get; private set; }
 
     /// <summary>Null unless the request is large.</summary>
     public BudgetClaim? RequestClaim { get; private set; }
 
     /// <summary>Charges the client for the request, until it ends. Returns false if there is no room.</summary>
-    public bool TryAdmit(QueueClient client, RequestKind kind)
+    public bool TryLease(QueueClient client, RequestKind kind)
     {
         Client = client;
         Kind = kind;

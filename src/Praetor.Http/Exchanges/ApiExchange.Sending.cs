@@ -28,6 +28,7 @@ internal sealed partial class ApiExchange
 
     private readonly ResponseBuffer _buffer;
     private GzipEncoder? _gzip;
+    private volatile Task? _latestWrite;
 
     /// <summary>
     /// Begins a JSON answer that the caller writes itself, for answers whose single values are large.
@@ -194,8 +195,9 @@ internal sealed partial class ApiExchange
 
     private async ValueTask WaitForClientAsync(ValueTask<FlushResult> write)
     {
-        _responseClaim?.BeginTransfer(Close);
         var written = write.AsTask();
+        _latestWrite = written;
+        _responseClaim?.BeginTransfer(AbortIfClientIsBehind);
         await ((Task)written)
             .WaitAsync(StallMax)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
@@ -210,6 +212,15 @@ internal sealed partial class ApiExchange
         // A TLS stream must not be used again, even to close it, while a write is under way.
         await ((Task)written).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         throw new ConnectionResetException("the client does not read its response");
+    }
+
+    /// <summary>A response that waits for the agent's own processors is not its client's fault.</summary>
+    private void AbortIfClientIsBehind()
+    {
+        if (_latestWrite is { IsCompleted: false })
+        {
+            Abort();
+        }
     }
 
     private void ReleaseResponse()

@@ -145,6 +145,7 @@ internal sealed partial class ApiExchange : IDisposable
         PathRest = default;
         Route = null;
         Client = null;
+        Kind = RequestKind.Brief;
         Denial = null;
         Audited = null;
     }

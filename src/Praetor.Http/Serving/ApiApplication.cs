@@ -255,7 +255,7 @@ internal sealed partial class ApiApplication(
             exchange.ClientAddress
         );
         var kind = route.Classify(exchange, client);
-        if (!exchange.TryAdmit(client, kind))
+        if (!exchange.TryLease(client, kind))
         {
             // The idle connections of rejected clients would otherwise fill the rest of the account.
             if (!kind.IsVital)
@@ -296,8 +296,7 @@ internal sealed partial class ApiApplication(
             return exchange.RespondWithErrorAsync(OverloadErrors.Of(reason));
         }
 
-        // Closing a write would leave its client in doubt about the outcome.
-        var mayClose = kind.IsOrdinaryRead || client.IsAnonymous;
+        var mayClose = kind.MayBeClosed || client.IsAnonymous;
         return client.RunAsync(
             kind,
             (route, exchange),

@@ -71,7 +71,7 @@ internal sealed class ChainChecks(EntrySet before, ConfigEntry changed, bool isD
                 [.. _after.OfKind(ConfigEntryKinds.ServiceIntentions)]
             ),
             _ => (
-                EntryLinks.Naming(_after, name).Select(static it => it.Name).Prepend(name),
+                EntryLinks.FindEntriesThatName(_after, name).Select(static it => it.Name).Prepend(name),
                 [
                     .. _after
                         .OfKind(ConfigEntryKinds.IngressGateway)

@@ -41,7 +41,7 @@ public static class EntryLinks
     }
 
     /// <summary>The routing entries that name the service, other than as a failover target at a peer.</summary>
-    internal static IEnumerable<ConfigEntry> Naming(EntrySet entries, string service) =>
+    internal static IEnumerable<ConfigEntry> FindEntriesThatName(EntrySet entries, string service) =>
         RoutingEntries
             .Kinds.SelectMany(kind => entries.Linked(kind, service).Concat(entries.Linked(kind, Any)))
             .Where(it => RoutingEntries.ServicesNamedBy(it).Contains(service, NameCase.Comparer));

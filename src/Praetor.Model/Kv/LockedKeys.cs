@@ -7,8 +7,8 @@ namespace Praetor.Model.Kv;
 /// agent must know that before it runs the read, and a client agent has no state to look it up. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The table has only hashes, and a key stays until another key takes its slot. That is enough, because a holder reads
-/// its key again and again, and a mistake changes only the priority of one request.
+/// The table has only hashes. A key stays until its result becomes large or another key takes its slot. That is enough,
+/// because a holder reads its key again and again.
 /// </remarks>
 public static class LockedKeys
 {
@@ -18,10 +18,10 @@ public static class LockedKeys
 
     private static readonly int[] Hashes = new int[8192];
 
-    public static bool Contains(ByteString key) => FindSlot(key, out var hash) == hash;
+    public static bool Contains(ByteString key, bool isList) => FindSlot(key, isList, out var hash) == hash;
 
     /// <summary>Remembers the key or prefix of a read if its result is small and has a locked entry.</summary>
-    public static void Observe(ByteString key, IReadOnlyList<DirEntry>? entries)
+    public static void Observe(ByteString key, bool isList, IReadOnlyList<DirEntry>? entries)
     {
         var hasLock = false;
         var bytes = 0L;
@@ -31,15 +31,19 @@ public static class LockedKeys
             bytes += entries[i].Value?.Length ?? 0;
         }
 
-        if (hasLock && bytes <= ValueBytesMax)
+        if (entries?.Count > EntriesMax || bytes > ValueBytesMax)
         {
-            FindSlot(key, out var hash) = hash;
+            Interlocked.CompareExchange(ref FindSlot(key, isList, out var hash), 0, hash);
+        }
+        else if (hasLock)
+        {
+            FindSlot(key, isList, out var hash) = hash;
         }
     }
 
-    private static ref int FindSlot(ByteString key, out int hash)
+    private static ref int FindSlot(ByteString key, bool isList, out int hash)
     {
-        hash = key.GetHashCode();
+        hash = HashCode.Combine(key, isList);
         return ref Hashes[hash & (Hashes.Length - 1)];
     }
 }

@@ -50,7 +50,7 @@ internal sealed record CallAdmission(
         // The lookup of a deleted token is anonymous too, and the token keeps working at its agent until the reply.
         if (request is not null && (!client.IsAnonymous || method.Priority >= CallPriority.Vital))
         {
-            return CallKinds.Classify(method, request);
+            return VitalCalls.Classify(method, request);
         }
 
         // The read may be a blocking query.

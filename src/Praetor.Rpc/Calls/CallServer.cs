@@ -157,7 +157,7 @@ internal sealed class CallServer(
         var isSmall = CallAdmission.IsSmall(method, request.Length, served.Messages.Decoded);
         var decoded = isSmall ? method.TryDecodeRequest(request.Span) : null;
         var kind = CallAdmission.Classify(method, decoded, client);
-        served.MayKeepLock = CallKinds.MayKeepLock(kind, decoded);
+        served.MayKeepLock = VitalCalls.MayKeepLock(kind, decoded);
         using var lease = client.TryLease(kind);
         if (lease is null)
         {
@@ -200,8 +200,7 @@ internal sealed class CallServer(
             return call.Error;
         }
 
-        // Only a read may be closed under overload. Closing a write would leave its client in doubt about the outcome.
-        served.CountFor(kind.IsOrdinaryRead ? client : null);
+        served.CountFor(kind.MayBeClosed ? client : null, kind == RequestKind.LockQuery);
         await WatchClientAsync(running.AsTask(), served.Messages, served.Deadline, gone);
         served.CountForAddress();
         return call.Error;

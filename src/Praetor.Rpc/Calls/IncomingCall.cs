@@ -45,7 +45,7 @@ internal sealed class IncomingCall(
 
         if (decoded is KeyRequest read && value is IndexedDirEntries found)
         {
-            LockedKeys.Observe(read.Key, found.Entries);
+            LockedKeys.Observe(read.Key, ReferenceEquals(method, KvMethods.List), found.Entries);
         }
 
         Error = await reply.EncodeAsync(method, value, cancellationToken);

@@ -9,7 +9,7 @@ namespace Praetor.Rpc.Calls;
 internal sealed class ServedStream : IDisposable
 {
     private readonly CallAdmission _admission;
-    private QueueClient? _countsFor;
+    private (QueueClient? Client, bool IsLockQuery) _countsFor;
     private QueueClient.OpenRequest _open;
 
     public ServedStream(Stream stream, CallAdmission admission, CancellationToken stopping)
@@ -46,13 +46,13 @@ internal sealed class ServedStream : IDisposable
     /// During a call, the stream counts for the call's client. An agent sends the calls of many clients.
     /// </summary>
     /// <param name="client">Null if memory pressure must not close the stream.</param>
-    public void CountFor(QueueClient? client)
+    public void CountFor(QueueClient? client, bool isLockQuery = false)
     {
-        if (client != _countsFor)
+        if ((client, isLockQuery) != _countsFor)
         {
             _open.Dispose();
-            _open = client?.Open(Close) ?? default;
-            _countsFor = client;
+            _open = client?.Open(Close, isLockQuery) ?? default;
+            _countsFor = (client, isLockQuery);
         }
     }
 

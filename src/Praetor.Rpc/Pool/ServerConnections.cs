@@ -40,8 +40,8 @@ public sealed partial class ServerConnections(
     /// </summary>
     internal const int BacklogMin = 8;
 
-    // The number of the connection for vital calls, which comes in addition to the others.
-    private const int Reserved = -1;
+    // The connection for vital calls comes in addition to the others.
+    private const int VitalConnectionNumber = -1;
 
     private static readonly TimeSpan IdleMax = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan CleaningInterval = TimeSpan.FromSeconds(10);
@@ -219,7 +219,7 @@ public sealed partial class ServerConnections(
     /// </summary>
     private Call BeginCall<TRequest>(ServerAddress server, RpcMethod method, TRequest request)
     {
-        var first = CallKinds.UsesReservedConnection(method, request) ? Reserved : 0;
+        var first = VitalCalls.UsesReservedConnection(method, request) ? VitalConnectionNumber : 0;
         var waits = request is QueryOptions { MinQueryIndex: > 0 };
         var backlogMax = request is ServiceVersionsRequest ? BacklogMin : int.MaxValue;
         lock (_gate)

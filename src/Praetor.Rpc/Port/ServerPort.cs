@@ -27,6 +27,10 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
     // What the connection of a client without a certificate holds at most: TLS, its buffer, and the decoded request.
     private const int FirstCallBytes = 6 * CallLimits.FirstCallBytesMax;
 
+    // A connection may have so many streams while the memory account is full. A stream is accepted before its call is
+    // known, and the connection for vital calls needs only a few.
+    private const int GuaranteedStreams = 16;
+
     private readonly PortListener _listener = new([options.Address], "RPC", options.Descriptors, time, logger)
     {
         ConnectionsPerClientMax = options.ConnectionsPerClientMax,
@@ -179,7 +183,7 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         {
             // The client connected to see whether the port is open.
             null => Task.CompletedTask,
-            ConnectionKind.Calls => ServeCallsAsync(stream, client, stopping),
+            ConnectionKind.Calls => ServeCallsAsync(stream, client, isGuaranteed: false, stopping),
             ConnectionKind.Raft => ServeRaftAsync(stream, socket, stopping),
             ConnectionKind.MultiplexedCalls => ServeSessionAsync(stream, client, stopping),
             ConnectionKind.Snapshot when options.Snapshot is { } snapshot => snapshot(stream, client, stopping),
@@ -187,9 +191,11 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
             _ => throw new IOException($"unrecognized RPC byte: {(byte)kind}"),
         };
 
-    private async Task ServeCallsAsync(Stream stream, IPAddress client, CancellationToken stopping)
+    private async Task ServeCallsAsync(Stream stream, IPAddress client, bool isGuaranteed, CancellationToken stopping)
     {
-        using var lease = options.Queue.LeaseConnection(client, MemoryCosts.RpcStream);
+        using var lease = isGuaranteed
+            ? options.Queue.TryLeaseConnection(client, MemoryCosts.RpcStream)
+            : options.Queue.LeaseConnection(client, MemoryCosts.RpcStream);
         await new CallServer(
             new JoinSourceLink(options.LinkFor(client), client),
             static _ => true,
@@ -236,7 +242,9 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
                     open.EnsureCapacity(2 * open.Count);
                 }
 
-                open.Add(ServeStreamAsync((YamuxStream)stream, client, stopping));
+                open.Add(
+                    ServeStreamAsync((YamuxStream)stream, client, session.StreamCount <= GuaranteedStreams, stopping)
+                );
             }
         }
         finally
@@ -250,13 +258,18 @@ public sealed partial class ServerPort(ServerPortOptions options, TimeProvider t
         }
     }
 
-    private async Task ServeStreamAsync(YamuxStream stream, IPAddress client, CancellationToken stopping)
+    private async Task ServeStreamAsync(
+        YamuxStream stream,
+        IPAddress client,
+        bool isGuaranteed,
+        CancellationToken stopping
+    )
     {
         await using (stream)
         {
             try
             {
-                await ServeCallsAsync(stream, client, stopping);
+                await ServeCallsAsync(stream, client, isGuaranteed, stopping);
             }
             catch (OperationCanceledException)
             {

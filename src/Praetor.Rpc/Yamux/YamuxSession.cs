@@ -100,6 +100,9 @@ public sealed class YamuxSession
         }
     }
 
+    /// <summary>About how many streams are open.</summary>
+    internal int StreamCount => _streams.Count;
+
     /// <summary>Whether the peer has sent anything yet.</summary>
     public bool HasHeard => _hasHeard;
 

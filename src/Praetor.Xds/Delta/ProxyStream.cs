@@ -155,7 +155,9 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
         var offer = await proxy.UpdateAsync(Waited, aborted);
         if (offer is var (resources, isPartial))
         {
-            _memory.Resize(server.LatestUpstreamCount = resources[ResourceType.Cluster].Count);
+            var upstreams = resources[ResourceType.Cluster].Count;
+            _memory.Resize(upstreams);
+            server.LatestUpstreamCount = upstreams;
             _session.Offer(resources, isPartial);
             if (_session.Next() is { } first)
             {

@@ -6,7 +6,7 @@ namespace Praetor.Xds.Delta;
 
 /// <summary>
 /// Charges the memory account for an xDS stream. The stream of a transparent proxy grows with the mesh, long after it
-/// was admitted. For the stream's loop alone.
+/// was admitted. Only the stream's loop may call it.
 /// </summary>
 /// <param name="client">Null if the stream has not passed through the fair queue.</param>
 internal sealed class StreamMemory(QueueClient? client) : IDisposable

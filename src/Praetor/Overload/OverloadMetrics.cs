@@ -36,7 +36,7 @@ internal sealed class OverloadMetrics
             "praetor.overload.account_usage",
             () => (double)queue.Memory.Leased / queue.Memory.Capacity,
             unit: null,
-            "The part of the memory account that connections, open requests and streams use. Shedding begins at 0.9"
+            "The part of the memory account that connections, open requests and streams use. Blocking queries are rejected from 0.9, or earlier while large responses are in flight"
         );
         var waits = meter.CreateHistogram<double>(
             "praetor.overload.queue_wait",

@@ -213,7 +213,7 @@ async def transparent_proxies():
             await asyncio.sleep(0.05)
 
     await add(180)
-    await eventually(30, lambda: served() == 180)
+    await eventually(30, lambda: served() == 180)  # The server may reject some of them.
     need(any(it and len(it.endpoints) > 80 for it in sidecars), "no sidecar got its upstreams")
     end = now() + 130
     while len(tasks) < len(sidecars) and server.is_running() and now() < end:
@@ -223,6 +223,7 @@ async def transparent_proxies():
     server.stop(signal.SIGKILL)
     server.start(wait=False)
     need(not await eventually(45, has_failed), "the server ran out of memory when the sidecars reconnected")
+    need(served() >= 50, f"the restarted server serves only {served()} sidecars")
     return f"{served()} of {len(tasks)} sidecars are served"
 
 

@@ -51,6 +51,20 @@ public sealed class MemoryAccountTests
     }
 
     [Fact]
+    public void Lock_queries_are_closed_only_at_a_client_that_has_very_many()
+    {
+        using var held = Token("holder").Open(static () => Assert.Fail("The query was closed."), isLockQuery: true);
+        Fill(Token("watcher"), RequestKind.LockQuery);
+
+        for (var round = 0; round < 100; round++)
+        {
+            _queue.Pressure.Update(0.9, _queue.Clients);
+        }
+
+        Assert.Equal(100, Token("watcher").OpenCount);
+    }
+
+    [Fact]
     public void Burst_of_brief_requests_closes_no_open_request()
     {
         Fill(Token("busy"), RequestKind.Stream);
@@ -76,6 +90,7 @@ public sealed class MemoryAccountTests
 
         Assert.Equal(0, Fill(Token("holder"), RequestKind.Read));
         Assert.InRange(Fill(Token("holder"), RequestKind.Exempt), 10, 100);
+        Assert.NotNull(_queue.TryLeaseConnection(IPAddress.Loopback, QueryBytes));
     }
 
     [Fact]
@@ -111,7 +126,7 @@ public sealed class MemoryAccountTests
         var count = 0;
         while (client.TryLease(kind, QueryBytes) is { } lease)
         {
-            _ = client.Open(lease.Dispose);
+            _ = client.Open(lease.Dispose, kind == RequestKind.LockQuery);
             count++;
         }
 

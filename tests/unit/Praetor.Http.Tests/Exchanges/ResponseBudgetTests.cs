@@ -51,7 +51,7 @@ public sealed class ResponseBudgetTests
         features.GetRequiredFeature<IHttpRequestFeature>().Protocol = "HTTP/2";
         using var exchange = new ApiExchange();
         exchange.Begin(features);
-        Assert.True(exchange.TryAdmit(_queue.ClientOf("", address: null), RequestKind.Read));
+        Assert.True(exchange.TryLease(_queue.ClientOf("", address: null), RequestKind.Read));
         exchange.RequestHeaders["x"] = new string('x', 1 << 20);
 
         Assert.Throws<BadHttpRequestException>(exchange.HoldHead);
@@ -89,7 +89,7 @@ public sealed class ResponseBudgetTests
     {
         var exchange = new ApiExchange();
         exchange.Begin(RequestFeatures.Of(method));
-        Assert.True(exchange.TryAdmit(_queue.ClientOf("", address: null), RequestKind.Read));
+        Assert.True(exchange.TryLease(_queue.ClientOf("", address: null), RequestKind.Read));
         return exchange;
     }
 }

@@ -4,7 +4,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Http.Routing;
 
-// How the fair queue treats the requests of a route. CallKinds does the same for RPC.
+// How the fair queue treats the requests of a route. VitalCalls does the same for RPC.
 internal sealed partial record Route
 {
     private const string KvPattern = "/v1/kv/";
@@ -74,7 +74,7 @@ internal sealed partial record Route
         if (Pattern == KvPattern && !client.IsAnonymous)
         {
             var isList = query.Has("recurse") || query.Has("keys");
-            return CallKinds.ClassifyKvRead(exchange.PathRest, isList, IsBlocking(query));
+            return VitalCalls.ClassifyKvRead(exchange.PathRest, isList, IsBlocking(query));
         }
 
         if (IsBlocking(query))

@@ -5,7 +5,7 @@ using Praetor.Model.Kv;
 namespace Praetor.Model.Rpc;
 
 /// <summary>Decides how the fair queue treats an RPC call. <c>Route.Classify</c> does the same for HTTP.</summary>
-public static class CallKinds
+public static class VitalCalls
 {
     /// <summary>Classifies a small call of a client that is not anonymous.</summary>
     public static RequestKind Classify(RpcMethod method, object? request) =>
@@ -28,7 +28,7 @@ public static class CallKinds
     /// </summary>
     public static bool UsesReservedConnection(RpcMethod method, object? request) =>
         request is KeyRequest read
-            ? read.MinQueryIndex == 0 && LockedKeys.Contains(read.Key)
+            ? read.MinQueryIndex == 0 && LockedKeys.Contains(read.Key, method == KvMethods.List)
             : method.Priority != CallPriority.Probe && Classify(method, request) == RequestKind.Exempt;
 
     /// <param name="key">The key, or the prefix of a list.</param>
@@ -36,9 +36,9 @@ public static class CallKinds
     {
         if (isBlocking)
         {
-            return LockedKeys.Contains(key) ? RequestKind.LockQuery : RequestKind.BlockingQuery;
+            return LockedKeys.Contains(key, isList) ? RequestKind.LockQuery : RequestKind.BlockingQuery;
         }
 
-        return !isList || LockedKeys.Contains(key) ? RequestKind.SmallRead : RequestKind.Read;
+        return !isList || LockedKeys.Contains(key, isList) ? RequestKind.SmallRead : RequestKind.Read;
     }
 }
