@@ -3494,8 +3494,8 @@ public partial interface IPeeringClient
     /// ACL permission: <c>service:read</c> and <c>node:read</c> on all names, or <c>service:write</c> on any service.
     /// Without these permissions, the list is empty.
     /// </remarks>
-    /// <returns>The services and their peers.</returns>
-    Task<QueryResult<ImportedServiceList>> ListImportedServicesAsync(
+    /// <returns>The services and their peers, sorted by name and then by peer.</returns>
+    Task<QueryResult<IReadOnlyList<ImportedServiceName>>> ListImportedServicesAsync(
         QueryOptions? options = null,
         CancellationToken cancellationToken = default
     );
@@ -3566,13 +3566,13 @@ internal sealed partial class PeeringClient(ApiTransport transport) : IPeeringCl
             ModelJson.Default.ResolvedExportedServiceArray,
             cancellationToken);
 
-    public Task<QueryResult<ImportedServiceList>> ListImportedServicesAsync(
+    public Task<QueryResult<IReadOnlyList<ImportedServiceName>>> ListImportedServicesAsync(
         QueryOptions? options,
         CancellationToken cancellationToken
     ) =>
-        transport.QueryAsync(
+        transport.ListAsync(
             new ApiRequest(HttpMethod.Get, "imported-services", options),
-            ModelJson.Default.ImportedServiceList,
+            ModelJson.Default.ImportedServiceNameArray,
             cancellationToken);
 }
 

@@ -69,7 +69,7 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(IReadOnlyDictionary<string, AclTemplateDescription>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, CheckResult>))]
 [JsonSerializable(typeof(IReadOnlyDictionary<string, IReadOnlyList<Intention>?>))]
-[JsonSerializable(typeof(ImportedServiceList))]
+[JsonSerializable(typeof(ImportedServiceName[]))]
 [JsonSerializable(typeof(IngressGatewayEntry))]
 [JsonSerializable(typeof(InlineCertificateEntry))]
 [JsonSerializable(typeof(Intention))]

@@ -2808,14 +2808,7 @@ public sealed partial class HttpRouteService : ApiObject
     public HttpResponseFilters? ResponseFilters { get; set; }
 }
 
-/// <summary>The type of the response of <c>GET /v1/imported-services</c>.</summary>
-public sealed partial class ImportedServiceList
-{
-    /// <summary>The imported services, sorted by name and then by peer.</summary>
-    public IReadOnlyList<ImportedServiceName> ImportedServices { get => field ?? []; init; }
-}
-
-/// <summary>The type of an item of <c>ImportedServiceList.ImportedServices</c>.</summary>
+/// <summary>The type of an item of the response of <c>GET /v1/imported-services</c>.</summary>
 public sealed partial class ImportedServiceName
 {
     /// <summary>The name of the imported service.</summary>

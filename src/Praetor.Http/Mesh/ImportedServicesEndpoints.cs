@@ -23,22 +23,18 @@ internal sealed class ImportedServicesEndpoints(ApiAgent agent)
                 Filter = "Service.PeerName != \"\" and Service.Kind == \"\"",
             },
             MetaHeaders.Set,
-            static (it, reply) => it.RespondWithJsonAsync(ListOf(reply)),
+            static (it, reply) => it.RespondWithJsonListAsync(ListOf(reply)),
             marksErrors: false
         );
 
-    private static ImportedServiceList ListOf(ServiceDump dump) =>
-        new()
-        {
-            ImportedServices =
-            [
-                .. (dump.ImportedNodes ?? [])
-                    .Select(static it => it.Service)
-                    .OfType<NodeService>()
-                    .Select(static it => new ImportedServiceName { Service = it.Service, SourcePeer = it.PeerName })
-                    .Distinct()
-                    .OrderBy(static it => it.Service, StringComparer.Ordinal)
-                    .ThenBy(static it => it.SourcePeer, StringComparer.Ordinal),
-            ],
-        };
+    private static List<ImportedServiceName> ListOf(ServiceDump dump) =>
+        [
+            .. (dump.ImportedNodes ?? [])
+                .Select(static it => it.Service)
+                .OfType<NodeService>()
+                .Select(static it => new ImportedServiceName { Service = it.Service, SourcePeer = it.PeerName })
+                .Distinct()
+                .OrderBy(static it => it.Service, StringComparer.Ordinal)
+                .ThenBy(static it => it.SourcePeer, StringComparer.Ordinal),
+        ];
 }

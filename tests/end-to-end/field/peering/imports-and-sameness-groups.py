@@ -59,17 +59,14 @@ check(
     [it["Name"] for it in east.get("/v1/internal/ui/exported-services?peer=home").json] == ["db"],
     "and so does the console's list",
 )
-imports = home.get("/v1/imported-services").json["ImportedServices"]
+imports = home.get("/v1/imported-services").json
 check(
     imports == [{"Service": "db", "SourcePeer": "east"}, {"Service": "db", "SourcePeer": "west"}],
     "the list of imports names each peer",
     imports,
 )
 check(
-    home.get("/v1/imported-services", headers=header(home.token('key "k" { policy = "read" }'))).json[
-        "ImportedServices"
-    ]
-    == [],
+    home.get("/v1/imported-services", headers=header(home.token('key "k" { policy = "read" }'))).json == [],
     "the list of imports needs permissions",
 )
 check(home.get("/v1/health/service/db?peer=east").json[0]["Service"].get("Ports") == PORTS, "named ports are imported")

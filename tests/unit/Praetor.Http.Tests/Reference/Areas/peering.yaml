@@ -78,4 +78,4 @@ operations:
     permission: "`service:read` and `node:read` on all names, or `service:write` on any service. Without these permissions, the list is empty."
     uses: [dc, consistency, max_stale, blocking]
     responses:
-      200: ImportedServiceList; The services and their peers.
+      200: list of ImportedServiceName; The services and their peers, sorted by name and then by peer.

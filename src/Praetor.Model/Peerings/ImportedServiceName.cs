@@ -2,14 +2,6 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Model.Peerings;
 
-/// <summary>The services that this cluster imports from its peers (<c>/v1/imported-services</c>).</summary>
-[JsonRecord]
-public sealed partial record ImportedServiceList
-{
-    /// <summary>The imported services, sorted by name and then by peer.</summary>
-    public IReadOnlyList<ImportedServiceName>? ImportedServices { get; init; }
-}
-
 /// <summary>A service that this cluster imports from one peer.</summary>
 [JsonRecord]
 public sealed partial record ImportedServiceName
