@@ -34,7 +34,13 @@ public static class ConfigEntryText
         [NotNullWhen(false)] out string? fault
     )
     {
-        var fields = text with { Entries = [.. text.Entries.Where(field => !IsKind(field) && !IsIndex(field))] };
+        var fields = text with
+        {
+            Entries =
+            [
+                .. text.Entries.Where(field => !IsKind(field) && !IsIndex(field) && !IsDefaultPartition(kind, field)),
+            ],
+        };
         DecodeErrors errors;
         try
         {
@@ -85,6 +91,15 @@ public static class ConfigEntryText
 
     /// <summary>Clients send back what they have read, with the indexes.</summary>
     private static bool IsIndex(ObjectEntry field) => field.Key is "CreateIndex" or "ModifyIndex";
+
+    /// <summary>
+    /// The files of sameness groups were written for Consul Enterprise, so they name a partition. For other kinds,
+    /// Consul's free edition rejects the field too.
+    /// </summary>
+    private static bool IsDefaultPartition(ConfigEntryKind kind, ObjectEntry field) =>
+        kind.Name == ConfigEntryKinds.SamenessGroup
+        && field.Key.Equals("Partition", StringComparison.OrdinalIgnoreCase)
+        && field.Value is TextNode { Text: "" or "default" };
 
     private static string InvalidKeyText(string kind, string path)
     {
