@@ -69,6 +69,10 @@ public static class ConfigEntryKinds
     public static ConfigEntryKind Of(string kind) =>
         Array.Find(Writable, it => it.Name == kind) ?? throw new InvariantException($"The kind {kind} has no record.");
 
+    /// <summary>Whether only Consul Enterprise or a newer Consul version has the kind.</summary>
+    public static bool IsUnsupported(string kind) =>
+        kind == "control-plane-request-limit" || UnsupportedFields.HasKind(kind);
+
     /// <summary>What is answered for a kind that does not exist.</summary>
     public static string InvalidKindText(string kind) =>
         $"invalid config entry kind: {kind}"

@@ -195,7 +195,10 @@ internal sealed class ConfigEntryHandlers(
                     return denial;
                 }
 
-                return IsKind(request.Kind) ? null : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind));
+                // The controller of consul-k8s releases a deleted custom resource only after this read has succeeded.
+                return IsKind(request.Kind) || ConfigEntryKinds.IsUnsupported(request.Kind)
+                    ? null
+                    : RpcError.Invalid(ConfigEntryKinds.InvalidKindText(request.Kind));
             },
             (view, watch, _) =>
             {

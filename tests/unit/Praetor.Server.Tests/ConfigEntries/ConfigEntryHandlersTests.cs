@@ -58,6 +58,17 @@ public sealed class ConfigEntryHandlersTests
             );
     }
 
+    /// <summary>Bug: the error kept Kubernetes from deleting a custom resource of such a kind.</summary>
+    [Theory]
+    [InlineData("rate-limit")]
+    [InlineData("control-plane-request-limit")]
+    public async Task Config_entry_of_an_unsupported_kind_is_not_found(string kind)
+    {
+        await using var server = await RunningServer.StartAsync();
+
+        Assert.Null((await server.CallAsync(ConfigEntryMethods.Get, new() { Kind = kind, Name = "global" })).Entry);
+    }
+
     [Fact]
     public async Task A_write_that_changes_nothing_moves_no_index_even_with_a_wrong_condition()
     {
