@@ -43,6 +43,12 @@ internal static class RaftKeys
         .ServerOnly()
         .HasEffect();
 
+    public static readonly ConfigKey<bool> PreVoteDisabled = Keys.Bool(
+        "raft_prevote_disabled",
+        false,
+        "Ignored. You cannot disable Raft's pre-vote in Praetor."
+    );
+
     public static readonly ConfigKey<string> LogStoreBackend = Keys.Text(
         "raft_logstore.backend",
         "default",

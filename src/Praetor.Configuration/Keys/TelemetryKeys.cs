@@ -1,4 +1,5 @@
 using Praetor.Configuration.Schema;
+using Praetor.Foundation.Hcl;
 using Praetor.Foundation.Text;
 
 namespace Praetor.Configuration.Keys;
@@ -168,6 +169,11 @@ internal static class TelemetryKeys
         "telemetry.circonus_submission_url",
         "",
         "Ignored. Praetor does not support Circonus."
+    );
+
+    public static readonly ConfigKey<ObjectNode> Certificate = Keys.Opaque(
+        "telemetry.certificate",
+        "Ignored. You cannot configure the metrics about certificates in Praetor."
     );
 
     /// <summary>All keys declared here.</summary>

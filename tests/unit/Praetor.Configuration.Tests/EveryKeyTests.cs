@@ -65,6 +65,17 @@ public sealed class EveryKeyTests
         }
     }
 
+    [Theory]
+    [InlineData("raft_prevote_disabled = true", "raft_prevote_disabled = true")]
+    [InlineData("telemetry { certificate { enabled = true, warning_threshold_days = 20 } }", "telemetry.certificate")]
+    public void Setting_of_a_later_release_only_causes_a_warning(string text, string setting)
+    {
+        var outcome = new ScriptedMachine().Load(["-data-dir=/d", "-hcl", text]);
+
+        Assert.Equal("", outcome.ErrorText);
+        Assert.Contains($"{setting} has no effect in this version of Praetor", outcome.Warnings);
+    }
+
     /// <summary>
     /// Bug: some eighty keys were accepted and ignored. Each key is set on a client and on a server. Unless the agent
     /// refuses it, it either warns that the key has no effect, or the key is declared to have one on such an agent and
@@ -136,6 +147,8 @@ public sealed class EveryKeyTests
                                 or "limits.queue_timeout"
                                 or "limits.state_max_size_mb"
                                 or "disable_kv_key_validation"
+                                or "raft_prevote_disabled"
+                                or "telemetry.certificate"
                                 or "enable_xds_load_balancing"
                                 or "performance.enable_xds_load_balancing"
                                 or "http_config.read_header_timeout"
