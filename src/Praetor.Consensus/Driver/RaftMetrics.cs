@@ -3,7 +3,10 @@ using Praetor.Foundation.Diagnostics;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>What the node measures of itself. From any thread.</summary>
+/// <summary>
+/// What the node measures of itself. Only the apply loop calls <see cref="Applied"/>, and only the core loop calls
+/// <see cref="CoreBusy"/>. Any thread may call the other methods.
+/// </summary>
 internal sealed class RaftMetrics : IDisposable
 {
     private readonly Meter _meter;
@@ -19,6 +22,8 @@ internal sealed class RaftMetrics : IDisposable
     private readonly Histogram<double> _applyTime;
     private readonly Counter<long> _applied;
     private readonly Counter<double> _coreBusy;
+    private readonly LoopSaturation _coreSaturation;
+    private readonly LoopSaturation _applySaturation;
     private readonly Histogram<double> _snapshotTime;
     private readonly Histogram<double> _installTime;
     private readonly Gauge<double> _restoreTime;
@@ -56,6 +61,14 @@ internal sealed class RaftMetrics : IDisposable
             "praetor.raft.core.busy",
             "s",
             "How long the main Raft loop was busy. The rate of this metric is the loop's saturation"
+        );
+        _coreSaturation = Saturation(
+            "raft.thread.main.saturation",
+            "The fraction of the time in which the main Raft loop was busy, from 0 to 1"
+        );
+        _applySaturation = Saturation(
+            "raft.thread.fsm.saturation",
+            "The fraction of the time in which the state machine applied log entries, from 0 to 1"
         );
         _snapshotTime = Time("raft.snapshot.persist", "How long it took to create a snapshot and sync it to disk");
         _installTime = Time(
@@ -124,10 +137,15 @@ internal sealed class RaftMetrics : IDisposable
     public void Applied(TimeSpan took, long entries)
     {
         _applyTime.Record(took.TotalSeconds);
+        _applySaturation.Add(took);
         _applied.Add(entries);
     }
 
-    public void CoreBusy(TimeSpan took) => _coreBusy.Add(took.TotalSeconds);
+    public void CoreBusy(TimeSpan took)
+    {
+        _coreBusy.Add(took.TotalSeconds);
+        _coreSaturation.Add(took);
+    }
 
     public void SnapshotTaken(TimeSpan took) => _snapshotTime.Record(took.TotalSeconds);
 
@@ -159,6 +177,9 @@ internal sealed class RaftMetrics : IDisposable
 
     private Gauge<long> Level(string name, string description) =>
         _meter.CreateGauge<long>(name, unit: null, description);
+
+    private LoopSaturation Saturation(string name, string description) =>
+        new(_meter.CreateHistogram<double>(name, unit: null, description).Record, _time);
 
     private Histogram<double> Time(string name, string description) =>
         _meter.CreateHistogram<double>(name, "s", description);
