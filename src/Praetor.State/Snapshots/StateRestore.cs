@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Model.Operations;
 using Praetor.State.Observers;
 using Praetor.State.Snapshots;
 using Praetor.State.Store;
@@ -13,6 +14,10 @@ namespace Praetor.State;
 /// <remarks>Building may go on beside the loop that applies; <see cref="Commit"/> is called by that loop.</remarks>
 public sealed class StateRestore
 {
+    private const string FromEnterprise =
+        "Praetor cannot restore a snapshot of Consul Enterprise, so copy the data through the HTTP API instead. "
+        + "The snapshot has a record";
+
     private readonly VersionedStore _versions;
     private readonly StoreTransaction _content;
     private readonly StoreObservers _observers;
@@ -62,6 +67,14 @@ public sealed class StateRestore
             && SectionOf(bytes[position], position).PutFirst(_content, bytes[(position + 1)..]) is { } length
         )
         {
+            if (EnterpriseRecords.HasOtherTenant((MessageType)bytes[position], bytes.Slice(position + 1, length)))
+            {
+                throw new WireFormatException(
+                    position,
+                    $"{FromEnterprise} of a namespace or partition other than default"
+                );
+            }
+
             position += 1 + length;
             RecordCount++;
         }
@@ -119,5 +132,10 @@ public sealed class StateRestore
 
     private SnapshotSection SectionOf(byte type, int position) =>
         (type == (byte)_catalog.Type ? _catalog : SnapshotSections.Find(type))
-        ?? throw new WireFormatException(position, $"a snapshot record has type {type}, which does not exist");
+        ?? throw new WireFormatException(
+            position,
+            EnterpriseRecords.HasType(type)
+                ? $"{FromEnterprise} of type {type}"
+                : $"a snapshot record has type {type}, which does not exist"
+        );
 }

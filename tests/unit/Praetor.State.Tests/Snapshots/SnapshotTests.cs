@@ -1,3 +1,4 @@
+using Praetor.Model.Encoded;
 using System.Buffers;
 using System.Text;
 using Praetor.Foundation.Wire;
@@ -26,6 +27,27 @@ public sealed class SnapshotTests
         var saved = Save(Restore(Consul), 432);
         // What differs is the order within a map, which Consul leaves to chance.
         Assert.Equal(Canonical(Consul), Canonical(saved));
+    }
+
+    /// <summary>Bug: the snapshot looked corrupt, or a record replaced the record of the same name in default.</summary>
+    [Theory]
+    [InlineData(65, "Namespace", "default", true)]
+    [InlineData(2, "Namespace", "shop", true)]
+    [InlineData(2, "Partition", "shop", true)]
+    [InlineData(0, "Namespace", "shop", true)]
+    [InlineData(2, "Namespace", "default", false)]
+    [InlineData(2, "Value", "Namespace", false)]
+    public void Record_of_Consul_Enterprise_is_named_as_such(byte type, string field, string value, bool isRejected)
+    {
+        var record = EncodedRecord.Empty.With("Key"u8, "a").With(Encoding.UTF8.GetBytes(field), value);
+        if (type == (byte)MessageType.Register)
+        {
+            record = EncodedRecord.Empty.With("Node"u8, "a").WithEncoded("Service"u8, record.Encoded);
+        }
+
+        var error = Record.Exception(() => Restore([.. Consul, type, .. record.Encoded]));
+
+        Assert.Equal(isRejected ? true : null, error?.Message.Contains("Consul Enterprise", StringComparison.Ordinal));
     }
 
     [Fact]
