@@ -26,6 +26,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     public ValueTask<Found> FindAsync(Lookup lookup, string client, CancellationToken cancellationToken) =>
         lookup switch
         {
+            Lookup.Service { PortName.Length: > 0 } service => FindNamedPortAsync(service, cancellationToken),
             Lookup.Service service => FindInstancesAsync(service.Request, cancellationToken),
             Lookup.NameServers servers => FindInstancesAsync(servers.Request, cancellationToken),
             Lookup.Node node => FindNodeAsync(node.Request, cancellationToken),
@@ -36,6 +37,38 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             Lookup.Transfer => ValueTask.FromResult(new Found(ResponseCode.NotImplemented)),
             _ => ValueTask.FromResult(new Found(ResponseCode.NameError)),
         };
+
+    private async ValueTask<Found> FindNamedPortAsync(Lookup.Service lookup, CancellationToken cancellationToken)
+    {
+        var found = await FindInstancesAsync(lookup.Request, cancellationToken);
+        return found.Instances is { } instances
+            ? FoundOf([.. instances.Select(it => AtPort(it, lookup.PortName)).OfType<CheckServiceNode>()])
+            : found;
+    }
+
+    /// <summary>Returns the instance with the named port as its port, or null if it has no such port.</summary>
+    private static CheckServiceNode? AtPort(CheckServiceNode instance, string name)
+    {
+        if (
+            instance.Service is not { } service
+            || service.Ports?.FirstOrDefault(it => NameCase.Same(it.Name, name)) is not { } port
+        )
+        {
+            return null;
+        }
+
+        if (port.Default)
+        {
+            return instance;
+        }
+
+        // The port of a tagged address translates only the default port.
+        var tagged = service.TaggedAddresses?.ToDictionary(
+            static it => it.Key,
+            it => it.Value with { Port = port.Port }
+        );
+        return instance with { Service = service with { Port = port.Port, TaggedAddresses = tagged } };
+    }
 
     private async ValueTask<Found> FindInstancesAsync(
         ServiceSpecificRequest request,

@@ -16,7 +16,8 @@ internal abstract record Lookup
     }
 
     /// <summary>The instances of a service.</summary>
-    public sealed record Service(ServiceSpecificRequest Request) : Lookup;
+    /// <param name="PortName">The named port that the instances must have. Empty selects the default port.</param>
+    public sealed record Service(ServiceSpecificRequest Request, string PortName = "") : Lookup;
 
     /// <summary>What a prepared query finds, in its order.</summary>
     public sealed record Query(PreparedQueryExecuteRequest Request) : Lookup;

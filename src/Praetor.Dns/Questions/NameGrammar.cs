@@ -29,6 +29,13 @@ internal sealed class NameGrammar(DnsSettings settings)
     public Lookup Read(List<string> labels, RecordType type)
     {
         var kindAt = labels.FindLastIndex(Kinds.Contains);
+
+        // A port may have the name of a kind, as in db.service.query.port.
+        if (kindAt > 0 && labels[(kindAt - 1)..] is ["service", _, "port", ..])
+        {
+            kindAt--;
+        }
+
         if (kindAt >= 0)
         {
             return Read(labels[kindAt], labels[..kindAt], labels[(kindAt + 1)..]);
@@ -43,6 +50,12 @@ internal sealed class NameGrammar(DnsSettings settings)
 
     private Lookup Read(string kind, List<string> parts, List<string> suffix)
     {
+        (var port, suffix) = (kind, suffix) switch
+        {
+            ("service", [var name, "port", .. var rest]) => (name, rest),
+            ("service", [.. var rest, var name, "port"]) => (name, rest),
+            _ => ("", suffix),
+        };
         if (parts.Count == 0 || ReadPlace(kind, suffix) is not { } place)
         {
             return Lookup.Nothing.Instance;
@@ -50,7 +63,7 @@ internal sealed class NameGrammar(DnsSettings settings)
 
         return kind switch
         {
-            "service" => ReadService(parts, place),
+            "service" => ReadService(parts, place) with { PortName = port },
             "connect" => new Lookup.Service(ServiceRequest(settings, parts[^1], "", place) with { Connect = true }),
             "ingress" => new Lookup.Service(ServiceRequest(settings, parts[^1], "", place) with { Ingress = true }),
             "node" => new Lookup.Node(

@@ -31,6 +31,41 @@ public sealed class ResponderTests
     }
 
     [Theory]
+    [InlineData("web.service.http.port.consul", 80)]
+    [InlineData("web.service.metrics.port.consul", 9090)]
+    [InlineData("web.service.metrics.port.dc1.dc.consul", 9090)]
+    [InlineData("web.service.dc1.dc.metrics.port.consul", 9090)]
+    [InlineData("_web._tcp.service.metrics.port.consul", 9090)]
+    [InlineData("web.service.query.port.consul", 81)]
+    public void Named_port_selects_the_instances_that_have_it(string name, int port)
+    {
+        NamedPort[] ports =
+        [
+            new()
+            {
+                Name = "http",
+                Port = 80,
+                Default = true,
+            },
+            new() { Name = "Metrics", Port = 9090 },
+            new() { Name = "query", Port = 81 },
+        ];
+        _catalog.Add(
+            _catalog.AddNode("a", "10.1.0.1"),
+            new NodeService
+            {
+                Service = "web",
+                Port = 80,
+                Ports = ports,
+            }
+        );
+        _catalog.Add("b", "10.1.0.2", "web", 80);
+
+        Assert.Equal([$"{name}. 0 SRV 1 1 {port} a.node.dc1.consul."], Ask(name, RecordType.Srv).Answers);
+        Assert.Equal(3, Ask("web.service.missing.port.consul", RecordType.Srv).Code);
+    }
+
+    [Theory]
     [InlineData("dc2", true, "10.9.0.1", "10.9.0.2", 9080, "0a090002.addr.dc1.consul")]
     [InlineData("dc1", true, "10.1.0.1", "10.1.0.2", 80, "0a010002.addr.dc1.consul")]
     [InlineData("dc2", false, "10.1.0.1", "10.1.0.2", 80, "0a010002.addr.dc1.consul")]
