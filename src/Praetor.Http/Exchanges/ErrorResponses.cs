@@ -36,7 +36,7 @@ internal static class ErrorResponses
             exchange.Headers.RetryAfter = "1";
         }
 
-        return exchange.RespondWithTextAsync(status, error.Text);
+        return exchange.RespondWithTextAsync(status, error.TextWithAdvice);
     }
 
     /// <summary>

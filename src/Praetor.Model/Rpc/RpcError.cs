@@ -34,6 +34,15 @@ public sealed record RpcError(RpcErrorCode Code, string Text)
     /// <summary>Whether the server lacks the method, as those of Consul lack Praetor's own.</summary>
     public bool IsUnknownMethod => Code == RpcErrorCode.UnknownMethod;
 
+    /// <summary>
+    /// The text for a person. A server that lacks a method only names the method, so the remedy is added.
+    /// </summary>
+    public string TextWithAdvice =>
+        IsUnknownMethod && ErrorTextClassifier.ClassifyReply(Text) == RpcErrorCode.UnknownMethod
+            ? $"{Text}. The request has reached a server that runs Consul or an older Praetor. "
+                + "Make an up-to-date Praetor server the leader, and send the request to that server's HTTP address"
+            : Text;
+
     /// <summary>Whether the request's own ACL token, or the ACL object that the request names, is missing.</summary>
     public bool IsAclNotFound => Code is RpcErrorCode.TokenNotFound or RpcErrorCode.AclObjectNotFound;
 
