@@ -17,7 +17,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     : IBackupSource
 {
     // Before it asks for the lock again. After it has given the lock up, another process gets it in this time.
-    private static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
+    public static readonly Backoff Retries = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
     // An election or a restart of the agent does not cost the lock.
     private static readonly LockSettings Locking = new() { SessionName = "Consul snapshot agent", MonitorRetries = 10 };

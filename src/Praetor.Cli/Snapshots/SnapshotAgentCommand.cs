@@ -1,3 +1,4 @@
+using Praetor.Model.Acl;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
@@ -129,7 +130,18 @@ internal sealed class SnapshotAgentCommand : ApiCommand
             "Error starting the snapshot agent",
             async client =>
             {
-                if (await _login.LoginAsync(client, cancellationToken) is not { } token)
+                var isDaemon = plan.Interval > TimeSpan.Zero;
+                AclToken? token;
+                try
+                {
+                    token = await _login.LoginAsync(client, retries: isDaemon, context, ended.Token);
+                }
+                catch (OperationCanceledException) when (ended.Token.IsCancellationRequested)
+                {
+                    return isDaemon ? ExitCodes.Success : ExitCodes.Failure;
+                }
+
+                if (token is null)
                 {
                     return await BackUpAsync(client, plan, context, ended.Token);
                 }

@@ -1,3 +1,4 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Acl;
 using Praetor.RestClient;
@@ -40,14 +41,38 @@ internal sealed class SnapshotAgentLogin(GoFlagSet flags)
             : "a login needs an auth method, and either a bearer token or a bearer token file";
 
     /// <summary>Returns the new token, or null if the flags ask for no login.</summary>
+    /// <param name="retries">
+    /// Whether every failure is retried. In a new cluster, the server or the auth method may not exist yet.
+    /// </param>
     /// <exception cref="ApiException">The file cannot be read, or the login has failed.</exception>
-    public async Task<AclToken?> LoginAsync(ApiClient client, CancellationToken cancellationToken)
+    public async Task<AclToken?> LoginAsync(
+        ApiClient client,
+        bool retries,
+        CommandContext context,
+        CancellationToken cancellationToken
+    )
     {
         if (_method.Value.Length == 0)
         {
             return null;
         }
 
+        for (var failures = 1; ; failures++)
+        {
+            try
+            {
+                return await LoginOnceAsync(client, cancellationToken);
+            }
+            catch (ApiException failure) when (retries)
+            {
+                context.Error.Log($"Warning: The login failed, and will be retried: {failure.Message}");
+                await Task.Delay(SnapshotAgent.Retries.After(failures), context.Clock, cancellationToken);
+            }
+        }
+    }
+
+    private async Task<AclToken> LoginOnceAsync(ApiClient client, CancellationToken cancellationToken)
+    {
         var login = new AclLoginParameters
         {
             AuthMethod = _method.Value,

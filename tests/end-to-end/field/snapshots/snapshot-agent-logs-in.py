@@ -1,4 +1,6 @@
-"""`snapshot agent` reads two directories, gets its ACL token from an auth method, takes a backup and deletes the token again."""
+"""`snapshot agent` reads two directories, gets its ACL token from an auth method, takes a backup and deletes the token again.
+With an interval, it retries a login that fails.
+"""
 
 # full: it starts an agent with ACLs for one command
 import base64
@@ -43,4 +45,20 @@ check(got.returncode == 1 and not os.listdir(backups), "without the login, the b
 got = agent.cli("snapshot", "agent", "-interval=0", f"-config-dir={login}", f"-config-dir={storage}", env=without_token)
 check(got.returncode == 0 and len(os.listdir(backups)) == 1, "with the login, the backup is taken", got.out + got.err)
 check(not agent.manage("GET", "/v1/acl/tokens?authmethod=pods"), "the token is deleted")
+
+valid, log = open(jwt).read(), f"{temp()}/log"
+write(jwt, "not.yet.valid")
+check(
+    agent.cli("snapshot", "agent", "-interval=0", f"-config-dir={login}").returncode == 1,
+    "a single backup does not retry",
+)
+daemon = subprocess.Popen(
+    [BINARY, "snapshot", "agent", f"-http-addr={agent.host}:8500", f"-config-dir={login}", f"-local-path={temp()}"],
+    stdout=open(log, "w"),
+    stderr=subprocess.STDOUT,
+)
+atexit.register(daemon.kill)
+check(until(lambda: "will be retried" in open(log).read()), "a failed login is logged", open(log).read())
+write(jwt, valid)
+check(until(lambda: "Saved and verified" in open(log).read()), "a later login succeeds", open(log).read())
 done()
