@@ -24,6 +24,9 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
 
     private int _failures;
 
+    // The lock that was last acquired, if it has the key at which the servers look for a record.
+    private ExclusiveLock? _defaultLock;
+
     private BackupJob Job => new(plan, context.BackupStoreOf(plan.Place), this, context.Clock);
 
     /// <summary>False if the backup has failed, or was interrupted.</summary>
@@ -65,9 +68,19 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     {
         _failures = 0;
         Log("INFO", $"Saved and verified the backup {backup.Address}");
-        return RequestAsync(
-            client.Kv.PutAsync(new DirEntry { Key = GoodBackup.Key, Value = backup.ToJson() }, cancellationToken)
-        );
+        return RequestAsync(RecordAsync(backup.ToJson(), cancellationToken));
+    }
+
+    private async Task RecordAsync(byte[] record, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.Kv.PutAsync(new DirEntry { Key = GoodBackup.Key, Value = record }, cancellationToken);
+        }
+        catch (ApiException denial) when (denial.Status == HttpStatusCode.Forbidden && _defaultLock is { } held)
+        {
+            await held.WriteAsync(record, cancellationToken);
+        }
     }
 
     /// <summary>Takes the lock and works until it is lost or given up; returns why.</summary>
@@ -75,10 +88,11 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     {
         try
         {
-            await using var held = new ExclusiveLock(client, lockKey, Locking, context.Clock);
+            await using var held = new ExclusiveLock(client, lockKey, Locking, context.Clock) { KeepsValue = true };
             Log("INFO", "Waiting to obtain leadership...");
             await held.AcquireAsync(ended, ended);
             Log("INFO", "Obtained leadership");
+            _defaultLock = lockKey == GoodBackup.LockKey ? held : null;
             try
             {
                 return await WorkAsync(held, failuresMax, ended);
@@ -102,6 +116,11 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     private async Task<string> WorkAsync(ExclusiveLock held, int failuresMax, CancellationToken ended)
     {
         var last = await LastBackupAsync(ended);
+        if (last is null)
+        {
+            await held.WriteAsync(GoodBackup.Pending(plan.Interval).ToJson(), ended);
+        }
+
         using var over = CancellationTokenSource.CreateLinkedTokenSource(ended);
         var (working, lost) = (Job.RunAsync(last, failuresMax, over.Token), held.WaitUntilLostAsync(over.Token));
         var first = await Task.WhenAny(working, lost);
@@ -114,7 +133,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
     }
 
     /// <summary>
-    /// A token that was made for Consul's snapshot agent may not read the key. A backup is then due at once.
+    /// A token that was made for Consul's snapshot agent may not read the key. The lock then has the record.
     /// </summary>
     private async Task<GoodBackup?> LastBackupAsync(CancellationToken ended)
     {
@@ -125,8 +144,7 @@ internal sealed class SnapshotAgent(ApiClient client, ReadOptions reading, Backu
         }
         catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Forbidden)
         {
-            Warn($"The time of the last backup is not known, because the token may not read {GoodBackup.Key}");
-            return null;
+            return GoodBackup.FromJson(_defaultLock?.KeptValue) is { IsPending: false } last ? last : null;
         }
     }
 

@@ -1,8 +1,9 @@
-using Praetor.Model.Acl;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
+using Praetor.Links.Backups;
+using Praetor.Model.Acl;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Snapshots;
@@ -47,7 +48,7 @@ internal sealed class SnapshotAgentCommand : ApiCommand
         );
         _lockKey = Flags.AddString(
             "lock-key",
-            "consul-snapshot/lock",
+            GoodBackup.LockKey,
             "The KV key that snapshot agents lock to elect the one that takes the backups."
         );
         _localPath = Flags.AddString(

@@ -17,7 +17,19 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
     /// <summary>Beside the default lock of <c>snapshot agent</c>, so that one rule of a policy covers both.</summary>
     public const string Key = "consul-snapshot/last-backup";
 
+    /// <summary>
+    /// The default lock of <c>snapshot agent</c>. A token that was made for Consul's snapshot agent may write no other
+    /// key, so the record is then the value of the lock.
+    /// </summary>
+    public const string LockKey = "consul-snapshot/lock";
+
     private const string IntervalMember = "IntervalSeconds";
+
+    /// <summary>Whether this record is from <see cref="Pending"/>, and describes no backup.</summary>
+    public bool IsPending => Time == default;
+
+    /// <summary>Says only that backups are expected, so that <c>status</c> warns if none succeeds.</summary>
+    public static GoodBackup Pending(TimeSpan interval) => new("", default, interval);
 
     /// <summary>Null if the key is missing, or has been given another value.</summary>
     public static GoodBackup? FromJson(ReadOnlyMemory<byte> json)

@@ -14,6 +14,12 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
     // All clients mark the entries of locks with this number, and leave other entries alone.
     private const ulong Mark = 0x2ddccbc058a50c18;
 
+    /// <summary>Whether taking and releasing the lock leave the entry's value unchanged.</summary>
+    public bool KeepsValue { get; init; }
+
+    /// <summary>With <see cref="KeepsValue"/>, the value that this holder has found or written.</summary>
+    public byte[]? KeptValue { get; private set; }
+
     /// <summary>The value that the entry gets when the lock is taken; null for none.</summary>
     public byte[]? FirstValue { get; init; }
 
@@ -27,8 +33,11 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
 
     /// <summary>Replaces the entry's value; false if another session holds the lock by now.</summary>
     /// <exception cref="ApiException">The agent cannot be asked, or refuses the value.</exception>
-    public Task<bool> WriteAsync(byte[] value, CancellationToken cancellationToken) =>
-        Client.Kv.AcquireAsync(EntryOf(Holder) with { Value = value }, cancellationToken);
+    public Task<bool> WriteAsync(byte[] value, CancellationToken cancellationToken)
+    {
+        KeptValue = KeepsValue ? value : null;
+        return Client.Kv.AcquireAsync(EntryOf(Holder) with { Value = value }, cancellationToken);
+    }
 
     /// <inheritdoc/>
     public override Task ReleaseAsync() => Client.Kv.ReleaseAsync(EntryOf(Holder), CancellationToken.None);
@@ -52,6 +61,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
     {
         var (entry, index) = await Client.Kv.GetAsync(key, options, cancellationToken);
         var holder = entry is null ? "" : Checked(entry).Session;
+        KeptValue = KeepsValue ? entry?.Value : null;
         return holder.Length > 0 && holder != session ? TakeAttempt.Held(index)
             : await Client.Kv.AcquireAsync(EntryOf(session), CancellationToken.None) ? TakeAttempt.Taken
             : TakeAttempt.Refused;
@@ -71,7 +81,7 @@ public sealed class ExclusiveLock(ApiClient client, ByteString key, LockSettings
         new()
         {
             Key = key,
-            Value = FirstValue,
+            Value = KeptValue ?? FirstValue,
             Flags = Mark,
             Session = session,
         };

@@ -15,13 +15,22 @@ internal static class BackupRecords
     private const string MetadataKey = "praetor-last-backup";
 
     /// <summary>
-    /// The last good backup of a leader; null if there is none. A server without a backup plan reads the KV entry
+    /// The last good backup of a leader; null if there is none. A server without a backup plan reads the KV store
     /// instead, because a snapshot agent can report only there.
     /// </summary>
-    public static GoodBackup? Last(ServerSettings settings, StateView state) =>
-        BackupPlans.Of(settings, state, watch: null) is null
-            ? GoodBackup.FromJson(state.KvGet(null, GoodBackup.Key).Value?.Value ?? default)
+    public static GoodBackup? Last(ServerSettings settings, StateView state)
+    {
+        var record = BackupPlans.Of(settings, state, watch: null) is null
+            ? OfSnapshotAgent(state)
             : GoodBackup.FromJson(Encoding.UTF8.GetBytes(state.SystemMetadata(null, MetadataKey).Value?.Value ?? ""));
+        return record is { IsPending: false } ? record : null;
+    }
+
+    /// <summary>The newest record in the KV store, which can be pending. Null if there is none.</summary>
+    public static GoodBackup? OfSnapshotAgent(StateView state) =>
+        new[] { GoodBackup.Key, GoodBackup.LockKey }
+            .Select(key => GoodBackup.FromJson(state.KvGet(null, key).Value?.Value ?? default))
+            .MaxBy(static it => it?.Time);
 
     public static SystemMetadataRequest CreateCommand(GoodBackup backup) =>
         new()

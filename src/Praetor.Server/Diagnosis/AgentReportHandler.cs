@@ -51,7 +51,9 @@ internal sealed class AgentReportHandler(
                 {
                     Nanoseconds = 0,
                 },
-            BackupInterval = GoDuration.From(plan?.Interval ?? backup?.Interval ?? TimeSpan.Zero),
+            BackupInterval = GoDuration.From(
+                plan?.Interval ?? BackupRecords.OfSnapshotAgent(store.View())?.Interval ?? TimeSpan.Zero
+            ),
             StateBytes = quota.Bytes,
             StateQuotaBytes = quota.BytesMax,
             ContradictedIndex = raft.View.ContradictedIndex.Value,
