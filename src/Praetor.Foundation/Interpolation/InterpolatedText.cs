@@ -26,7 +26,7 @@ public static class InterpolatedText
         try
         {
             var all = reader.ReadAll();
-            fault = reader.Fault;
+            fault = reader.Fault ?? (reader.HasFraction ? InterpolationFault.Fraction : null);
             rendered = fault is null ? all : null;
         }
         catch (InterpolationSyntaxException syntax)
@@ -53,7 +53,11 @@ public sealed record InterpolationScope(
 /// <summary>Why a text cannot be rendered.</summary>
 /// <param name="IsSyntax">Whether no scope would make a difference.</param>
 /// <param name="Text">What is wrong, with its place as line and column.</param>
-public sealed record InterpolationFault(bool IsSyntax, string Text);
+public sealed record InterpolationFault(bool IsSyntax, string Text)
+{
+    /// <summary>The text is valid in HIL, but it has a decimal fraction.</summary>
+    public static InterpolationFault Fraction { get; } = new(IsSyntax: true, "decimal fractions are not supported");
+}
 
 /// <summary>A text is not in the language. It does not leave this folder.</summary>
 internal sealed class InterpolationSyntaxException(string message) : Exception(message);

@@ -35,6 +35,9 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
     /// <summary>The first value that there is not; null if there are all.</summary>
     public InterpolationFault? Fault { get; private set; }
 
+    /// <summary>Whether the text has a decimal fraction. The result is then meaningless.</summary>
+    public bool HasFraction { get; private set; }
+
     public string ReadAll() => ReadText(isQuoted: false);
 
     private string ReadText(bool isQuoted)
@@ -187,6 +190,15 @@ internal sealed class InterpolationReader(string text, InterpolationScope scope)
         var from = _at;
         if (TakeWhile(char.IsAsciiDigit) is { Length: > 0 } digits)
         {
+            if (text.AsSpan(_at) is ['.', >= '0' and <= '9', ..])
+            {
+                // Reading continues with a harmless value, so that a real error is still found.
+                _at++;
+                TakeWhile(char.IsAsciiDigit);
+                HasFraction = true;
+                return 1L;
+            }
+
             return long.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 ? number
                 : throw Syntax(from, $"invalid number {digits}");

@@ -139,7 +139,10 @@ internal sealed class PreparedQueryHandlers(
             return RpcError.Invalid("Invalid prepared query: the regular expression of the template is too large");
         }
 
-        if (!QueryTemplate.TryRead(query, out _, out var unread) && unread == QueryTemplate.TooLarge)
+        if (
+            !QueryTemplate.TryRead(query, out _, out var unread)
+            && unread is QueryTemplate.TooLarge or QueryTemplate.UsesFraction
+        )
         {
             return RpcError.Invalid($"Invalid prepared query: {unread}");
         }

@@ -16,6 +16,9 @@ public sealed class QueryTemplate
     /// <summary>The fault of a template that needs more steps than it may take. Consul has no such limit.</summary>
     public const string TooLarge = "The template or the name is too long for so many expressions";
 
+    /// <summary>The fault of a template that is valid in Consul, which supports decimal fractions.</summary>
+    public const string UsesFraction = "Praetor does not support decimal fractions in the expressions of a template";
+
     // The characters that a rendering may read and yield: thousands of expressions with the longest name of DNS, 20 ms
     // at most. A long name in many expressions would take gigabytes, also while the log is applied.
     private const int RenderStepsMax = 1024 * 1024;
@@ -105,7 +108,7 @@ public sealed class QueryTemplate
             service = service with { Tags = [.. (service.Tags ?? []).Where(static tag => tag.Length > 0)] };
         }
 
-        fault = budget.IsExhausted ? TooLarge : renderer.Fault;
+        fault = budget.IsExhausted ? TooLarge : renderer.Fault ?? renderer.Unsupported;
         rendered = fault is null ? _query with { Service = service } : null;
         return rendered is not null;
     }
@@ -132,6 +135,9 @@ public sealed class QueryTemplate
     private sealed class Renderer(InterpolationScope scope, StepBudget budget)
     {
         public string? Fault { get; private set; }
+
+        /// <summary>Does not stop the rendering, because a later text can have a fault that Consul finds too.</summary>
+        public string? Unsupported { get; private set; }
 
         public ServiceQuery Service(ServiceQuery service) =>
             service with
@@ -186,6 +192,12 @@ public sealed class QueryTemplate
             if (InterpolatedText.TryRender(text, scope, out var rendered, out var fault))
             {
                 return rendered;
+            }
+
+            if (fault == InterpolationFault.Fraction)
+            {
+                Unsupported = UsesFraction;
+                return "";
             }
 
             Fault = $"Bad {(fault.IsSyntax ? "format" : "evaluation for")} '{text}' in Service.{field}: {fault.Text}";

@@ -83,14 +83,18 @@ public sealed partial class StateTransaction
     }
 
     /// <summary>
-    /// Consul's servers store a template that is too large only for us. Our leader proposes none; here it fails when it
-    /// is executed.
+    /// Consul's servers store a template that is too large only for us, or that has a fraction. Our leader proposes
+    /// none; here it fails when it is executed.
     /// </summary>
     private static string? FaultOfTemplate(PreparedQuery query)
     {
         var regexp = GoPattern.IsTooLarge(query.Template.Regexp) ? "" : query.Template.Regexp;
         var compiled = query with { Template = query.Template with { Regexp = regexp } };
-        return QueryTemplate.TryRead(compiled, out _, out var fault) || fault == QueryTemplate.TooLarge ? null : fault;
+        return
+            QueryTemplate.TryRead(compiled, out _, out var fault)
+            || fault is QueryTemplate.TooLarge or QueryTemplate.UsesFraction
+            ? null
+            : fault;
     }
 
     private void DeletePreparedQueriesOfSession(string session)

@@ -57,6 +57,21 @@ public sealed class QueryTemplateTests
         Assert.Equal("${name.full}", rendered.Dns.Ttl);
     }
 
+    /// <summary>Bug: a follower silently dropped a query that its Consul leader had stored.</summary>
+    [Theory]
+    [InlineData("v${1.5}", true)]
+    [InlineData("v${1.5 +}", false)]
+    [InlineData("v${1.5}${unknown}", false)]
+    public void Template_with_a_fraction_is_stored_unless_it_has_another_fault(string service, bool isStored)
+    {
+        var query = Query(service) with { Template = new() { Type = QueryTemplateOptions.NamePrefixMatch } };
+
+        var outcome = new StateStoreTesting().Apply(transaction => transaction.SetPreparedQuery(query));
+
+        Assert.Equal(isStored, outcome.Refusal is null);
+        Assert.False(QueryTemplate.TryRead(query, out _, out _));
+    }
+
     [Theory]
     [InlineData("", "geo-a", "")]
     [InlineData("^other$", "geo-a", "")]
