@@ -4903,6 +4903,9 @@ public sealed partial class ServerState
     /// </summary>
     public string Hash { get => field ?? ""; init; }
 
+    /// <summary>The hash of each table. The keys are the record types that <c>snapshot inspect</c> prints.</summary>
+    public IReadOnlyDictionary<string, string> Tables { get => field ?? ReadOnlyDictionary<string, string>.Empty; init; }
+
     /// <summary>The reason why the server returned no hash.</summary>
     public string Error { get => field ?? ""; init; }
 }

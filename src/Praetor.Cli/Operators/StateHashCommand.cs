@@ -18,7 +18,8 @@ internal sealed class StateHashCommand : ApiCommand
     protected override string Description =>
         """
             Shows a hash of each server's state at the same Raft index. Servers with
-            different hashes hold different data.
+            different hashes hold different data. The command then names the tables that
+            differ.
 
             The exit code is 1 if the hashes differ or the command failed. It is 2 if the
             hashes match but some servers did not respond.
@@ -61,7 +62,13 @@ internal sealed class StateHashCommand : ApiCommand
         var responses = servers.ToLookup(it => it.Hash.Length > 0);
         if (responses[true].DistinctBy(it => it.Hash).Count() > 1)
         {
-            return Fail(context, "The servers do not all have the same state");
+            context.Error.WriteLine("The servers do not all have the same state");
+            foreach (var difference in DifferencesOf(servers))
+            {
+                context.Error.WriteLine(Columns.Printable(difference));
+            }
+
+            return Fail(context, "For the remedy, see docs/howto/move-from-consul.md#if-the-hashes-differ");
         }
 
         if (!responses[false].Any())
@@ -76,4 +83,15 @@ internal sealed class StateHashCommand : ApiCommand
         );
         return ExitCodes.FailedRemotely;
     }
+
+    private static IEnumerable<string> DifferencesOf(IReadOnlyList<ServerState> servers) =>
+        from server in servers
+        from hash in server.Tables?.AsEnumerable() ?? []
+        group (server.Node, Hash: hash.Value) by hash.Key into table
+        let sides = table
+            .GroupBy(static it => it.Hash, static it => it.Node)
+            .Select(static nodes => $"[{string.Join(", ", nodes)}]")
+            .ToList()
+        where sides.Count > 1
+        select $"The table {table.Key} differs between {string.Join(" and ", sides)}";
 }

@@ -80,6 +80,30 @@ public sealed record ConfigEntry(string Kind, EncodedRecord Content) : IRaftInde
         };
 
     /// <summary>
+    /// Sorts the status conditions for a comparison. Consul's leader reorders them without a log entry.
+    /// </summary>
+    public ConfigEntry WithSortedConditions()
+    {
+        try
+        {
+            if (Content.Record("Status"u8) is not { } status)
+            {
+                return this;
+            }
+
+            var conditions = status.Records("Conditions"u8).ToList();
+            conditions.Sort(static (left, right) => left.Encoded.SequenceCompareTo(right.Encoded));
+            var sorted = status.With("Conditions"u8, conditions);
+            return this with { Content = Content.WithEncoded("Status"u8, sorted.Encoded) };
+        }
+        catch (WireFormatException)
+        {
+            // A config entry keeps unknown fields, so its Status can have any form. Its bytes are still comparable.
+            return this;
+        }
+    }
+
+    /// <summary>
     /// Whether two entries of an ingress gateway have the same listeners, or two of a terminating gateway the same
     /// services. Unknown fields within those count too: a newer Consul compares them, and moves an index if they
     /// differ.

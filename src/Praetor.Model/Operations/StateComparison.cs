@@ -35,6 +35,10 @@ public sealed partial record ServerState
     /// </summary>
     public string Hash { get; init; } = "";
 
+    /// <summary>The hash of each table. The keys are the record types that <c>snapshot inspect</c> prints.</summary>
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyDictionary<string, string>? Tables { get; init; }
+
     /// <summary>The reason why the server returned no hash.</summary>
     [JsonField(OmitEmpty = true)]
     public string Error { get; init; } = "";

@@ -3,7 +3,7 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Operations;
 
-/// <summary>Asks a server for the hash of its state at a checkpoint (<c>Praetor.StateHash</c>).</summary>
+/// <summary>Asks a server for the hash of its state at a checkpoint (<c>Praetor.TableHashes</c>).</summary>
 [WireRecord]
 public sealed partial record StateHashRequest : WriteRequest, IServerRequest
 {
@@ -12,4 +12,15 @@ public sealed partial record StateHashRequest : WriteRequest, IServerRequest
 
     /// <summary>The index of the checkpoint.</summary>
     public ulong Index { get; init; }
+}
+
+/// <summary>The reply to a <see cref="StateHashRequest"/>.</summary>
+[WireRecord]
+public sealed partial record TableHashes
+{
+    /// <summary>The hash of all hashes in <see cref="Tables"/>.</summary>
+    public string Hash { get; init; } = "";
+
+    /// <inheritdoc cref="ServerState.Tables"/>
+    public IReadOnlyDictionary<string, string>? Tables { get; init; }
 }

@@ -25,10 +25,9 @@ public static class VerificationMethods
         LogChecksumReply
     >("Praetor.LogChecksum", MethodTraits.Read);
 
-    /// <summary>The hash of the server's state at a checkpoint. Praetor's own.</summary>
-    public static readonly RpcMethod<StateHashRequest, string> StateHash = Family.Add<StateHashRequest, string>(
-        "Praetor.StateHash",
-        MethodTraits.Read,
-        WireCodecs.Text
-    );
+    /// <summary>The hashes of the server's tables at a checkpoint. Praetor's own.</summary>
+    public static readonly RpcMethod<StateHashRequest, TableHashes> TableHashes = Family.Add<
+        StateHashRequest,
+        TableHashes
+    >("Praetor.TableHashes", MethodTraits.Read);
 }

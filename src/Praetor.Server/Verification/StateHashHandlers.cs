@@ -11,9 +11,9 @@ using Praetor.Server.Requests;
 namespace Praetor.Server.Verification;
 
 /// <summary>
-/// Compares the state of the servers: <c>Praetor.CompareStates</c> and <c>Praetor.StateHash</c>, which Consul does not
-/// have. The leader writes a checkpoint to the log, and asks each server for the hash of its state at the index of that
-/// entry.
+/// Compares the state of the servers: <c>Praetor.CompareStates</c> and <c>Praetor.TableHashes</c>, which Consul does
+/// not have. The leader writes a checkpoint to the log, and asks each server for the hash of its state at the index of
+/// that entry.
 /// </summary>
 internal sealed class StateHashHandlers(
     RaftNode raft,
@@ -31,7 +31,7 @@ internal sealed class StateHashHandlers(
     public void AddTo(MethodTable table)
     {
         table.Add(VerificationMethods.CompareStates, ServedBy.Leader, CompareAsync);
-        table.Add(VerificationMethods.StateHash, ServedBy.AnyServer, HashAsync);
+        table.Add(VerificationMethods.TableHashes, ServedBy.AnyServer, HashAsync);
     }
 
     private async ValueTask<RpcResult<StateComparison>> CompareAsync(
@@ -70,7 +70,7 @@ internal sealed class StateHashHandlers(
         return new StateComparison { Index = index, Servers = states };
     }
 
-    private async ValueTask<RpcResult<string>> HashAsync(
+    private async ValueTask<RpcResult<TableHashes>> HashAsync(
         StateHashRequest request,
         Caller caller,
         CancellationToken cancellationToken
@@ -99,11 +99,11 @@ internal sealed class StateHashHandlers(
         var known = directory.Find(server)?.Server;
         var address = known?.Address ?? new ServerAddress("", "", server.Address, UsesTls: false);
         var request = new StateHashRequest { Index = index, Token = token };
-        var result = await CallDeadline.RunAsync<string>(
+        var result = await CallDeadline.RunAsync<TableHashes>(
             async ended =>
                 server.Id == local
-                    ? await hashes.WaitAsync(index, ended) ?? ""
-                    : await remote.CallAsync(address, VerificationMethods.StateHash, request, ended),
+                    ? await hashes.WaitAsync(index, ended) ?? new TableHashes()
+                    : await remote.CallAsync(address, VerificationMethods.TableHashes, request, ended),
             ResponseTimeMax,
             time,
             cancellationToken
@@ -117,7 +117,8 @@ internal sealed class StateHashHandlers(
         return result.TryGet(out var hash, out var error)
             ? state with
             {
-                Hash = hash,
+                Hash = hash.Hash,
+                Tables = hash.Tables,
             }
             : state with
             {

@@ -1,4 +1,5 @@
 using System.Threading.Channels;
+using Praetor.Model.Operations;
 using Praetor.State;
 
 namespace Praetor.Server.Verification;
@@ -20,7 +21,7 @@ internal sealed class StateHashes
 
     // Guards the fields below.
     private readonly Lock _gate = new();
-    private readonly SortedList<ulong, string> _hashes = [];
+    private readonly SortedList<ulong, TableHashes> _hashes = [];
     private TaskCompletionSource _changed = NewSignal();
 
     /// <summary>A checkpoint was applied.</summary>
@@ -34,14 +35,14 @@ internal sealed class StateHashes
         {
             if (_checkpoints.Reader.TryRead(out var checkpoint))
             {
-                Publish(checkpoint.Index, checkpoint.State.Hash());
+                Publish(checkpoint.Index, checkpoint.State.HashTables());
             }
         }
     }
 
     /// <summary>The hash at a checkpoint, as soon as this server has applied and hashed it.</summary>
     /// <returns>Null if the server has hashed a later one and not this.</returns>
-    public async ValueTask<string?> WaitAsync(ulong index, CancellationToken cancellationToken)
+    public async ValueTask<TableHashes?> WaitAsync(ulong index, CancellationToken cancellationToken)
     {
         while (true)
         {
@@ -65,7 +66,7 @@ internal sealed class StateHashes
         }
     }
 
-    private void Publish(ulong index, string hash)
+    private void Publish(ulong index, TableHashes hash)
     {
         TaskCompletionSource changed;
         lock (_gate)

@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Security.Cryptography;
+using Praetor.Model.Operations;
 using Praetor.State.Snapshots;
 
 namespace Praetor.State;
@@ -14,14 +15,31 @@ public sealed partial class StateView
     public IEnumerable<ReadOnlyMemory<byte>> EncodeRecords(ulong lastIndex) => SnapshotRecords.Encode(_view, lastIndex);
 
     /// <summary>
-    /// A SHA-256 over all records, in hexadecimal digits. Two servers have the same hash at the same index if they hold
-    /// the same state, whether they applied the log or restored a snapshot, ours or Consul's. It encodes every record:
-    /// about a second for a million keys, on the caller's thread.
+    /// A SHA-256 hash for each type of snapshot record, without harmless differences. It encodes every record, which
+    /// takes about a second for a million keys on the caller's thread.
     /// </summary>
-    public string Hash()
+    public TableHashes HashTables()
+    {
+        var tables = new SortedList<string, string>(StringComparer.Ordinal);
+        foreach (var section in SnapshotSections.All)
+        {
+            tables.Add(MessageTypes.NameOf(section.Type), HashOf(ComparableRecords.Encode(section, _view)));
+        }
+
+        return new TableHashes
+        {
+            Hash = HashOf(tables.Values.Select(static it => new ReadOnlyMemory<byte>(Convert.FromHexString(it)))),
+            Tables = tables,
+        };
+    }
+
+    /// <summary>A SHA-256 hash of the exact bytes of all records, for states that must not differ at all.</summary>
+    public string Hash() => HashOf(SnapshotRecords.EncodeContent(_view, new ArrayBufferWriter<byte>()));
+
+    private static string HashOf(IEnumerable<ReadOnlyMemory<byte>> records)
     {
         using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var record in SnapshotRecords.EncodeContent(_view, new ArrayBufferWriter<byte>()))
+        foreach (var record in records)
         {
             hash.AppendData(record.Span);
         }

@@ -6,11 +6,13 @@ namespace Praetor.Cli.Tests.Running;
 /// <summary>The command <c>operator state-hash</c>: scripts decide by its exit code.</summary>
 public sealed class StateHashCommandTests
 {
+    private const string Differ = "The servers do not all have the same state\n";
+    private const string Remedy = "For the remedy, see docs/howto/move-from-consul.md#if-the-hashes-differ\n";
     private const string First = """{"ID":"1","Node":"n1","Address":"10.0.0.1:8300","Hash":"aa","Error":""}""";
 
     [Theory]
     [InlineData("aa", "", 0, "")]
-    [InlineData("bb", "", 1, "The servers do not all have the same state\n")]
+    [InlineData("bb", "", 1, Differ + Remedy)]
     [InlineData(
         "",
         "connection refused",
@@ -34,6 +36,18 @@ public sealed class StateHashCommandTests
     }
 
     [Fact]
+    public async Task Tables_that_differ_are_named_with_the_servers_that_agree()
+    {
+        var run = await RunAsync(
+            """{"Node":"n1","Hash":"aa","Tables":{"KVS":"1","Session":"3"}}""",
+            """{"Node":"n2","Hash":"bb","Tables":{"KVS":"2","Session":"3"}}""",
+            """{"Node":"n3","Hash":"aa","Tables":{"KVS":"1","Session":"3"}}"""
+        );
+
+        Assert.Equal($"{Differ}The table KVS differs between [n1, n3] and [n2]\n{Remedy}", run.Error);
+    }
+
+    [Fact]
     public async Task Servers_that_differ_are_reported_also_where_another_does_not_answer()
     {
         var run = await RunAsync(
@@ -42,7 +56,7 @@ public sealed class StateHashCommandTests
             """{"ID":"2","Node":"n2","Address":"10.0.0.2:8300","Hash":"bb","Error":""}"""
         );
 
-        Assert.Equal((1, "The servers do not all have the same state\n"), (run.Exit, run.Error));
+        Assert.Equal((1, Differ + Remedy), (run.Exit, run.Error));
     }
 
     private static Task<CliRun> RunAsync(params string[] servers) =>

@@ -31,6 +31,7 @@ public sealed class StateHashTests
 
         Assert.True(after.Index > before.Index);
         Assert.NotEqual(before.Servers![0].Hash, after.Servers![0].Hash);
+        Assert.NotEqual(before.Servers[1].Tables?["KVS"], after.Servers[1].Tables?["KVS"]);
     }
 
     /// <summary>

@@ -1,8 +1,10 @@
-using Praetor.Model.Encoded;
 using System.Buffers;
 using System.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.Encoded;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
 using Praetor.State.Watches;
@@ -29,7 +31,35 @@ public sealed class SnapshotTests
         Assert.Equal(Canonical(Consul), Canonical(saved));
     }
 
-    /// <summary>Bug: the snapshot looked corrupt, or a record replaced the record of the same name in default.</summary>
+    /// <summary>Bug: the hashes differed after a correct migration.</summary>
+    [Fact]
+    public void Table_hashes_ignore_the_order_of_status_conditions()
+    {
+        Assert.Equal("", DifferingTables(MessageType.ConfigEntry, Gateway("a", "b"), Gateway("b", "a")));
+        Assert.Equal("ConfigEntry", DifferingTables(MessageType.ConfigEntry, Gateway("a", "b"), Gateway("a", "c")));
+
+        static ConfigEntryRequest Gateway(params string[] types)
+        {
+            var status = new EntryStatus
+            {
+                Conditions = [.. types.Select(static it => new EntryCondition { Type = it })],
+            };
+            return new(ConfigEntry.Of(ConfigEntryKinds.ApiGateway, new ApiGateway { Name = "edge", Status = status }));
+        }
+    }
+
+    [Theory]
+    [InlineData("mesh-topology", "")]
+    [InlineData("acl-token-bootstrap", "Index")]
+    [InlineData("connect-ca-builtin-serial", "Index")]
+    public void Table_hashes_include_only_the_indexes_that_decide_writes(string key, string expected)
+    {
+        var index = new IndexEntry { Key = key, Value = 500 };
+
+        Assert.Equal(expected, DifferingTables(MessageType.Index, index, index with { Value = 501 }));
+    }
+
+    /// <summary>Bug: the snapshot looked corrupt, or a record replaced one in the default namespace.</summary>
     [Theory]
     [InlineData(65, "Namespace", "default", true)]
     [InlineData(2, "Namespace", "shop", true)]
@@ -295,6 +325,19 @@ public sealed class SnapshotTests
         Assert.Equal(bytes.Length, restore.Read(bytes));
         restore.Commit();
         return store;
+    }
+
+    /// <summary>Adds each record to Consul's snapshot, and compares the two states.</summary>
+    private static string DifferingTables<T>(MessageType type, T first, T second)
+        where T : IWireRecord<T>
+    {
+        var left = Restore([.. Consul, (byte)type, .. WireRecords.Encode(first)]).View().HashTables();
+        var right = Restore([.. Consul, (byte)type, .. WireRecords.Encode(second)]).View().HashTables();
+        Assert.NotNull(left.Tables);
+        Assert.NotNull(right.Tables);
+        var names = string.Join(' ', left.Tables.Except(right.Tables).Select(static it => it.Key));
+        Assert.Equal(names.Length == 0, left.Hash == right.Hash);
+        return names;
     }
 
     private static byte[] Save(StateStore store, ulong index) => Save(store.View(), index);

@@ -1,0 +1,39 @@
+using System.Buffers;
+using Praetor.Foundation.Wire;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Operations;
+using Praetor.State.Store;
+using Praetor.State.Tables;
+
+namespace Praetor.State.Snapshots;
+
+/// <summary>
+/// Encodes records without the harmless differences between a server that has installed a snapshot of Consul and a
+/// server that has applied the log.
+/// </summary>
+internal static class ComparableRecords
+{
+    // These indexes decide later writes. The others only tell a blocking query that its result may have changed.
+    private static readonly string[] DecidingIndexes =
+    [
+        IndexTable.AclBootstrap,
+        IndexTable.CARoots,
+        IndexTable.CASerial,
+    ];
+
+    /// <summary>Each record is valid until the next is requested.</summary>
+    public static IEnumerable<ReadOnlyMemory<byte>> Encode(SnapshotSection section, StoreView view) =>
+        section.Type switch
+        {
+            MessageType.Index => DecidingIndexes.Select(key =>
+                BytesOf(new IndexEntry { Key = key, Value = IndexTable.Max(view, key) })
+            ),
+            MessageType.ConfigEntry => StateView
+                .ListOf(Schema.ConfigEntries.Prefix(view, []))
+                .Select(static it => BytesOf(new ConfigEntryRequest(it.WithSortedConditions()))),
+            _ => section.Encode(view, new ArrayBufferWriter<byte>()),
+        };
+
+    private static ReadOnlyMemory<byte> BytesOf<T>(T record)
+        where T : IWireRecord<T> => WireRecords.Encode(record);
+}
