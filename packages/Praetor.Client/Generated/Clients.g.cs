@@ -2052,8 +2052,8 @@ public partial interface IDiagnosticsClient
     );
 
     /// <summary>
-    /// Returns the stored objects that use features that Consul 1.16 does not have. <c>GET
-    /// /v1/praetor/downgrade-check</c>.
+    /// Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
+    /// not enforce. <c>GET /v1/praetor/downgrade-check</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
     /// <returns>The objects to change or delete before a downgrade.</returns>

@@ -2101,7 +2101,7 @@ public sealed partial class DowngradeObstacle
 {
     /// <summary>
     /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
-    /// <c>binding-rule</c> or <c>auth-method</c>.
+    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c> or <c>setting</c>.
     /// </summary>
     public string Kind { get => field ?? ""; init; }
 
@@ -2110,6 +2110,11 @@ public sealed partial class DowngradeObstacle
 
     /// <summary>The features of the object that Consul 1.16 does not have.</summary>
     public string Uses { get => field ?? ""; init; }
+
+    /// <summary>
+    /// Whether the object is an access rule that Consul would not enforce. Such a rule does not harm a Consul server.
+    /// </summary>
+    public bool Unenforced { get; init; }
 }
 
 /// <summary>The type of <c>MeshEdge.Traffic</c>.</summary>

@@ -6,6 +6,8 @@ namespace Praetor.Cli.Operators;
 /// <summary>Lists what bars the way back to Consul 1.16: <c>operator downgrade-check</c>.</summary>
 internal sealed class DowngradeCheckCommand : ApiCommand
 {
+    private const int OnlyUnenforcedRules = 3;
+
     private readonly TableFormat _format;
 
     public DowngradeCheckCommand()
@@ -17,9 +19,11 @@ internal sealed class DowngradeCheckCommand : ApiCommand
         """
             Lists the stored records that would make a Consul 1.16 server exit, or that
             would lose fields on such a server. Change or delete these records before a
-            Consul server joins.
+            Consul server joins. The command also lists the access rules that Consul would
+            not enforce.
 
-            The exit code is 2 if there are such records, and 1 if the command failed.
+            The exit code is 2 if there are such records, 3 if there are only such rules,
+            and 1 if the command failed.
 
                 $ praetor operator downgrade-check
             """;
@@ -48,6 +52,15 @@ internal sealed class DowngradeCheckCommand : ApiCommand
                         .. obstacles.Select(static it => (string[])[it.Kind, it.Name, it.Uses]),
                     ]
                 );
+                if (obstacles.Count > 0 && obstacles.All(static it => it.Unenforced))
+                {
+                    context.Error.WriteLine(
+                        "Consul can load the state, but would not enforce these rules. "
+                            + "See docs/howto/move-from-consul.md#rules-that-consul-does-not-enforce"
+                    );
+                    return OnlyUnenforcedRules;
+                }
+
                 return obstacles.Count == 0 ? ExitCodes.Success : ExitCodes.FailedRemotely;
             }
         );

@@ -19,7 +19,7 @@ public sealed partial record DowngradeObstacle
 {
     /// <summary>
     /// The kind of a config entry, or <c>service</c>, <c>check</c>, <c>query</c>, <c>token</c>, <c>role</c>,
-    /// <c>binding-rule</c> or <c>auth-method</c>.
+    /// <c>binding-rule</c>, <c>auth-method</c>, <c>intention</c> or <c>setting</c>.
     /// </summary>
     public string Kind { get; init; } = "";
 
@@ -28,4 +28,10 @@ public sealed partial record DowngradeObstacle
 
     /// <summary>The features of the object that Consul 1.16 does not have.</summary>
     public string Uses { get; init; } = "";
+
+    /// <summary>
+    /// Whether the object is an access rule that Consul would not enforce. Such a rule does not harm a Consul server.
+    /// </summary>
+    [JsonField(OmitEmpty = true)]
+    public bool Unenforced { get; init; }
 }

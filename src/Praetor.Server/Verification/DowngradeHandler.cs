@@ -20,7 +20,7 @@ internal static class DowngradeHandler
     /// It needs the right of a snapshot: a list that left out what the caller may not read would say that nothing is in
     /// the way.
     /// </summary>
-    public static void AddTo(MethodTable table, BlockingQuery queries) =>
+    public static void AddTo(MethodTable table, BlockingQuery queries, ServerSettings settings) =>
         table.Add(
             VerificationMethods.DowngradeReport,
             ServedBy.UpToDateServer,
@@ -32,7 +32,11 @@ internal static class DowngradeHandler
                     },
                     caller,
                     _ => caller.Permissions.Require(AclResource.Acl, AclAccess.Write),
-                    static (view, _, _) => new DowngradeReport { Obstacles = [.. ObstaclesIn(view)] },
+                    (view, _, _) =>
+                        new DowngradeReport
+                        {
+                            Obstacles = [.. ObstaclesIn(view), .. UnenforcedRules.In(view, settings.Acl)],
+                        },
                     cancellationToken
                 )
         );

@@ -17,7 +17,7 @@ internal static class VerificationFeature
             core.Time
         ).AddTo(core.Methods);
         LogChecksums.AddTo(core.Methods, core.Raft);
-        DowngradeHandler.AddTo(core.Methods, core.Queries);
+        DowngradeHandler.AddTo(core.Methods, core.Queries, core.Settings);
         new LogVerifier(
             core.Raft,
             core.Store,

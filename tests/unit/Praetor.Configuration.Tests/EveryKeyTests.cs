@@ -3,6 +3,7 @@ using System.Text.Json.Nodes;
 using Praetor.Configuration.Keys;
 using Praetor.Configuration.Schema;
 using Praetor.TestKit.Configuration;
+using Praetor.TestKit.Documentation;
 using Xunit;
 
 namespace Praetor.Configuration.Tests;
@@ -159,6 +160,31 @@ public sealed class EveryKeyTests
                     key.Path
                 )
         );
+    }
+
+    /// <summary>Bug: Consul did not start after the operator had removed the keys that the guide named.</summary>
+    [Fact]
+    public void Guide_for_the_way_back_names_every_key_that_Consul_rejects()
+    {
+        // The table of keys is from Consul 1.20. Consul 1.16.4 has rejected these three.
+        string[] newer = ["default_intention_policy", "acl.tokens.dns", "limits.grpc_max_conns_per_client"];
+        string[] unlisted = ["cloud.node_id", "cloud.node_name", "acl_enforce_version_8"];
+        var known = Samples().Select(sample => sample.Path).Except(newer).Concat(unlisted).ToList();
+        var text =
+            Section("howto/move-from-consul.md", "Settings that Consul rejects")
+            + Section("compatibility/configuration.md", "Settings of later Consul releases");
+
+        Assert.Empty(
+            from key in AgentKeys.Schema.Keys
+            let block = key.Path.Split('.')[0]
+            where block != "audit" && !known.Exists(path => Covers(key, path))
+            where !text.Contains($"`{key.Path}`", StringComparison.Ordinal)
+            where !text.Contains($"| `{block}` |", StringComparison.Ordinal)
+            select key.Path
+        );
+
+        static string Section(string page, string heading) =>
+            File.ReadAllText(ReferencePage.PathOf($"../{page}")).Split($"# {heading}")[1].Split("\n#")[0];
     }
 
     private static bool Covers(ConfigKey key, string path) =>

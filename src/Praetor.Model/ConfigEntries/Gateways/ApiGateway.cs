@@ -125,4 +125,8 @@ public sealed partial record ApiGatewayTls
 
     /// <inheritdoc cref="MeshTlsParameters.CipherSuites"/>
     public IReadOnlyList<string>? CipherSuites { get; init; }
+
+    /// <summary>Whether TLS versions or cipher suites are set. Consul 1.16 does not pass them to Envoy.</summary>
+    public bool RestrictsHandshake() =>
+        MinVersion is not ("" or "TLS_AUTO") || MaxVersion is not ("" or "TLS_AUTO") || CipherSuites is { Count: > 0 };
 }

@@ -1,9 +1,7 @@
-using Praetor.Foundation.Text;
-using Praetor.Mesh.Chains;
-using Praetor.Mesh.Intentions;
 using Praetor.Model.ConfigEntries.Intentions;
 using Praetor.Model.Membership;
 using Praetor.Model.Mesh;
+using static Praetor.Mesh.Intentions.ConsulEnforcement;
 
 namespace Praetor.Migration.Findings;
 
@@ -12,8 +10,6 @@ namespace Praetor.Migration.Findings;
 /// </summary>
 internal static class IntentionFindings
 {
-    private const string Allow = "allow";
-
     public static IEnumerable<Finding> Of(ClusterInventory cluster)
     {
         // Without the default, a finding could be wrong either way. Another finding says that the agent's settings were
@@ -26,38 +22,18 @@ internal static class IntentionFindings
             );
         return
         [
-            .. allowsByDefault is { } allows && !queriesAgent ? OfPrecedence(cluster.Intentions, allows) : [],
+            .. allowsByDefault is { } allows && !queriesAgent
+                ? IgnoredPrecedences(cluster.Intentions, allows)
+                    .Select(static it => OfIgnoredPrecedence(it.Exception, it.Deciding))
+                : [],
             .. OfJwts(cluster, allowsByDefault == true),
             .. OfPaths(cluster.Intentions),
         ];
     }
 
-    /// <summary>
-    /// Consul gives Envoy a rule for each source whose action is not the default. It does so for <c>eve => *</c> even
-    /// if <c>* => shop</c> has the higher precedence, and that rule then decides. Praetor follows the precedence.
-    /// </summary>
-    private static IEnumerable<Finding> OfPrecedence(IReadOnlyList<Intention> intentions, bool allowsByDefault) =>
-        from cluster in intentions.GroupBy(static it => it.SourcePeer, StringComparer.Ordinal)
-        let byDestination = cluster.ToLookup(static it => it.DestinationName, StringComparer.Ordinal)
-        let exceptions = byDestination[ServiceIntentions.Wildcard]
-            .Where(it => it.SourceName != ServiceIntentions.Wildcard && (it.Action == Allow) != allowsByDefault)
-            .ToList()
-        where exceptions.Count > 0
-        from destination in byDestination
-        where destination.Key != ServiceIntentions.Wildcard
-        // The sources of one peer decide among themselves as local sources do.
-        let decidingFor = IntentionSet.DecidingAmong(
-            IntentionSet.Ordered(destination.Concat(exceptions).Select(static it => it with { SourcePeer = "" })),
-            static it => it.SourceName
-        )
-        from exception in exceptions
-        let deciding = decidingFor(exception.SourceName) ?? exception
-        where deciding.SourceName == ServiceIntentions.Wildcard && deciding.Action != exception.Action
-        select OfIgnoredPrecedence(exception, deciding);
-
     private static Finding OfIgnoredPrecedence(Intention exception, Intention deciding)
     {
-        var inConsul = exception.Action == Allow ? "allows" : "denies";
+        var inConsul = exception.Action == "allow" ? "allows" : "denies";
         var inPraetor = deciding.Permissions is { Count: > 0 } ? "apply HTTP permissions to" : deciding.Action;
         return new(
             Severity.WouldBreak,
@@ -74,10 +50,7 @@ internal static class IntentionFindings
         foreach (var intention in cluster.Intentions.Where(RequiresJwt))
         {
             var subject = $"intention {NameOf(intention)}";
-            if (
-                intention.DestinationName != ServiceIntentions.Wildcard
-                && !Protocols.IsHttp(Protocols.Of(entries, intention.DestinationName))
-            )
+            if (HasTcpDestination(intention, entries))
             {
                 yield return new(
                     Severity.WouldBreak,
@@ -100,19 +73,9 @@ internal static class IntentionFindings
         }
     }
 
-    private static bool RequiresJwt(Intention intention) =>
-        intention.Action != "deny"
-        && (intention.Permissions ?? [])
-            .Select(static it => it.Jwt)
-            .Append(intention.Jwt)
-            .Any(static it => it?.Providers is { Count: > 0 });
-
     private static IEnumerable<Finding> OfPaths(IReadOnlyList<Intention> intentions) =>
         from intention in intentions
-        where
-            (intention.Permissions ?? []).Any(static it =>
-                it.Http is { PathExact.Length: > 0 } or { PathPrefix.Length: > 0 } or { PathRegex.Length: > 0 }
-            )
+        where MatchesPaths(intention)
         select new Finding(
             Severity.BehavesDifferently,
             Areas.Intentions,
@@ -120,7 +83,4 @@ internal static class IntentionFindings
             "The intention matches paths. Praetor normalizes a path before it evaluates intentions, and Consul 1.16 does not. For example, /public/../admin counts as /admin.",
             "Make sure that no client depends on paths with dot segments, or on their percent-encoding."
         );
-
-    private static string NameOf(Intention intention) =>
-        $"{GoQuote.Quote(intention.SourceName)}{(intention.SourcePeer.Length > 0 ? $" of peer {GoQuote.Quote(intention.SourcePeer)}" : "")} => {GoQuote.Quote(intention.DestinationName)}";
 }

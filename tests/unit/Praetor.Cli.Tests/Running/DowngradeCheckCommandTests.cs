@@ -9,6 +9,8 @@ public sealed class DowngradeCheckCommandTests
     [Theory]
     [InlineData("[]", 0, "No stored record prevents a downgrade")]
     [InlineData("""[{"Kind":"mesh","Name":"mesh","Uses":"HTTP.Incoming"}]""", 2, "mesh  mesh  HTTP.Incoming")]
+    [InlineData("""[{"Name":"db","Unenforced":true}]""", 3, "db")]
+    [InlineData("""[{"Name":"mesh"},{"Name":"db","Unenforced":true}]""", 2, "db")]
     public async Task Exit_code_says_whether_anything_is_in_the_way(string response, int exit, string words)
     {
         var run = await CliRun.OfAsync(

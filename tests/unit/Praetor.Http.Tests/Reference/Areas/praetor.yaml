@@ -99,7 +99,9 @@ operations:
   - id: checkDowngrade
     call: GET /v1/praetor/downgrade-check
     summary: Check whether you can return to Consul
-    description: Returns the stored objects that use features that Consul 1.16 does not have.
+    description: >-
+      Returns the stored objects that use features that Consul 1.16 does not have, and the access rules that it would
+      not enforce.
     permission: "`acl:write`."
     uses: [dc, consistency]
     responses:

@@ -1,0 +1,110 @@
+using Praetor.Acl.Tokens;
+using Praetor.Foundation.Wire;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.State;
+using static Praetor.Mesh.Intentions.ConsulEnforcement;
+
+namespace Praetor.Server.Verification;
+
+/// <summary>
+/// Finds the access rules that Consul 1.16 would not enforce. They do not harm a Consul server, so they must not keep
+/// one from joining.
+/// </summary>
+internal static class UnenforcedRules
+{
+    /// <param name="acl">This server's settings. All agents are assumed to have the same defaults.</param>
+    public static List<DowngradeObstacle> In(StateView view, AclSettings acl)
+    {
+        var entries = view.EntrySet(null).Value;
+        try
+        {
+            return
+            [
+                .. OfDefault(acl),
+                .. OfIntentions(view.Intentions(null), entries, acl.AllowsByDefault),
+                .. OfGateways(entries),
+            ];
+        }
+        catch (WireFormatException)
+        {
+            // The report must still name the config entry that cannot be decoded.
+            return [Rule("intention", "*", "rules that were not checked, because a config entry cannot be decoded")];
+        }
+    }
+
+    private static IEnumerable<DowngradeObstacle> OfDefault(AclSettings acl)
+    {
+        var inConsul = acl with { DefaultIntentionPolicy = "" };
+        if (
+            inConsul.AllowsWithoutIntention != acl.AllowsWithoutIntention
+            || inConsul.ProxiesAllowWithoutIntention != acl.ProxiesAllowWithoutIntention
+        )
+        {
+            yield return Rule(
+                "setting",
+                "default_intention_policy",
+                $"the default {acl.DefaultIntentionPolicy}, which Consul replaces with the default of the ACLs"
+            );
+        }
+    }
+
+    private static IEnumerable<DowngradeObstacle> OfIntentions(
+        IReadOnlyList<Intention> intentions,
+        EntrySet entries,
+        bool allowsByDefault
+    )
+    {
+        foreach (var (exception, deciding) in IgnoredPrecedences(intentions, allowsByDefault))
+        {
+            yield return Rule(
+                "intention",
+                NameOf(deciding),
+                $"precedence over the {exception.Action} intention {NameOf(exception)}, which Consul ignores"
+            );
+        }
+
+        foreach (var intention in intentions.Where(MatchesPaths))
+        {
+            yield return Rule(
+                "intention",
+                NameOf(intention),
+                "a path rule, which a path such as /x/../admin bypasses under Consul"
+            );
+        }
+
+        foreach (var intention in intentions.Where(RequiresJwt))
+        {
+            if (
+                allowsByDefault
+                || intention.DestinationName == ServiceIntentions.Wildcard
+                || HasTcpDestination(intention, entries)
+            )
+            {
+                yield return Rule(
+                    "intention",
+                    NameOf(intention),
+                    "a JWT requirement, which Consul ignores under default allow and for TCP services"
+                );
+            }
+        }
+    }
+
+    private static IEnumerable<DowngradeObstacle> OfGateways(EntrySet entries) =>
+        from entry in entries.OfKind(ConfigEntryKinds.ApiGateway)
+        where (entry.As<ApiGateway>().Listeners ?? []).Any(static it => it.Tls.RestrictsHandshake())
+        select Rule(entry.Kind, entry.Name, "TLS versions or cipher suites, which Consul ignores");
+
+    private static DowngradeObstacle Rule(string kind, string name, string uses) =>
+        new()
+        {
+            Kind = kind,
+            Name = name,
+            Uses = uses,
+            Unenforced = true,
+        };
+}
