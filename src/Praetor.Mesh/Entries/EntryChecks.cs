@@ -40,6 +40,13 @@ public static class EntryChecks
             .Select(static it => it.Name)
             .Where(service => CheckedChain.Of(entries, service, changed: null) is { StopsConsul: true });
 
+    /// <summary>The discovery chains that Consul compiles, and that exceed one of Praetor's limits.</summary>
+    public static IEnumerable<(string Service, string? Fault)> OversizedChains(EntrySet entries) =>
+        CheckedChain
+            .AllIn(entries, changed: null)
+            .Where(static it => it.ExceedsLimit)
+            .Select(static it => (it.Service, it.Fault));
+
     private static string? FaultOfDecoded(Func<string?> check)
     {
         try

@@ -15,7 +15,7 @@ namespace Praetor.Xds.Sidecars;
 /// The settings of a registration are never restricted: only its author can know that the proxy has a network namespace
 /// of its own.
 /// </remarks>
-internal sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
+public sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
 {
     private readonly HashSet<int> _taken = taken;
     private readonly bool _hasGateway = hasGateway;
@@ -37,13 +37,7 @@ internal sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
         }
 
         var ports = Of(entry, view, agent);
-        return
-        [
-            .. paths.Where(it =>
-                ports._taken.Contains(it.ListenerPort)
-                || (it.LocalPathPort != proxy.LocalServicePort && ports.MayInclude(it.LocalPathPort))
-            ),
-        ];
+        return [.. paths.Where(it => ports.Blocks(it, proxy))];
     }
 
     /// <summary>
@@ -66,15 +60,34 @@ internal sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
             && proxy is { LocalServiceAddress: "" or "127.0.0.1", LocalServiceSocketPath: "" }
         );
 
+    /// <summary>Whether an exposed path from a config entry leads to one of these ports, or listens on one.</summary>
+    public bool Blocks(ExposePath path, ConnectProxyConfig proxy) =>
+        _taken.Contains(path.ListenerPort)
+        || (path.LocalPathPort != proxy.LocalServicePort && MayInclude(path.LocalPathPort));
+
     public bool IsSameAs(NeighbourPorts other) => _hasGateway == other._hasGateway && _taken.SetEquals(other._taken);
 
     private bool MayInclude(int port) => _hasGateway || _taken.Contains(port);
 
-    private static NeighbourPorts Of(ServiceEntry entry, LocalView view, PortsConfig agent)
+    private static NeighbourPorts Of(ServiceEntry entry, LocalView view, PortsConfig agent) =>
+        Of(
+            entry.Service,
+            view.LiveServices.Select(static it => it.Service),
+            view.Exposed.Values.Where(it => it.ProxyId != entry.Service.ID).Select(static it => it.Path.ListenerPort),
+            agent
+        );
+
+    /// <summary>Finds the ports among all services of the proxy's node.</summary>
+    /// <param name="exposedChecks">The ports on which other proxies expose health checks.</param>
+    public static NeighbourPorts Of(
+        NodeService proxy,
+        IEnumerable<NodeService> services,
+        IEnumerable<int> exposedChecks,
+        PortsConfig agent
+    )
     {
-        var identity = ProxyRegistration.IdentityOf(entry.Service);
-        var neighbours = view
-            .LiveServices.Select(static it => it.Service)
+        var identity = ProxyRegistration.IdentityOf(proxy);
+        var neighbours = services
             .Where(it => it.Kind != ServiceKinds.Typical && ProxyRegistration.IdentityOf(it) != identity)
             .ToList();
 
@@ -85,7 +98,7 @@ internal sealed class NeighbourPorts(HashSet<int> taken, bool hasGateway)
         );
         var taken = neighbours
             .SelectMany(PortsOf)
-            .Concat(view.Exposed.Values.Where(it => it.ProxyId != entry.Service.ID).Select(it => it.Path.ListenerPort))
+            .Concat(exposedChecks)
             .Concat([agent.Dns, agent.Http, agent.Https, agent.Grpc, agent.GrpcTls])
             .Concat([agent.SerfLan, agent.SerfWan, agent.Server])
             .Where(static it => it > 0)

@@ -66,11 +66,17 @@ internal sealed class ClusterReader(ApiTransport transport, TimeProvider time, C
                 ? await GetAsync(AuthMethods, "/v1/acl/binding-rules", ConsulJson.RecordsOf<AclBindingRule>) ?? []
                 : [],
             // No endpoint outside of /v1/internal lists the instances of all services.
-            Services =
+            Nodes =
                 await GetAsync(
                     new(Areas.Catalog, "service registrations", "node:read and service:read on all names"),
                     "/v1/internal/ui/nodes",
-                    ConsulJson.ServicesOf
+                    ConsulJson.NodesOf
+                ) ?? [],
+            QueryTemplates =
+                await GetAsync(
+                    new(Areas.Catalog, "prepared queries", "acl:write"),
+                    "/v1/query",
+                    ConsulJson.QueryTemplatesOf
                 ) ?? [],
             Entries = [.. entries.Select(static it => it.Entry).OfType<ConfigEntry>()],
             UndecodableEntries = [.. entries.Select(static it => it.Undecodable).OfType<UndecodableEntry>()],

@@ -7,6 +7,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Json;
+using Praetor.Model.PreparedQueries;
 using Praetor.Model.Proxies;
 
 namespace Praetor.Migration;
@@ -76,19 +77,40 @@ internal static class ConsulJson
         );
     }
 
-    /// <summary>The instances in the response of <c>/v1/internal/ui/nodes</c>.</summary>
-    public static List<NodeService> ServicesOf(JsonElement json) =>
+    /// <summary>The local nodes in the response of <c>/v1/internal/ui/nodes</c>.</summary>
+    public static List<NodeInventory> NodesOf(JsonElement json) =>
         [
             .. from node in json.AsList()
             where node.Get("PeerName").AsText().Length == 0
-            from service in node.Get("Services").AsList()
-            select new NodeService
+            select new NodeInventory(
+                node.Get("Node").AsText(),
+                node.Get("Services").AsList().ConvertAll(ServiceOf),
+                node.Get("Checks").AsList().ConvertAll(static it => it.Get("CheckID").AsText())
+            ),
+        ];
+
+    private static NodeService ServiceOf(JsonElement json) =>
+        new()
+        {
+            Kind = json.Get("Kind").AsText(),
+            ID = json.Get("ID").AsText(),
+            Service = json.Get("Service").AsText(),
+            Address = json.Get("Address").AsText(),
+            Port = json.Get("Port") is { ValueKind: JsonValueKind.Number } port
+                ? int.CreateSaturating(port.GetDouble())
+                : 0,
+            Proxy = json.Get("Proxy") is { ValueKind: JsonValueKind.Object } proxy
+                ? RecordOf<ConnectProxyConfig>(proxy)
+                : ConnectProxyConfig.Empty,
+        };
+
+    public static List<PreparedQuery> QueryTemplatesOf(JsonElement json) =>
+        [
+            .. from query in json.AsList()
+            where query.Get("Template").Get("Type").AsText().Length > 0
+            select RecordOf<PreparedQuery>(query) with
             {
-                Kind = service.Get("Kind").AsText(),
-                Service = service.Get("Service").AsText(),
-                Proxy = service.Get("Proxy") is { ValueKind: JsonValueKind.Object } proxy
-                    ? RecordOf<ConnectProxyConfig>(proxy)
-                    : ConnectProxyConfig.Empty,
+                Token = "",
             },
         ];
 

@@ -37,6 +37,7 @@ internal static class AclFindings
                 "services and their config entries",
                 """service_prefix "" { policy = "read" }"""
             ),
+            (AclResource.Query, Areas.Catalog, "prepared queries", """query_prefix "" { policy = "read" }"""),
             (AclResource.Intention, Areas.Intentions, "intentions", """service_prefix "" { policy = "read" }"""),
             (AclResource.Mesh, Areas.ConfigEntries, "config entries of the whole mesh", "operator = \"read\""),
         ];

@@ -4,6 +4,7 @@ using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Mesh;
+using Praetor.Model.PreparedQueries;
 
 namespace Praetor.Migration.Findings;
 
@@ -28,8 +29,13 @@ internal sealed record ClusterInventory
 
     public required IReadOnlyList<AclBindingRule> BindingRules { get; init; }
 
-    /// <summary>The service instances in the catalog, without those that were imported from cluster peers.</summary>
-    public required IReadOnlyList<NodeService> Services { get; init; }
+    /// <summary>The nodes in the catalog, without those that were imported from cluster peers.</summary>
+    public required IReadOnlyList<NodeInventory> Nodes { get; init; }
+
+    public IEnumerable<NodeService> Services => Nodes.SelectMany(static it => it.Services);
+
+    /// <summary>The prepared queries that are templates, without their tokens.</summary>
+    public required IReadOnlyList<PreparedQuery> QueryTemplates { get; init; }
 
     /// <summary>The config entries that Praetor can decode, except for <c>service-intentions</c>.</summary>
     public required IReadOnlyList<ConfigEntry> Entries { get; init; }
@@ -54,6 +60,8 @@ internal sealed record ClusterInventory
         );
     }
 }
+
+internal sealed record NodeInventory(string Name, IReadOnlyList<NodeService> Services, IReadOnlyList<string> CheckIds);
 
 internal sealed record Member(string Name, IReadOnlyDictionary<string, string> Tags)
 {

@@ -80,6 +80,11 @@ internal static class ConfigEntryFindings
             findings.AddRange(OfHosts(subject, entry.As<IngressGateway>()));
         }
 
+        if (entry.Kind == ConfigEntryKinds.ApiGateway)
+        {
+            findings.AddRange(OfListeners(subject, entry.As<ApiGateway>()));
+        }
+
         return findings;
     }
 
@@ -125,8 +130,27 @@ internal static class ConfigEntryFindings
             ),
             ConfigEntryKinds.IngressGateway => ServicesOf(entry.As<IngressGateway>())
                 .SelectMany(static it => new[] { it.RequestHeaders, it.ResponseHeaders }),
+            ConfigEntryKinds.HttpRoute => (entry.As<HttpRoute>().Rules ?? []).SelectMany(HeaderChangesOf),
             _ => [],
         };
+
+    private static IEnumerable<HeaderChanges> HeaderChangesOf(HttpRouteRule rule) =>
+        (rule.Services ?? [])
+            .SelectMany(static it => new[] { it.Filters.Headers, it.ResponseFilters.Headers })
+            .Concat([rule.Filters.Headers, rule.ResponseFilters.Headers])
+            .SelectMany(static it => it ?? [])
+            .Select(static it => new HeaderChanges { Add = it.Add, Set = it.Set });
+
+    private static IEnumerable<Finding> OfListeners(string subject, ApiGateway gateway) =>
+        from listener in gateway.Listeners ?? []
+        where listener.Tls.RestrictsHandshake()
+        select new Finding(
+            Severity.BehavesDifferently,
+            Areas.ConfigEntries,
+            $"listener {GoQuote.Quote(listener.Name)} of {subject}",
+            "The listener sets TLS versions or cipher suites. Consul 1.16 ignores them, and Praetor rejects the clients that do not support them.",
+            "Make sure that all clients support these settings, or remove the settings."
+        );
 
     private static IEnumerable<IngressService> ServicesOf(IngressGateway gateway) =>
         (gateway.Listeners ?? []).SelectMany(static it => it.Services ?? []);

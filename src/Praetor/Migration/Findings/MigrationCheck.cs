@@ -1,3 +1,5 @@
+using Praetor.Configuration;
+
 namespace Praetor.Migration.Findings;
 
 /// <summary>
@@ -22,6 +24,8 @@ internal static class MigrationCheck
             .. AuthMethodFindings.Of(cluster),
             .. RegistrationFindings.Of(cluster, permissions),
             .. ConfigEntryFindings.Of(cluster),
+            .. ExposedPathFindings.Of(cluster, local?.Outcome.Config?.Ports ?? PortsConfig.Default),
+            .. LimitFindings.Of(cluster),
             .. IntentionFindings.Of(cluster),
             .. CAFindings.Of(cluster.CA, local?.Outcome.Config),
             .. ConfigurationFindings.Of(cluster.Agent, local, faultOfJoin),

@@ -31,7 +31,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Size and rate of requests",
-            "Praetor has limits where Consul has none. To check the quota of the state, add -server-memory-mb.",
+            "Praetor limits requests where Consul does not. To check the quota of the state, add -server-memory-mb.",
             "http.md"
         ),
         new(
@@ -56,7 +56,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Generated proxy configuration",
-            "Praetor blocks exposed paths and extensions that use a neighbour's port, and omits some header changes of exported services. After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
+            "Praetor blocks extensions that use a neighbour's port, and omits some header changes of exported services. After you have migrated an agent, read the notes in its /v1/praetor/proxies.",
             "xds.md"
         ),
         new(

@@ -26,6 +26,59 @@ public sealed class MeshFindingsTests : IDisposable
         (await _consul.CheckAsync()).AssertOnly("would-break", "service-defaults \"resize\"", "\"builtin/aws/lambda\"");
     }
 
+    [Theory]
+    [InlineData("FILTERS")]
+    [InlineData(""" "Services":[{"Name":"web",FILTERS}] """)]
+    public async Task Header_of_an_HTTP_route_that_reads_the_environment_would_break(string rule)
+    {
+        const string Filters = """ "Filters":{"Headers":[{"Set":{"x-zone":"%ENVIRONMENT(ZONE)%"}}]} """;
+        _consul.WithEntry(
+            "http-route",
+            "r",
+            $$""" "Rules":[{ {{rule.Replace("FILTERS", Filters, StringComparison.Ordinal)}} }] """
+        );
+
+        (await _consul.CheckAsync()).AssertOnly("would-break", "header \"x-zone\" in http-route \"r\"", "plain text");
+    }
+
+    [Fact]
+    public async Task TLS_version_of_an_API_gateway_would_start_to_apply()
+    {
+        _consul.WithEntry(
+            "api-gateway",
+            "edge",
+            """ "Listeners":[{"Name":"a","Port":80,"Protocol":"http"},{"Name":"b","Port":443,"Protocol":"http","TLS":{"MinVersion":"TLSv1_3"}}] """
+        );
+
+        (await _consul.CheckAsync()).AssertOnly(
+            "behaves-differently",
+            "listener \"b\" of api-gateway \"edge\"",
+            "TLS versions"
+        );
+    }
+
+    [Fact]
+    public async Task Exposed_path_would_close_only_if_it_is_from_a_config_entry_and_beside_a_gateway()
+    {
+        const string Expose =
+            """ "Expose":{"Paths":[{"Path":"/metrics","LocalPathPort":8090,"ListenerPort":21500}]} """;
+        var proxy = (
+            "connect-proxy",
+            "p",
+            $$"""{"DestinationServiceName":"web","LocalServicePort":8080,{{Expose}} }"""
+        );
+        var gateway = ("api-gateway", "edge", "{}");
+
+        (await _consul.WithServices(proxy, gateway).CheckAsync()).AssertClean();
+        _consul.WithEntry("service-defaults", "web", Expose);
+        (await _consul.CheckAsync()).AssertOnly(
+            "would-break",
+            "exposed path \"/metrics\" of \"p\" on node \"s1\"",
+            "close"
+        );
+        (await _consul.WithServices(proxy).CheckAsync()).AssertClean();
+    }
+
     [Fact]
     public async Task Extension_in_a_registration_is_validated_too()
     {

@@ -106,7 +106,7 @@ public sealed class MigrateCheckCommandTests : IDisposable
 
         Assert.Equal(2, result.Exit);
         Assert.Equal(
-            ["services and their config entries", "intentions"],
+            ["services and their config entries", "prepared queries", "intentions"],
             result.Findings.Select(static it => it.Subject)
         );
     }

@@ -73,6 +73,7 @@ internal sealed class PreparedConsul : HttpMessageHandler
             """
                 acl = "write"
                 operator = "write"
+                query_prefix "" { policy = "write" }
                 node_prefix "" { policy = "write" }
                 service_prefix "" { policy = "write" }
                 """

@@ -1,0 +1,42 @@
+using Praetor.Configuration;
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
+using Praetor.Model.Catalog;
+using Praetor.Model.Proxies;
+using Praetor.Xds.Sidecars;
+
+namespace Praetor.Migration.Findings;
+
+/// <summary>Finds the exposed paths that Praetor would close, because they could use a neighbour's port.</summary>
+internal static class ExposedPathFindings
+{
+    /// <param name="agent">The ports that all agents are assumed to have.</param>
+    public static IEnumerable<Finding> Of(ClusterInventory cluster, PortsConfig agent)
+    {
+        var entries = cluster.IndexEntries();
+        return from node in cluster.Nodes
+            from service in node.Services
+            where service.Kind == ServiceKinds.ConnectProxy
+            from path in CentralPathsOf(service.Proxy, entries)
+            where NeighbourPorts.Of(service, node.Services, exposedChecks: [], agent).Blocks(path, service.Proxy)
+            select new Finding(
+                Severity.WouldBreak,
+                Areas.Catalog,
+                $"exposed path {GoQuote.Quote(path.Path)} of {GoQuote.Quote(service.ID)} on node {GoQuote.Quote(node.Name)}",
+                "Praetor would close the path, because it comes from a config entry and could use a port of the agent or of another proxy. On a node with an ingress or API gateway, a path may lead only to the service's own port.",
+                "Move the exposed paths from the config entry into the proxy's registration."
+            );
+    }
+
+    /// <summary>The catalog shows a proxy after its agent has merged the config entries into it.</summary>
+    private static IReadOnlyList<ExposePath> CentralPathsOf(ConnectProxyConfig proxy, EntrySet entries)
+    {
+        var paths = proxy.Expose.Paths ?? [];
+        var central = entries.DefaultsOf(proxy.DestinationServiceName)?.Expose.Paths is { Count: > 0 } own
+            ? own
+            : entries.Proxies.Expose.Paths ?? [];
+        return paths.Select(KeyOf).SequenceEqual(central.Select(KeyOf)) ? paths : [];
+
+        static (string, int, int) KeyOf(ExposePath path) => (path.Path, path.ListenerPort, path.LocalPathPort);
+    }
+}
