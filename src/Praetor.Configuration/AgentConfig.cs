@@ -112,6 +112,9 @@ public sealed record AgentConfig
 
     internal IReadOnlyList<RawConfig> RawChecks => Raw.Get(DefinitionKeys.Checks);
 
-    /// <summary>Those of the <see cref="Warnings"/> that name a setting which no Praetor agent obeys.</summary>
-    public IEnumerable<string> WarningsAboutIgnoredKeys() => IgnoredKeys.Warnings(Raw);
+    /// <summary>Those of the <see cref="Warnings"/> whose setting asks for what no Praetor agent does.</summary>
+    public IEnumerable<ConfigProblem> WarningsAboutIgnoredKeys() => IgnoredKeys.Unfulfilled(Raw);
+
+    /// <inheritdoc cref="ConfigProblem.Source"/>
+    public string SourceOf(string key) => Raw.Find(key)?.Source ?? "";
 }

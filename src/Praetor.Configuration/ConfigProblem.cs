@@ -7,6 +7,9 @@ namespace Praetor.Configuration;
 /// <param name="Key">The path of the key it is about; empty when it is about a whole file.</param>
 public sealed record ConfigProblem(string Text, string Key)
 {
-    /// <summary>The file and position, or the flag, that set the value last; empty if none did.</summary>
+    /// <summary>
+    /// The file and position, or the flag, that set the value last. It is empty if none did, or if the value is
+    /// collected from several sources.
+    /// </summary>
     public string Source { get; init; } = "";
 }

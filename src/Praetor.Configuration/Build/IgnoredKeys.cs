@@ -24,7 +24,25 @@ internal static class IgnoredKeys
 
     /// <summary>Of the keys that no agent obeys.</summary>
     public static IEnumerable<string> Warnings(RawConfig raw) =>
-        from key in AgentKeys.Schema.Keys
+        Among(AgentKeys.Schema.Keys, raw).Select(static it => it.Text);
+
+    /// <summary>The same without the keys that disable something that Praetor never does.</summary>
+    public static IEnumerable<ConfigProblem> Unfulfilled(RawConfig raw) =>
+        Among(
+            AgentKeys.Schema.Keys.Where(static key =>
+                key.Path
+                    is not (
+                        "disable_update_check"
+                        or "disable_anonymous_signature"
+                        or "disable_kv_key_validation"
+                        or "telemetry.disable_per_tenancy_usage_metrics"
+                    )
+            ),
+            raw
+        );
+
+    private static IEnumerable<ConfigProblem> Among(IEnumerable<ConfigKey> keys, RawConfig raw) =>
+        from key in keys
         where raw.Has(key)
         let warning = key.Standing switch
         {
@@ -36,7 +54,7 @@ internal static class IgnoredKeys
             _ => null,
         }
         where warning is not null
-        select warning;
+        select new ConfigProblem(warning, key.Path);
 
     /// <summary>Of those among some keys that only the other kind of agent obeys.</summary>
     public static IEnumerable<string> OfOtherRole(IEnumerable<ConfigKey> keys, AgentConfig config) =>

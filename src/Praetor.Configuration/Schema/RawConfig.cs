@@ -41,7 +41,8 @@ internal sealed class RawConfig
         {
             if (later.Find(key) is { } value)
             {
-                Add(key, value.Value, value.Source);
+                // A fault in a collected value need not come from the last source.
+                Add(key, value.Value, key.Collects && Has(key) ? "" : value.Source);
             }
         }
     }

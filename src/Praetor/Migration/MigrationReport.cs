@@ -29,20 +29,13 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
     }
 
     /// <summary>
-    /// Prints the findings last, so that they stay on the screen. Findings that differ only in their subject are
-    /// printed together.
+    /// Prints the findings, the fixed caveats and the totals. Findings that differ only in their subject are printed
+    /// together.
     /// </summary>
     public void WriteText(CommandOutput output)
     {
-        output.WriteLine("This command cannot check the following. The pages are in docs/compatibility.");
-        foreach (var item in NotCheckable.All)
-        {
-            output.WriteLine($"  - {item.Subject} ({item.Page}): {item.Advice}");
-        }
-
         foreach (var group in findings.GroupBy(static it => (it.Severity, it.Problem, it.Remedy)))
         {
-            output.WriteLine("");
             foreach (var finding in group)
             {
                 output.WriteLine($"{NamesOf(finding.Severity).Text}: {OneLine(finding.Subject)}");
@@ -50,6 +43,13 @@ internal sealed class MigrationReport(IReadOnlyList<Finding> findings, bool hasF
 
             output.WriteLine($"  Reason: {OneLine(group.Key.Problem)}");
             output.WriteLine($"  Remedy: {OneLine(group.Key.Remedy)}");
+            output.WriteLine("");
+        }
+
+        output.WriteLine("This command cannot check the following. The pages are in docs/compatibility.");
+        foreach (var item in NotCheckable.All)
+        {
+            output.WriteLine($"  - {item.Subject} ({item.Page}): {item.Advice}");
         }
 
         output.WriteLine("");

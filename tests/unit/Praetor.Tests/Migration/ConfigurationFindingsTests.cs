@@ -43,16 +43,36 @@ public sealed class ConfigurationFindingsTests : IDisposable
     [InlineData("setting_of_newer_consul = true", "would-break", "invalid config key setting_of_newer_consul")]
     [InlineData($"""server = "{Secret}" """, "would-break", "'server' expected type 'bool'")]
     [InlineData($"encrypt = {Secret}", "would-break", "would not start")]
-    [InlineData(
-        """tls { defaults { cert_file = "/missing/a.pem", key_file = "/missing/a.key" } }""",
-        "would-break",
-        "TLS files"
-    )]
-    public async Task Setting_that_Praetor_rejects_or_ignores_is_reported(
+    public async Task Setting_that_Praetor_rejects_or_ignores_is_reported_with_its_file(
         string text,
         string severity,
         string reason
-    ) => (await CheckAsync(text)).AssertOnly(severity, Files, reason);
+    )
+    {
+        var result = await CheckAsync(text);
+
+        var subject = Assert.Single(result.Findings).Subject;
+        Assert.StartsWith($"{Files}/b.hcl", subject, StringComparison.Ordinal);
+        result.AssertOnly(severity, subject, reason);
+    }
+
+    [Fact]
+    public async Task List_from_several_files_is_not_blamed_on_the_last_file()
+    {
+        _consul.Host.With("/etc/consul.d/c.hcl", """retry_join = ["10.0.0.1"]""");
+
+        (await CheckAsync("""retry_join = ["provider=linode"]""")).AssertOnly("would-break", Files, "linode");
+    }
+
+    [Fact]
+    public async Task Unusable_TLS_file_is_named() =>
+        (
+            await CheckAsync("""tls { defaults { cert_file = "/missing/a.pem", key_file = "/missing/a.key" } }""")
+        ).AssertOnly("would-break", Files, "/missing/a.");
+
+    [Fact]
+    public async Task Disabling_what_Praetor_never_does_is_no_finding() =>
+        (await CheckAsync("disable_update_check = true, disable_anonymous_signature = true")).AssertClean();
 
     [Fact]
     public async Task Setting_from_a_flag_of_the_agent_can_be_passed_with_hcl()

@@ -58,7 +58,7 @@ public sealed class MigrateCheckCommandTests : IDisposable
         var (_, output, _) = await _consul.RunAsync();
 
         Assert.Matches(
-            "\nBEHAVES DIFFERENTLY: client agent \"a\"\nBEHAVES DIFFERENTLY: client agent \"b.*\"\n  Reason: .*\n  Remedy: .*\n\nNo conf",
+            "^BEHAVES DIFFERENTLY: client agent \"a\"\nBEHAVES DIFFERENTLY: client agent \"b.*\"\n  Reason: .*\n  Remedy: .*\n\nThis command cannot check",
             output
         );
         Assert.DoesNotContain('\e', output);
