@@ -40,6 +40,7 @@ internal static class ClusterFindings
             OfQuorum(status, agents),
             .. agents.Where(static it => it.Server).Select(it => OfServer(it, hasLeader)),
             isOwnTokenUnknown ? OfUnknownToken() : null,
+            hasLeader ? OfAgentTokens(reports) : null,
             .. OfPorts(reports),
             .. reports.Select(OfDisk),
             .. reports.Where(static it => it.Agent.Leader).Select(static it => OfQuota(it.Report)),
@@ -207,6 +208,23 @@ internal static class ClusterFindings
             "If the node was revoked with `machine revoke`, empty its directories and join again. Otherwise run: "
                 + "praetor acl set-agent-token agent TOKEN"
         );
+
+    /// <summary>Without a leader, a server may not know a token that exists.</summary>
+    private static Finding? OfAgentTokens(List<Reported> reports)
+    {
+        var servers =
+            from it in reports
+            where it.Report.MissingSettings?.Contains(OwnReport.AgentTokenSetting) == true
+            select it.Agent;
+        return NamesOf(servers) is { Length: > 0 } names
+            ? Warning(
+                "agent-token",
+                $"Servers have no working agent token, and cannot update their own nodes in the catalog: {names}",
+                "Create an ACL token with the node identity of each server, and run on that server: praetor acl "
+                    + "set-agent-token agent TOKEN. With Consul's Helm chart, run `helm upgrade` again instead"
+            )
+            : null;
+    }
 
     private static IEnumerable<Finding> OfPorts(List<Reported> reports) =>
         from it in reports
@@ -382,6 +400,7 @@ internal static class ClusterFindings
     private static IEnumerable<Finding> OfSettings(List<Reported> reports) =>
         from it in reports
         from setting in it.Report.MissingSettings ?? []
+        where setting != OwnReport.AgentTokenSetting
         group it.Agent by setting into open
         select Warning(
             "open",

@@ -29,6 +29,23 @@ internal static class OwnProblems
         ];
     }
 
+    /// <summary>
+    /// Whether the agent may not write its own node. Such an agent cannot send its problems to the leader either, so
+    /// this problem is part of <see cref="OwnReport"/>. False if no server can resolve the token at the moment.
+    /// </summary>
+    public static async Task<bool> LacksAgentTokenAsync(LocalAgent agent, CancellationToken cancellationToken)
+    {
+        var resolved = await CallDeadline.RunAsync(
+            ended => agent.TokenResolver.ResolveAsync(agent.OwnToken, ended),
+            ResponseTimeMax,
+            agent.Time,
+            cancellationToken
+        );
+        return resolved.TryGet(out var permissions, out var error)
+            ? permissions.Require(AclResource.Node, AclAccess.Write, agent.Config.Node.Name) is not null
+            : error.IsAclNotFound;
+    }
+
     /// <summary>One problem for each service. The catalog keeps the old status of a check that it rejects.</summary>
     internal static IEnumerable<AgentProblem> RejectedIn(LocalView view)
     {

@@ -19,6 +19,9 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
     /// </summary>
     public const string IssuedSubject = "issued by the servers";
 
+    /// <summary>Counts as a missing setting if a server has no token that may write its own node.</summary>
+    internal const string AgentTokenSetting = "acl.tokens.agent";
+
     // Groups have up to seven servers and some replicas. Further members that claim to be servers are left out.
     private const int ServersMax = 16;
 
@@ -29,6 +32,9 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
 
     /// <summary>The WAN pool of a server; null if this agent has none.</summary>
     public GossipPool? Wan { get; init; }
+
+    /// <summary>Returns null until the agent has started.</summary>
+    public Func<LocalAgent?> Agent { get; init; } = static () => null;
 
     /// <summary>Tries the ports of the living servers, and those of the member that asks.</summary>
     public async ValueTask<RpcResult<AgentReport>> MakeAsync(string requester, CancellationToken cancellationToken)
@@ -49,9 +55,16 @@ public sealed class OwnReport(GossipPool pool, Func<AgentReport> readMachine, Ti
                 .SelectMany(it => TrialsOf(it, cancellationToken));
             var closed = Task.WhenAll(trials);
             var copied = Task.WhenAll(Servers().Select(it => FindCopyAsync(it.Server, cancellationToken)));
-            await Task.WhenAll(closed, copied);
-            return readMachine() with
+            var lacksToken = Agent() is { Config.Node.Server: true } agent
+                ? OwnProblems.LacksAgentTokenAsync(agent, cancellationToken)
+                : Task.FromResult(false);
+            await Task.WhenAll(closed, copied, lacksToken);
+            var host = readMachine();
+            return host with
             {
+                MissingSettings = await lacksToken
+                    ? [.. host.MissingSettings ?? [], AgentTokenSetting]
+                    : host.MissingSettings,
                 Began = GoTime.From(began),
                 Ended = GoTime.From(time.GetUtcNow()),
                 ClosedPorts = [.. (await closed).OfType<ClosedPort>()],

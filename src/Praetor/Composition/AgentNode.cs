@@ -351,6 +351,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         )
         {
             Wan = pools.Wan,
+            Agent = () => _agent,
         };
 
     private ProcessView View(LocalAgent agent, IAgentRole role, OwnReport report) =>

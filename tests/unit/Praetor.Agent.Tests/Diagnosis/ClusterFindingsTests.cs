@@ -56,6 +56,16 @@ public sealed class ClusterFindingsTests
         Assert.StartsWith("2 of 3", findings[^1].Problem, StringComparison.Ordinal);
     }
 
+    /// <summary>Bug: the status was healthy while every server logged "blocked by ACLs".</summary>
+    [Fact]
+    public void Server_without_a_working_agent_token_is_named()
+    {
+        var status = WithLeaderReport(new() { MissingSettings = [OwnReport.AgentTokenSetting] });
+
+        Assert.Equal("warning agent-token", KindsOf(status));
+        Assert.EndsWith(": s0", ClusterFindings.Of(status)[0].Problem, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Nodes_with_the_same_problem_share_a_finding()
     {
