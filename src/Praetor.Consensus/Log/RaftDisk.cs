@@ -82,21 +82,13 @@ internal sealed class RaftDisk : IDisposable
 
     private static void RefuseConsulStore(IDisk disk, string folder)
     {
-        foreach (var name in (string[])["raft.db", "wal"])
+        // An agent takes over before it gets here, and leaves a directory named raft.db, which is not a log.
+        if (disk.FileExists($"{folder}/raft.db") || disk.List(folder).Contains("wal"))
         {
-            if (disk.List(folder).Contains(name))
-            {
-                throw new StorageException(
-                    $"{disk.Description}/{folder}/{name} is a Consul server's log, which Praetor does not read. "
-                        + $"Move the directory {folder} and the file node-id out of {disk.Description}, and start again. "
-                        + "If other servers of the datacenter are running, "
-                        + "this server joins them and receives all data from the leader. In that case do not restore a snapshot, "
-                        + "because a restore replaces the state of the whole cluster. If no other server is running, "
-                        + "transfer the state with a snapshot: "
-                        + "run `consul snapshot save state.snap` while the old server is running, "
-                        + "and `consul snapshot restore state.snap` after this server has become the leader"
-                );
-            }
+            throw new StorageException(
+                $"{disk.Description}/{folder} has the Raft log of a Consul server, which Praetor does not read. "
+                    + "See docs/howto/move-from-consul.md"
+            );
         }
     }
 }

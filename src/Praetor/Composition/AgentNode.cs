@@ -16,6 +16,7 @@ using Praetor.Platform.Machine;
 using Praetor.Platform.Processes;
 using Praetor.Platform.Tls;
 using Praetor.Probes;
+using Praetor.Server.Takeover;
 
 namespace Praetor.Composition;
 
@@ -88,14 +89,14 @@ internal sealed partial class AgentNode : IAsyncDisposable
     {
         LogWarnings();
 
-        // 1. The data directory, and the node's ID in it.
+        // 1. The data directory, the certificates and the node's ID.
         var data = OpenDataDirectory();
-        NodeId = await NodeIdentity.ResolveAsync(_config.Node, data.Disk, _ids);
 
         // Before anything listens: certificates that cannot be used must not leave an agent without TLS.
         var machine = new NodeMachine(_config, data.Disk, _loggers);
         await machine.StartAsync();
         var certificates = LoadCertificates();
+        NodeId = await ResolveNodeIdAsync(data.Disk, certificates);
         var enrollment = await EnrollAsync(certificates, data, machine.Servers);
         var access = _parts.Add(new AccessLogs(_config.Audit, _ids, _loggers));
         access.Run(_background, _parts.Stopping);
@@ -213,6 +214,21 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     private AgentCertificates LoadCertificates() =>
         new(TlsProfiles.Load(_config.Tls), TimeProvider.System, _loggers.CreateLogger<AgentCertificates>());
+
+    /// <summary>A server that finds Consul's Raft log first takes over, and so gets a new ID.</summary>
+    private async ValueTask<string> ResolveNodeIdAsync(IDisk disk, AgentCertificates certificates)
+    {
+        if (_config.Node.Server && new TakeoverFiles(disk).NeedsTakeover)
+        {
+            // The log is held back for the banner, but an operator must see what the takeover is waiting for.
+            _log.Open(banner: "");
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
+            var tls = new ServerPortTls(certificates, _config.Node);
+            await new ConsulTakeover(_config, disk, tls, _loggers).RunAsync(ended.Token);
+        }
+
+        return await NodeIdentity.ResolveAsync(_config.Node, disk, _ids);
+    }
 
     /// <summary>
     /// With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its

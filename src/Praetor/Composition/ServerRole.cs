@@ -40,6 +40,7 @@ using Praetor.Rpc.Port;
 using Praetor.Server;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.Requests;
+using Praetor.Server.Takeover;
 
 namespace Praetor.Composition;
 
@@ -55,6 +56,7 @@ internal sealed class ServerRole : IAgentRole
     private readonly ServerPort _port;
     private readonly ServerPresence _presence;
     private readonly GoDuration _absenceMax;
+    private readonly JoiningServer? _joining;
 
     /// <param name="config">The agent's configuration.</param>
     /// <param name="nodeId">The agent's UUID, which is the server's ID in Raft.</param>
@@ -79,6 +81,8 @@ internal sealed class ServerRole : IAgentRole
         AgentTelemetry meters
     )
     {
+        var takeover = new TakeoverFiles(disk);
+        config = takeover.IsJoining ? WithoutBootstrap(config) : config;
         _id = new ServerId(nodeId);
         _presence = new ServerPresence(disk, TimeProvider.System, loggers.CreateLogger<ServerPresence>());
         _absenceMax = config.Node.ServerRejoinAgeMax;
@@ -100,9 +104,9 @@ internal sealed class ServerRole : IAgentRole
             tls.TrustClientsOf(_server.MeshRoots);
         }
 
-        Link = config.Performance is { UsesStreams: true, ServesStreams: true }
-            ? StreamedHealth.OfServer(_server.Link)
-            : _server.Link;
+        _joining = takeover.IsJoining ? JoiningOf(config, takeover, pools, loggers) : null;
+        var link = _joining ?? _server.Link;
+        Link = config.Performance is { UsesStreams: true, ServesStreams: true } ? StreamedHealth.OfServer(link) : link;
         var calls = new AuditedCalls(
             _server.LinkForRemoteCallers,
             _server.Snapshots,
@@ -179,6 +183,11 @@ internal sealed class ServerRole : IAgentRole
         background.Run("server-port", _port.RunAsync, stopping);
         background.Run("server-connections", _outgoing.Connections.RunAsync, stopping);
         background.Run("server-presence", _presence.RunAsync, stopping);
+        if (_joining is not null)
+        {
+            background.Run("takeover", _joining.RunAsync, stopping);
+        }
+
         if (_federation is not null)
         {
             background.Run("join WAN through gateways", _federation.Joins.RunAsync, stopping);
@@ -213,6 +222,28 @@ internal sealed class ServerRole : IAgentRole
         await _outgoing.DisposeAsync();
         await _server.DisposeAsync();
     }
+
+    /// <summary>After a takeover, the server's log is empty although its cluster exists.</summary>
+    private static AgentConfig WithoutBootstrap(AgentConfig config) =>
+        config with
+        {
+            Node = config.Node with { Bootstrap = false, BootstrapExpect = 0 },
+        };
+
+    private JoiningServer JoiningOf(
+        AgentConfig config,
+        TakeoverFiles files,
+        AgentPools pools,
+        ILoggerFactory loggers
+    ) =>
+        new(
+            _server.Link,
+            files,
+            pools.Lan,
+            () => JoiningServer.HasJoined(_server.Raft, _id, config.Node.ReadReplica),
+            TimeProvider.System,
+            loggers.CreateLogger<JoiningServer>()
+        );
 
     private ServerSeams SeamsOf(
         AgentConfig config,
@@ -303,7 +334,7 @@ internal sealed class ServerRole : IAgentRole
             ? permissions.RequireForLargeRequest()
             : unknown;
 
-    private static ServerSettings SettingsOf(AgentConfig config) =>
+    public static ServerSettings SettingsOf(AgentConfig config) =>
         new()
         {
             NodeName = config.Node.Name,

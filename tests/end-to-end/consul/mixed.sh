@@ -43,7 +43,7 @@ run() {
   echo $! >"$host.pid"
 }
 
-# replace HOST BINARY: the steps of docs/howto/move-from-consul.md for a server.
+# replace HOST BINARY: the server leaves and returns without its Raft data, which works in both directions.
 replace() {
   on "$1" consul leave >/dev/null
   wait "$(cat "$1.pid")" 2>/dev/null || true

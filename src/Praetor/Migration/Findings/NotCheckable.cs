@@ -16,7 +16,7 @@ internal sealed record NotCheckable(string Subject, string Advice, string Page)
         ),
         new(
             "Raft data",
-            "Move raft/ out of the data directory whenever a server changes between Consul and Praetor.",
+            "Move raft/ out of the data directory whenever a server goes back from Praetor to Consul.",
             "servers.md"
         ),
         new(

@@ -246,22 +246,13 @@ public sealed class RaftNodeTests
         });
     }
 
-    /// <summary>
-    /// Bug: the text named the restore of a snapshot only. In a cluster that was moved server by server, that discarded
-    /// everything written since.
-    /// </summary>
     [Fact]
     public void Folder_with_the_store_of_Consul_is_refused_with_advice_for_migration()
     {
         _disk.CreateDirectory("raft");
         _disk.OpenAppend("raft/raft.db").Dispose();
         var failure = Assert.Throws<StorageException>(() => Run(_ => Task.CompletedTask));
-        Assert.Contains("raft/raft.db", failure.Message, StringComparison.Ordinal);
-        Assert.Matches(
-            "If other servers .* are running, .* from the leader. In that case do not restore a snapshot.* "
-                + "If no other server is running, .*consul snapshot save.*consul snapshot restore",
-            failure.Message
-        );
+        Assert.Contains("docs/howto/move-from-consul.md", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

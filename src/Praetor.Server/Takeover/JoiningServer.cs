@@ -1,0 +1,95 @@
+using System.Net;
+using Microsoft.Extensions.Logging;
+using Praetor.Consensus;
+using Praetor.Consensus.Driver;
+using Praetor.Gossip.Pool;
+using Praetor.Gossip.Serf;
+using Praetor.Links;
+using Praetor.Model.Operations;
+using Praetor.Model.Rpc;
+
+namespace Praetor.Server.Takeover;
+
+/// <summary>
+/// The second half of a takeover: reports no leader to the server's own agent until the server is a voter. The
+/// readiness probe of Consul's Helm chart then fails, so that Kubernetes does not stop the next server yet.
+/// </summary>
+/// <remarks>Other agents still get the leader's address, because client agents have the same probe.</remarks>
+/// <param name="inner">The link from the agent to its own server.</param>
+public sealed partial class JoiningServer(
+    IServerLink inner,
+    TakeoverFiles files,
+    GossipPool lan,
+    Func<bool> hasJoined,
+    TimeProvider time,
+    ILogger<JoiningServer> logger
+) : IServerLink
+{
+    // Five seconds, so that at least one announcement falls into autopilot's default stabilization time.
+    private const int RoundsPerAnnouncement = 20;
+    private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(250);
+
+    private volatile bool _isReady;
+
+    /// <summary>A promotion counts once it is applied, and so committed. A read replica is never promoted.</summary>
+    public static bool HasJoined(RaftView raft, ServerId local, bool isReadReplica) =>
+        raft.Applied >= raft.ConfigurationIndex
+        && raft.Configuration.Find(local) is { } peer
+        && (isReadReplica || peer.Suffrage == Suffrage.Voter);
+
+    public ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
+        RpcMethod<TRequest, TReply> method,
+        TRequest request,
+        CancellationToken cancellationToken
+    ) =>
+        !_isReady && ReferenceEquals(method, StatusMethods.Leader)
+            ? ValueTask.FromResult(RpcResult.Of((TReply)(object)""))
+            : inner.CallAsync(method, request, cancellationToken);
+
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        LogJoining(logger);
+        for (var round = 1; !hasJoined(); round++)
+        {
+            await Task.Delay(Interval, time, stopping);
+            if (round % RoundsPerAnnouncement == 0)
+            {
+                await AnnounceAsync(stopping);
+            }
+        }
+
+        // The other agents would otherwise list the observer for up to three days.
+        await lan.ForceLeaveAsync(OldServerRemoval.ObserverOf(lan.Name), prune: true, stopping);
+        files.FinishJoining();
+        _isReady = true;
+        LogJoined(logger);
+    }
+
+    /// <summary>
+    /// The old server's leave has this server's name. If a Consul leader hears that leave again after this server has
+    /// joined, it lists this server as leaving, and does not promote it. Each join broadcasts a newer join intent.
+    /// </summary>
+    private async Task AnnounceAsync(CancellationToken stopping)
+    {
+        var others =
+            from member in lan.View.Members
+            where member.Status == MemberStatus.Alive && member.Name != lan.Name
+            select new IPEndPoint(member.Address, member.Port).ToString();
+        await lan.JoinAsync([.. others.Take(1)], ignoresOldEvents: true, stopping);
+    }
+
+    [LoggerMessage(
+        EventId = 5475,
+        Level = LogLevel.Information,
+        Message = "Takeover: joining the cluster as a new server. "
+            + "Until this server is a voter, it does not bootstrap, and /v1/status/leader is empty"
+    )]
+    private static partial void LogJoining(ILogger logger);
+
+    [LoggerMessage(
+        EventId = 5476,
+        Level = LogLevel.Information,
+        Message = "Takeover: complete. You can now replace the next server"
+    )]
+    private static partial void LogJoined(ILogger logger);
+}
