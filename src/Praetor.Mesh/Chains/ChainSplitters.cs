@@ -32,7 +32,7 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
         {
             if (splitter.Splits.Count < splitter.Definitions.Count && !compilation.HasFailed)
             {
-                splitter.Splits.Add(Follow(splitter.Definitions[splitter.Splits.Count], splitter.Service, open));
+                splitter.Splits.Add(Follow(splitter.Definitions[splitter.Splits.Count], splitter, open));
             }
             else
             {
@@ -62,26 +62,35 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
             compilation.FailForLimit($"nests more than {SizeLimits.DiscoveryChains.SplitterDepth} splitters");
         }
 
-        var name = $"{target.Service}.{TargetName.Default}.{TargetName.Default}";
-        var key = $"splitter:{name}";
+        var name = NodeNameOf(target);
+        var key = KeyOf(target);
 
         // The node is recorded before its splits are followed, so that the traversal of a cycle stops here.
         if (!compilation.HasFailed && _nested.TryAdd(key, new ChainNode { Type = "splitter", Name = name }))
         {
-            open.Push(new OpenSplitter(key, splitter.Splits ?? [], target.Service));
+            open.Push(new OpenSplitter(key, splitter, target.Service));
         }
 
         return key;
     }
 
-    private ChainSplit Follow(ServiceSplit split, string own, Stack<OpenSplitter> open)
+    private static string NodeNameOf(TargetName target) =>
+        $"{target.Service}.{TargetName.Default}.{TargetName.Default}";
+
+    private static string KeyOf(TargetName target) => $"splitter:{NodeNameOf(target)}";
+
+    private ChainSplit Follow(ServiceSplit split, OpenSplitter splitter, Stack<OpenSplitter> open)
     {
         var target = compilation.Own with
         {
-            Service = split.Service.Length > 0 ? split.Service : own,
+            Service = split.Service.Length > 0 ? split.Service : splitter.Service,
             Subset = split.ServiceSubset,
         };
-        var next = target.Service == own ? resolvers.Add(target) : Enter(target, open);
+
+        // The chain of "web" also finds the splitter "Web". As in Consul, a split to "Web" does not enter it again.
+        var isOwn =
+            target.Service == splitter.Service || (target.Service == splitter.Entry.Name && !Has(KeyOf(target)));
+        var next = isOwn ? resolvers.Add(target) : Enter(target, open);
         return compilation.Counted(
             new ChainSplit
             {
@@ -188,8 +197,10 @@ internal sealed class ChainSplitters(Compilation compilation, ChainResolvers res
     }
 
     /// <summary>A splitter whose splits are being followed.</summary>
-    private sealed record OpenSplitter(string Key, IReadOnlyList<ServiceSplit> Definitions, string Service)
+    private sealed record OpenSplitter(string Key, ServiceSplitter Entry, string Service)
     {
+        public IReadOnlyList<ServiceSplit> Definitions => Entry.Splits ?? [];
+
         public List<ChainSplit> Splits { get; } = [];
     }
 }

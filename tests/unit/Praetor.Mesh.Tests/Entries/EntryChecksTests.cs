@@ -28,6 +28,26 @@ public sealed class EntryChecksTests
         Assert.NotNull(EntryChecks.FaultOfDeletion(entries, AllHttp));
     }
 
+    /// <summary>Bug: Praetor found a cycle, and dropped config entries that a Consul leader had acknowledged.</summary>
+    [Fact]
+    public void Splitter_with_two_spellings_of_its_service_does_not_block_other_entries()
+    {
+        var intentions = Entry("service-intentions", "web", "'Sources':[{'Name':'db','Action':'allow'}]");
+        var splitter = Entry(
+            "service-splitter",
+            "Web",
+            "'Splits':[{'Weight':50,'Service':'Web'},{'Weight':50,'Service':'web'}]"
+        );
+
+        Assert.Null(EntryChecks.FaultOfWrite(SetOf(AllHttp, intentions), splitter));
+        Assert.Null(
+            EntryChecks.FaultOfWrite(
+                SetOf(AllHttp, intentions, splitter),
+                Entry("service-defaults", "other", "'Meta':{}")
+            )
+        );
+    }
+
     [Fact]
     public void Stored_entry_that_cannot_be_decoded_refuses_writes_and_can_be_deleted()
     {
