@@ -140,7 +140,11 @@ internal sealed class LeaderRole : RoleState
                 break;
             case RaftMessage.AppendReply { ContradictedTerm.Value: > 0 } reply:
                 follower.RecordResponse(_core.Now);
-                SnapshotTransfer.Contradicted(_core, reply, follower);
+                if (!AwaitsReplayFloor(reply.From))
+                {
+                    SnapshotTransfer.Contradicted(_core, reply, follower);
+                }
+
                 break;
             case RaftMessage.AppendReply reply:
                 follower.RecordResponse(_core.Now);
@@ -327,10 +331,25 @@ internal sealed class LeaderRole : RoleState
     private bool IsBatchFull(Progress follower) =>
         _core.Log.Last >= follower.Next.Plus(_core.Options.BatchEntriesMax - 1);
 
+    /// <summary>A follower that lacks this entry needs a snapshot.</summary>
+    private LogIndex LastUnsendable => LogIndex.Max(_core.Log.Previous, _core.ReplayLimit.Floor);
+
+    /// <summary>
+    /// A new leader knows the replay floor only when it has applied its predecessors' entries. A server that is still
+    /// joining waits for that. Voters cannot wait, because the leader needs them to commit those entries.
+    /// </summary>
+    private bool AwaitsReplayFloor(ServerId id) =>
+        _core.ReplayLimit.Applied < _firstOfTerm && !_core.Configuration.IsVoter(id);
+
     private bool ShipNext(ServerId id, Progress follower)
     {
+        if (AwaitsReplayFloor(id))
+        {
+            return false;
+        }
+
         var log = _core.Log;
-        if (follower.Next <= log.Previous)
+        if (follower.Next <= LastUnsendable)
         {
             SnapshotTransfer.Begin(_core, id, follower);
             return false;
@@ -351,7 +370,12 @@ internal sealed class LeaderRole : RoleState
     private void ShipOldEntries(RaftInput.LogWasRead read, Progress follower)
     {
         follower.IsWaiting = false;
-        if (follower.Mode == ProgressMode.Snapshot || follower.Next != read.From || read.From <= _core.Log.Previous)
+        if (
+            follower.Mode == ProgressMode.Snapshot
+            || follower.Next != read.From
+            || read.From <= LastUnsendable
+            || AwaitsReplayFloor(read.Peer)
+        )
         {
             return; // The follower has moved on, or the entries are compacted: the next flush sends what it needs.
         }

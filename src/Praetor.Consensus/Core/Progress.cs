@@ -59,6 +59,9 @@ internal sealed class Progress
     /// <summary>How many times in a row a snapshot could not be delivered, or did not help.</summary>
     public int SnapshotFailures { get; set; }
 
+    /// <summary>The earliest time at which the leader takes another snapshot for this follower.</summary>
+    public TimeSpan SnapshotDueAt { get; set; } = TimeSpan.MinValue;
+
     /// <summary>The index of the snapshot that was delivered last; null once the logs match.</summary>
     public LogIndex? DeliveredSnapshot { get; private set; }
 

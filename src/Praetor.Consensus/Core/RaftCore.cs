@@ -74,6 +74,9 @@ internal sealed class RaftCore
     /// </summary>
     public GoTime WallClock { get; set; } = GoTime.Zero;
 
+    /// <summary>The driver sets this before each batch.</summary>
+    public ReplayLimit ReplayLimit { get; set; } = ReplayLimit.None;
+
     /// <summary>What the step asks for; valid during one.</summary>
     public RaftEffects Effects { get; private set; } = new();
 

@@ -11,9 +11,21 @@ internal static class SnapshotTransfer
     // A server that is down for a day costs a try every 5 s, and has to wait as long at most when it is back.
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(5);
 
-    /// <summary>On the leader: has the driver send the newest snapshot.</summary>
+    /// <summary>On the leader: has the driver send the newest snapshot, once that covers the replay floor.</summary>
     public static void Begin(RaftCore core, ServerId id, Progress follower)
     {
+        if (core.Snapshot.Index < core.ReplayLimit.Floor)
+        {
+            // Every flush leads here, so a disk that cannot take the snapshot needs a pause.
+            if (core.Now >= follower.SnapshotDueAt)
+            {
+                follower.SnapshotDueAt = core.Now + PauseMax;
+                core.Effects.IsSnapshotDue = true;
+            }
+
+            return;
+        }
+
         follower.BeginSnapshot();
         core.Effects.SnapshotSends.Add(new SnapshotSend(id, core.Term));
     }

@@ -69,6 +69,9 @@ internal sealed partial class ApplyLoop
     /// </summary>
     public Term LedTerm => new(Volatile.Read(ref _ledTerm));
 
+    /// <summary>Reads the applied index first, so that the floor is at least as new. From any thread.</summary>
+    public ReplayLimit ReplayLimit => new(Applied, _machine.ReplayFloor);
+
     public ValueTask AddAsync(ApplyJob job, CancellationToken stopping) => _jobs.Writer.WriteAsync(job, stopping);
 
     public async Task RunAsync(CancellationToken stopping)

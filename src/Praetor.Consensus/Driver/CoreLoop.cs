@@ -133,6 +133,7 @@ internal sealed partial class CoreLoop
         _effects.Clear();
         var now = _time.GetElapsedTime(_started);
         _core.WallClock = GoTime.From(_time.GetUtcNow());
+        _core.ReplayLimit = _apply.ReplayLimit;
         if (now >= TickAt)
         {
             _tickedAt = now;

@@ -10,6 +10,12 @@ namespace Praetor.Consensus.Driver;
 public interface IStateMachine
 {
     /// <summary>
+    /// The last applied entry that a leader must no longer send, because a follower might be unable to apply it or an
+    /// earlier entry. A follower that lacks the entry gets a snapshot instead. Any thread may read this property.
+    /// </summary>
+    LogIndex ReplayFloor => default;
+
+    /// <summary>
     /// Applies a command. It must be a function of the state and the entry alone: no clock, randomness or ids.
     /// Barriers, no-ops and configurations are not handed over.
     /// </summary>
