@@ -301,7 +301,12 @@ public sealed class LocalAgent
         new(
             Local,
             seams.Server,
-            () => LocalNode with { IsNameTaken = Pools.Lan.View.IsNameTaken },
+            () =>
+                LocalNode with
+                {
+                    IsNameTaken = Pools.Lan.View.IsNameTaken,
+                    HasConsulServer = () => Pools.HasConsulServer,
+                },
             () => Tokens,
             () => Pools.Lan.View.Members.Length,
             new SyncSettings(

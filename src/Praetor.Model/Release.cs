@@ -1,4 +1,5 @@
 using System.Reflection;
+using Praetor.Model.Versions;
 
 namespace Praetor.Model;
 
@@ -20,8 +21,11 @@ public static class Release
     /// <summary>Praetor's version as it is reported where Consul reports its revision.</summary>
     public static string Revision { get; } = RevisionPrefix + Version;
 
-    /// <summary>The version as gossip and the catalog carry it.</summary>
-    public static string BuildTag => $"{ConsulVersion}:{Revision}";
+    /// <summary>
+    /// The gossip tag <c>build</c>, such as <c>1.20.0:cv1:praetor-1.0.0</c>. The middle part is the highest cluster
+    /// version that this executable supports. It has no tag of its own, so that members have exactly Consul's tags.
+    /// </summary>
+    public static string BuildTag => $"{ConsulVersion}:cv{ClusterVersions.Latest}:{Revision}";
 
     private static string ReadVersion()
     {

@@ -14,6 +14,7 @@ using Praetor.Server.Queries;
 using Praetor.Server.Requests;
 using Praetor.Server.Sessions;
 using Praetor.Server.Verification;
+using Praetor.Server.Versions;
 using Praetor.State;
 
 namespace Praetor.Server;
@@ -59,9 +60,11 @@ internal sealed class ServerCore
 
         // Writes.
         Quota = new StateQuota(Store, LockDelays, settings, Time, Logger<StateQuota>());
-        Proposals = new Proposals(Raft, Quota);
+        VersionLimits = new VersionLimits(Store, Raft, Directory);
+        VersionGate = new VersionGate(Raft, VersionLimits, settings, Logger<VersionGate>());
+        Proposals = new Proposals(Raft, Quota, VersionGate);
         RecordLocks = new RecordLocks(settings.Acl.Enabled, Tokens.StillHasAsync);
-        EntryTurns = new EntryTurns(Store, Proposals, Directory);
+        EntryTurns = new EntryTurns(Store, Proposals, VersionLimits);
 
         Methods = new MethodTable(Metrics.Methods);
         LeaderTasks = new LeaderTasks(seams.Threads, Time);
@@ -97,6 +100,10 @@ internal sealed class ServerCore
     public RaftNode Raft { get; }
 
     public StateQuota Quota { get; }
+
+    public VersionLimits VersionLimits { get; }
+
+    public VersionGate VersionGate { get; }
 
     public Proposals Proposals { get; }
 
@@ -157,7 +164,10 @@ internal sealed class ServerCore
                     Metrics.Commands,
                     Logger<ServerStateMachine>(),
                     Journal
-                ),
+                )
+                {
+                    ClusterVersionMax = Settings.ClusterVersionMax,
+                },
                 Time = Time,
                 Random = Seams.Random,
                 Threads = Seams.Threads,

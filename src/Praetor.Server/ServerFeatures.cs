@@ -28,6 +28,7 @@ using Praetor.Server.Snapshots;
 using Praetor.Server.Subscriptions;
 using Praetor.Server.Transactions;
 using Praetor.Server.Verification;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server;
 
@@ -55,6 +56,7 @@ internal sealed class ServerFeatures
         var tokens = AclFeature.AddTo(core);
         (_autopilot, var progress) = AutopilotFeature.AddTo(core);
         LeadershipFeature.AddTo(core, intentions);
+        var versions = VersionsFeature.AddTo(core);
         _ca = CAFeature.AddTo(core);
         EntryBootstrap = ConfigEntriesFeature.AddTo(core, intentions);
         KvFeature.AddTo(core);
@@ -65,7 +67,7 @@ internal sealed class ServerFeatures
         CoordinatesFeature.AddTo(core);
         var announcement = GossipFeature.AddTo(core);
         var journal = JournalFeature.AddTo(core);
-        GroupLoop = GroupFeature.AddTo(core, _autopilot, progress);
+        GroupLoop = GroupFeature.AddTo(core, _autopilot, progress, versions);
         Gateways = FederationFeature.AddTo(core);
         GatewaysFeature.AddTo(core);
         var proxies = MeshFeature.AddTo(core);
@@ -73,7 +75,7 @@ internal sealed class ServerFeatures
         (_peerStreams, PeerAcceptor) = PeerStreamsFeature.AddTo(core);
         PeeringsFeature.AddTo(core, _peerStreams.Statuses);
         VerificationFeature.AddTo(core);
-        Snapshots = SnapshotsFeature.AddTo(core, journal, announcement);
+        Snapshots = SnapshotsFeature.AddTo(core, journal, announcement, versions);
         BackupsFeature.AddTo(core, Snapshots);
         AgentCommandsFeature.AddTo(core, journal);
         AutoConfigError = AutoConfigFeature.AddTo(core, _ca.Leaves, tokens);

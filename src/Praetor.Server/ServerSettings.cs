@@ -8,6 +8,7 @@ using Praetor.Model.Journal;
 using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 using Praetor.Server.AutoConfig;
 using Praetor.Server.Requests;
 
@@ -101,6 +102,11 @@ public sealed record ServerSettings
     /// The quota of the state in bytes; 0 for <see cref="DefaultQuotaFor"/>, and negative for no quota.
     /// </summary>
     public long StateBytesMax { get; init; }
+
+    /// <summary>
+    /// The highest cluster version whose data the server loads. A simulation of an older server lowers it.
+    /// </summary>
+    public int ClusterVersionMax { get; init; } = ClusterVersions.Latest;
 
     /// <summary>40% of the heap limit. A server holds two states while it restores a snapshot.</summary>
     public static long DefaultQuotaFor(long heapBytes) => MemoryShares.State.ToBytes(heapBytes);

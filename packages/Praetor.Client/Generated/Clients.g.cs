@@ -2041,6 +2041,41 @@ public partial interface IDiagnosticsClient
     );
 
     /// <summary>
+    /// Returns the cluster version, which determines the features that the servers accept. <c>GET
+    /// /v1/praetor/cluster-version</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>operator:read</c>. The names of records in <c>Conflicts</c> need <c>acl:write</c>.
+    /// </remarks>
+    /// <returns>The version and its limits.</returns>
+    Task<ClusterVersionStatus> GetClusterVersionAsync(
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Lowers the cluster to a version, holds it there, and makes every server take a snapshot. The request fails if a
+    /// stored record uses a feature of a higher version. <c>PUT /v1/praetor/cluster-version/hold</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    /// <param name="version">The version to hold, which must not be above the current version.</param>
+    Task HoldClusterVersionAsync(
+        int version,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Releases the hold, so that the leader raises the version as far as all servers support it. <c>PUT
+    /// /v1/praetor/cluster-version/release</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>operator:write</c>.</remarks>
+    Task ReleaseClusterVersionAsync(
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
     /// Writes a Raft log entry at which every server hashes its state. Different hashes mean that the states have
     /// diverged. <c>PUT /v1/praetor/state-hash</c>.
     /// </summary>
@@ -2137,6 +2172,34 @@ internal sealed partial class DiagnosticsClient(ApiTransport transport) : IDiagn
             ModelJson.Default.ReaderList,
             cancellationToken)
             .ValueAsync();
+
+    public Task<ClusterVersionStatus> GetClusterVersionAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.QueryAsync(
+            new ApiRequest(HttpMethod.Get, "praetor/cluster-version", options),
+            ModelJson.Default.ClusterVersionStatus,
+            cancellationToken)
+            .ValueAsync();
+
+    public Task HoldClusterVersionAsync(
+        int version,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/hold", options)
+                .WithNumber("version", version),
+            cancellationToken);
+
+    public Task ReleaseClusterVersionAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/cluster-version/release", options),
+            cancellationToken);
 
     public Task<StateComparison> CompareServerStatesAsync(
         RequestOptions? options,

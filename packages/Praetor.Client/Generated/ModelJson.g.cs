@@ -54,6 +54,7 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(CheckResult[]))]
 [JsonSerializable(typeof(ClusterFinding[]))]
 [JsonSerializable(typeof(ClusterStatus))]
+[JsonSerializable(typeof(ClusterVersionStatus))]
 [JsonSerializable(typeof(CompiledChain))]
 [JsonSerializable(typeof(ConnectAuthorizeRequest))]
 [JsonSerializable(typeof(ConnectAuthorizeResponse))]

@@ -1904,6 +1904,22 @@ public sealed partial class ClusterStatus
     public IReadOnlyList<ClusterFinding> Findings { get => field ?? []; init; }
 }
 
+/// <summary>The type of the response of <c>GET /v1/praetor/cluster-version</c>.</summary>
+public sealed partial class ClusterVersionStatus
+{
+    /// <summary>The cluster version. Consul 1.16 supports version 0, and Praetor 1.0 supports version 1.</summary>
+    public int Version { get; init; }
+
+    /// <summary>Whether an operator holds the version, so that the leader does not raise it.</summary>
+    public bool Held { get; init; }
+
+    /// <summary>The reasons why the version cannot be the highest version that the leader supports.</summary>
+    public IReadOnlyList<string> Limits { get => field ?? []; init; }
+
+    /// <summary>One message for each server that is too old for the stored records.</summary>
+    public IReadOnlyList<string> Conflicts { get => field ?? []; init; }
+}
+
 /// <summary>A response of which only <c>Chain</c> is used.</summary>
 internal sealed partial class CompiledChain
 {

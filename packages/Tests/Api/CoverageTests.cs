@@ -65,6 +65,7 @@ public sealed class CoverageTests(AgentProcess agent) : IClassFixture<AgentProce
             ["operator/autopilot/state"] = await _client.Operator.GetAutopilotStateAsync(),
             ["operator/raft/configuration"] = (await _client.Operator.GetRaftConfigurationAsync()).Value,
             ["praetor/backup-plan"] = (await _client.Snapshots.GetBackupPlanAsync()).Value,
+            ["praetor/cluster-version"] = await _client.Diagnostics.GetClusterVersionAsync(),
             ["praetor/downgrade-check"] = (await _client.Diagnostics.CheckDowngradeAsync()).Value,
             ["praetor/findings"] = (await _client.Diagnostics.ListFindingsAsync()).Value,
             ["praetor/gossip"] = await _client.Diagnostics.GetGossipHealthAsync(),

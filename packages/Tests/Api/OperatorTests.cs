@@ -138,6 +138,9 @@ public sealed class OperatorTests(AgentProcess agent) : IClassFixture<AgentProce
         Assert.Equal(80, (await _client.Agent.GetServiceAsync("ordered")).Value?.Port);
         Assert.Equal("a/needle", Assert.Single((await _client.KeyValue.SearchAsync(contains: "needle")).Value).Key);
         Assert.NotEmpty(Assert.Single((await _client.Diagnostics.CompareServerStatesAsync()).Servers).Hash);
+        await _client.Diagnostics.HoldClusterVersionAsync((await _client.Diagnostics.GetClusterVersionAsync()).Version);
+        Assert.True((await _client.Diagnostics.GetClusterVersionAsync()).Held);
+        await _client.Diagnostics.ReleaseClusterVersionAsync();
         await _client.KeyValue.GetAsync("a/needle");
         Assert.NotEmpty((await _client.Diagnostics.ListReadersAsync(key: "a/needle")).Readers);
         Assert.Equal(1, (await _client.Diagnostics.GetClusterStatusAsync()).Voters);

@@ -13,6 +13,7 @@ namespace Praetor.Agent.AntiEntropy;
 /// 2. Services: the catalog's virtual addresses are copied, and its tags if the service has <c>enable_tag_override</c>.
 ///    What only the catalog has is marked for removal, except the entries that the leader maintains.
 /// 3. Checks: likewise. A changed output whose delay has not passed is no difference.
+/// Beside a Consul server, the <see cref="UncomparedFields"/> are no difference, because the write would be ignored.
 /// </remarks>
 internal static class CatalogComparison
 {
@@ -40,10 +41,12 @@ internal static class CatalogComparison
         bool isFiltered = false
     )
     {
+        var asConsul = localNode.HasConsulServer();
+
         // 1.
         var result = view with
         {
-            IsNodeInSync = remote.Node is { } node && IsSame(localNode, node),
+            IsNodeInSync = remote.Node is { } node && IsSame(localNode, node, asConsul),
         };
 
         // 2.
@@ -53,7 +56,7 @@ internal static class CatalogComparison
         foreach (var entry in view.Services.Values)
         {
             result =
-                services.Remove(entry.Service.ID, out var known) ? result.With(Compare(entry, known))
+                services.Remove(entry.Service.ID, out var known) ? result.With(Compare(entry, known, asConsul))
                 : entry.IsDeleted && isFiltered ? result
                 : Missing(result, entry);
         }
@@ -80,7 +83,7 @@ internal static class CatalogComparison
         foreach (var entry in view.Checks.Values)
         {
             result =
-                checks.Remove(entry.Check.CheckID, out var known) ? result.With(Compare(result, entry, known))
+                checks.Remove(entry.Check.CheckID, out var known) ? result.With(Compare(result, entry, known, asConsul))
                 : entry.IsDeleted && isFiltered ? result
                 : Missing(result, entry);
         }
@@ -112,12 +115,12 @@ internal static class CatalogComparison
         && node.Address != localNode.Address
         && (checks ?? []).Any(static it => it is { CheckID: SerfHealth, Status: HealthStatus.Passing });
 
-    private static bool IsSame(LocalNode localNode, Node node) =>
+    private static bool IsSame(LocalNode localNode, Node node, bool asConsul) =>
         node.ID == localNode.Id
         && node.Address == localNode.Address
         && SameMaps(node.TaggedAddresses, localNode.TaggedAddresses)
         && SameMaps(node.Meta, localNode.Meta)
-        && (node.Locality is null ? localNode.Locality is null : node.Locality.SameContent(localNode.Locality));
+        && (asConsul || (node.Locality?.SameContent(localNode.Locality) ?? localNode.Locality is null));
 
     private static LocalView Missing(LocalView view, ServiceEntry entry) =>
         entry.IsDeleted ? view.RemoveDeleted(entry) : view.With(entry with { IsInSync = false });
@@ -125,7 +128,7 @@ internal static class CatalogComparison
     private static LocalView Missing(LocalView view, CheckEntry entry) =>
         entry.IsDeleted ? view.RemoveDeleted(entry) : view.With(entry with { IsInSync = false });
 
-    private static ServiceEntry Compare(ServiceEntry entry, NodeService known)
+    private static ServiceEntry Compare(ServiceEntry entry, NodeService known, bool asConsul)
     {
         if (entry.IsDeleted)
         {
@@ -133,7 +136,7 @@ internal static class CatalogComparison
         }
 
         var service = WithCatalogValues(entry.Service, known);
-        var isSame = Comparable(service).SameContent(Comparable(known));
+        var isSame = Comparable(service, asConsul).SameContent(Comparable(known, asConsul));
         return entry with { Service = service, IsInSync = isSame, Rejection = isSame ? "" : entry.Rejection };
     }
 
@@ -164,7 +167,7 @@ internal static class CatalogComparison
         return addresses is null ? service : service with { TaggedAddresses = addresses };
     }
 
-    private static CheckEntry Compare(LocalView view, CheckEntry entry, HealthCheck known)
+    private static CheckEntry Compare(LocalView view, CheckEntry entry, HealthCheck known, bool asConsul)
     {
         if (entry.IsDeleted)
         {
@@ -182,13 +185,13 @@ internal static class CatalogComparison
             known = known with { ServiceTags = local.ServiceTags };
         }
 
-        var isSame = Comparable(local).SameContent(Comparable(known));
+        var isSame = Comparable(local, asConsul).SameContent(Comparable(known, asConsul));
         return entry with { IsInSync = isSame, Rejection = isSame ? "" : entry.Rejection };
     }
 
     /// <summary>The service with empty collections instead of missing ones: the catalog treats both alike.</summary>
-    private static NodeService Comparable(NodeService service) =>
-        service with
+    private static NodeService Comparable(NodeService service, bool asConsul) =>
+        (asConsul ? UncomparedFields.Without(service) : service) with
         {
             Tags = service.Tags ?? [],
             Meta = service.Meta ?? WireMap<string>.Empty,
@@ -196,7 +199,11 @@ internal static class CatalogComparison
             LocallyRegisteredAsSidecar = false,
         };
 
-    private static HealthCheck Comparable(HealthCheck check) => check with { ServiceTags = check.ServiceTags ?? [] };
+    private static HealthCheck Comparable(HealthCheck check, bool asConsul) =>
+        (asConsul ? UncomparedFields.Without(check) : check) with
+        {
+            ServiceTags = check.ServiceTags ?? [],
+        };
 
     private static bool SameMaps(
         IReadOnlyDictionary<string, string>? left,

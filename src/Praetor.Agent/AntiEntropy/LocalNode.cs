@@ -27,6 +27,12 @@ public sealed record LocalNode
     /// <summary>Whether gossip knows the node's name at another address.</summary>
     public bool IsNameTaken { get; init; }
 
+    /// <summary>
+    /// Whether the datacenter has a Consul server. This is a function because only a full sync needs the result, which
+    /// takes a search through all members.
+    /// </summary>
+    public Func<bool> HasConsulServer { get; init; } = static () => false;
+
     /// <summary>Whether the agent is a server: the leader maintains the <c>consul</c> service of servers.</summary>
     public required bool IsServer { get; init; }
 }

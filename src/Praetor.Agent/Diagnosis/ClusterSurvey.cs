@@ -8,6 +8,7 @@ using Praetor.Model.Diagnosis;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 
 namespace Praetor.Agent.Diagnosis;
 
@@ -56,7 +57,30 @@ public sealed class ClusterSurvey(LocalAgent agent, OwnReport own, IRemoteServer
         };
         var isTokenUnknown = await IsOwnTokenUnknownAsync(responses, cancellationToken);
         var surveyed = await SurveyServicesAsync(servers, token, permissions, cancellationToken);
+        surveyed.AddRange(await SurveyVersionAsync(responses, token, permissions, cancellationToken));
         return ClusterFindings.With(status, surveyed, isTokenUnknown);
+    }
+
+    /// <summary>A missing leader and a missing permission have findings of their own.</summary>
+    private async ValueTask<IEnumerable<Finding>> SurveyVersionAsync(
+        ServerResponse[] responses,
+        string token,
+        Authorizer permissions,
+        CancellationToken cancellationToken
+    )
+    {
+        var request = new DCSpecificRequest { Datacenter = agent.Config.Node.Datacenter, Token = token };
+        return
+            Array.Find(responses, static it => it.Leader == it.Status.Address) is { Server.IsPraetor: true } leader
+            && (await CallAsync(leader.Server, VersionMethods.Get, request, cancellationToken)).TryGet(
+                out var status,
+                out _
+            )
+            ? ClusterVersionFindings.Of(
+                status,
+                agent.Pools.Lan.View.Members.Where(it => permissions.CanReadNode(it.Name))
+            )
+            : [];
     }
 
     private async ValueTask<List<Finding>> SurveyServicesAsync(

@@ -40,6 +40,7 @@ internal static class OperatorCommands
                 "Transfers the leadership to another server",
                 () => new RaftTransferLeaderCommand()
             ),
+            new("operator cluster-version", "Shows or holds the cluster version", () => new ClusterVersionCommand()),
             new(
                 "operator downgrade-check",
                 "Lists records that prevent a downgrade to Consul",

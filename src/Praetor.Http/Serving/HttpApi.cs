@@ -84,6 +84,7 @@ public static class HttpApi
             new KeyringEndpoints(settings, agent).Routes,
             new RaftEndpoints(agent).Routes,
             new StateHashEndpoints(agent).Routes,
+            new ClusterVersionEndpoints(agent).Routes,
             new DowngradeEndpoints(agent).Routes,
             new JournalEndpoints(agent).Routes,
             new SettingsEndpoints(agent).Routes,

@@ -38,7 +38,20 @@ public static class EntryChecks
         entries
             .OfKind(ConfigEntryKinds.ServiceSplitter)
             .Select(static it => it.Name)
-            .Where(service => CheckedChain.Of(entries, service, changed: null) is { StopsConsul: true });
+            .Where(service => StopsConsul(entries, service));
+
+    private static bool StopsConsul(EntrySet entries, string service)
+    {
+        try
+        {
+            return CheckedChain.Of(entries, service, changed: null) is { StopsConsul: true };
+        }
+        catch (WireFormatException)
+        {
+            // FeatureSearch reports the config entry that cannot be decoded.
+            return false;
+        }
+    }
 
     /// <summary>The discovery chains that Consul compiles, and that exceed one of Praetor's limits.</summary>
     public static IEnumerable<(string Service, string? Fault)> OversizedChains(EntrySet entries) =>

@@ -1,6 +1,5 @@
 using System.Text;
 using Praetor.Foundation.Limits;
-using Praetor.Foundation.Text;
 using Praetor.Foundation.Wire;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.Catalog;
@@ -22,34 +21,13 @@ namespace Praetor.Mesh.Entries;
 /// Whether the token lacks <c>mesh:write</c>. A token with that permission can stop the whole mesh anyway, so only the
 /// limits of the chain compiler apply to it.
 /// </param>
-/// <param name="consulServer">The name of a Consul server that will get the entry; null if there is none.</param>
-public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consulServer)
+/// <param name="mayReachConsul">Whether a Consul server may receive the config entry.</param>
+public sealed class EntryLimits(EntrySet entries, bool isLimited, bool mayReachConsul)
 {
-    private readonly ChainLimits _limits = new(BoundsCost: isLimited, HasConsulServers: consulServer is not null);
+    private readonly ChainLimits _limits = new(BoundsCost: isLimited, HasConsulServers: mayReachConsul);
 
     /// <summary>Whether the token lacks <c>mesh:write</c>.</summary>
     public bool IsLimited => _limits.BoundsCost;
-
-    /// <summary>
-    /// Returns an error if the config entry has fields that the Consul server does not know. Returns null if there is
-    /// no Consul server.
-    /// </summary>
-    public static RpcError? FaultOfNewerFields(ConfigEntry entry, string? consulServer)
-    {
-        try
-        {
-            return consulServer is not null && NewerFields.In(entry) is { Count: > 0 } fields
-                ? RpcError.Invalid(
-                    $"{entry.Kind} {GoQuote.Quote(entry.Name)} uses {string.Join(", ", fields)}, which Consul 1.16 does not have, and the server {GoQuote.Quote(consulServer)} runs Consul"
-                )
-                : null;
-        }
-        catch (WireFormatException malformed)
-        {
-            // A config entry from another datacenter is decoded here for the first time.
-            return RpcError.Invalid(malformed.Message);
-        }
-    }
 
     /// <inheritdoc cref="ChainLimits.FaultOfSize"/>
     public static RpcError? FaultOfChainSize(EntrySet entries, ConfigEntry changed, bool isDeleted = false) =>
@@ -62,8 +40,7 @@ public sealed class EntryLimits(EntrySet entries, bool isLimited, string? consul
     public RpcError? FaultOf(ConfigEntry entry) =>
         _limits == default
             ? FaultOfChainSize(entries, entry)
-            : FaultOfNewerFields(entry, consulServer)
-                ?? ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
+            : ErrorOf(SizeLimits.Reject(FaultOfSize(entry)) ?? FaultOfNames(entry))
                 ?? FaultOfChainSize(entries, entry)
                 ?? ErrorOf(EntryChecks.FaultOfWrite(entries, entry, _limits));
 

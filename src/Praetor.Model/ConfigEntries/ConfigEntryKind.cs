@@ -17,6 +17,10 @@ public abstract class ConfigEntryKind(string name)
     /// <param name="errors">What is wrong with it.</param>
     public abstract ConfigEntry Read(ObjectNode text, out DecodeErrors errors);
 
+    /// <summary>Returns the config entry as the record of its kind.</summary>
+    /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
+    public abstract object Decode(ConfigEntry entry);
+
     /// <summary>The entry as it is stored, with its hash.</summary>
     /// <exception cref="WireFormatException">A peer has sent fields of other types.</exception>
     public abstract ConfigEntry Normalize(ConfigEntry entry);
@@ -42,6 +46,8 @@ internal sealed class ConfigEntryKind<T>(string name) : ConfigEntryKind(name)
 
     private bool IsEmptyAndUnsupported(ObjectEntry field) =>
         UnsupportedFields.Has(Name, field.Key) && UnsupportedFields.IsEmpty(field.Value);
+
+    public override object Decode(ConfigEntry entry) => entry.As<T>();
 
     public override ConfigEntry Normalize(ConfigEntry entry)
     {

@@ -7,7 +7,7 @@ namespace Praetor.Model.ConfigEntries;
 
 /// <summary>The kinds of config entries.</summary>
 /// <remarks>
-/// A new kind also needs a case in <see cref="NewerFields"/> and in <c>ConfigEntryPermissions</c>. It needs one in
+/// A new kind also needs a case in <c>ClusterFeatures</c> and in <c>ConfigEntryPermissions</c>. It needs one in
 /// <c>ChangeEvents</c> if it contains secrets, and in <c>SubscriptionRules</c> if it has a topic. See
 /// docs/contribute/add-a-config-entry-kind.md.
 /// </remarks>

@@ -1,4 +1,6 @@
 using System.Buffers;
+using System.Globalization;
+using Praetor.Model.Versions;
 
 namespace Praetor.Model.Membership;
 
@@ -25,6 +27,24 @@ public static class MemberVersion
     /// </summary>
     public static string TextOf(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Split(':')[0];
+
+    /// <summary>
+    /// Returns the highest cluster version that a member supports. See <see cref="Release.BuildTag"/>.
+    /// </summary>
+    public static int ClusterVersionOf(IReadOnlyDictionary<string, string> tags)
+    {
+        if (!IsPraetor(tags))
+        {
+            return ClusterVersions.Consul;
+        }
+
+        // Builds from before the cluster version announce none, but have the features of version 1.
+        return
+            tags["build"].Split(':') is [_, ['c', 'v', .. var number], ..]
+            && ushort.TryParse(number, CultureInfo.InvariantCulture, out var version)
+            ? version
+            : ClusterVersions.V1;
+    }
 
     public static bool IsPraetor(IReadOnlyDictionary<string, string> tags) =>
         tags.GetValueOrDefault("build", "").Contains(Release.RevisionPrefix, StringComparison.Ordinal);

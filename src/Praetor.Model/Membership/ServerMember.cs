@@ -29,6 +29,9 @@ public sealed record ServerMember
     /// <summary>Whether it is a server of Praetor, not of Consul.</summary>
     public required bool IsPraetor { get; init; }
 
+    /// <summary>The highest cluster version that it supports.</summary>
+    public int ClusterVersion { get; init; }
+
     /// <summary>The version of Consul that it announces; null if that cannot be read.</summary>
     public Version? Version { get; init; }
 
@@ -71,6 +74,7 @@ public sealed record ServerMember
             Expect = int.TryParse(Tag("expect"), CultureInfo.InvariantCulture, out var expect) ? expect : 0,
             IsReadReplica = Tag("read_replica") == True || Tag("nonvoter") == True,
             IsPraetor = MemberVersion.IsPraetor(tags),
+            ClusterVersion = MemberVersion.ClusterVersionOf(tags),
             Version = MemberVersion.Of(tags),
             KnowsFederationStates = Tag("ft_fs") == True,
         };

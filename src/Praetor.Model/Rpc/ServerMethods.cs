@@ -18,6 +18,7 @@ using Praetor.Model.PreparedQueries;
 using Praetor.Model.Sessions;
 using Praetor.Model.Settings;
 using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
 
 namespace Praetor.Model.Rpc;
 
@@ -56,6 +57,7 @@ public static class ServerMethods
         .. TopologyMethods.Family.Methods,
         .. TxnMethods.Family.Methods,
         .. VerificationMethods.Family.Methods,
+        .. VersionMethods.Family.Methods,
     ];
 
     private static readonly SortedList<string, RpcMethod> ByName = new(

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Praetor.Model.Json;
 using Praetor.Model.Operations;
+using Praetor.Model.Versions;
 using Praetor.RestClient.Requests;
 
 namespace Praetor.RestClient.Operators;
@@ -11,6 +12,7 @@ namespace Praetor.RestClient.Operators;
 public sealed class OperatorApi
 {
     private const string Autopilot = "/v1/operator/autopilot/";
+    private const string ClusterVersion = "/v1/praetor/cluster-version";
     private const string Raft = "/v1/operator/raft/";
 
     private readonly ApiTransport _transport;
@@ -57,6 +59,24 @@ public sealed class OperatorApi
         (await _transport.SendAsync(ApiRequest.Get("/v1/praetor/downgrade-check", options), cancellationToken))
             .List<DowngradeObstacle>()
             .Value;
+
+    public async Task<ClusterVersionStatus> ClusterVersionAsync(
+        ReadOptions options,
+        CancellationToken cancellationToken
+    ) =>
+        (await _transport.SendAsync(ApiRequest.Get(ClusterVersion, options), cancellationToken))
+            .Record<ClusterVersionStatus>()
+            .Value;
+
+    /// <summary>Lowers and holds the cluster version, and waits until every server has taken a snapshot.</summary>
+    public async Task HoldClusterVersionAsync(string version, CancellationToken cancellationToken)
+    {
+        var request = ApiRequest.Put(ClusterVersion + "/hold").WithAny("version", version);
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+
+    public async Task ReleaseClusterVersionAsync(CancellationToken cancellationToken) =>
+        (await _transport.SendAsync(ApiRequest.Put(ClusterVersion + "/release"), cancellationToken)).RequireOk();
 
     /// <summary>The configuration of autopilot.</summary>
     public async Task<AutopilotConfig> AutopilotConfigAsync(ReadOptions options, CancellationToken cancellationToken) =>

@@ -79,6 +79,7 @@ internal sealed partial class AutopilotDuty(
             Leader = local,
             Members = members,
             Progress = await progress.ReadAsync(group, cancellationToken),
+            ReplayFloor = store.View().ClusterVersion.LoweredAt,
             Led = now - began,
             Now = now,
             Date = GoTime.From(time.GetUtcNow()),

@@ -24,6 +24,12 @@ internal sealed record AutopilotInput
     /// <summary>The servers that answered in this round; the leader is always among them.</summary>
     public required IReadOnlyDictionary<ServerId, RaftProgress> Progress { get; init; }
 
+    /// <summary>
+    /// The index at which the cluster version was last lowered. A server must have this entry before it votes, because
+    /// a new leader may send earlier entries to a voter.
+    /// </summary>
+    public ulong ReplayFloor { get; init; }
+
     /// <summary>How long this server has led.</summary>
     public required TimeSpan Led { get; init; }
 
@@ -62,7 +68,7 @@ internal static class AutopilotRules
         [
             .. from it in health.Servers
             let isReplica = it.Member?.Server.IsReadReplica == true
-            let isStable = it.IsHealthy && input.Now - it.Since >= needed
+            let isStable = it.IsHealthy && input.Now - it.Since >= needed && it.Progress.LastIndex >= input.ReplayFloor
             let changes = it.IsVoter ? isReplica && it.Server.Id != input.Leader : !isReplica && isStable
             where changes
             select it.Server with

@@ -13,7 +13,7 @@ internal static class CatalogFeature
             core.Seams.Servers,
             core.Metrics.Lookups
         ).AddTo(core.Methods);
-        new CatalogWriteHandlers(core.Proposals, core.Store, core.RecordLocks, core.Directory).AddTo(core.Methods);
+        new CatalogWriteHandlers(core.Proposals, core.Store, core.RecordLocks).AddTo(core.Methods);
         new HealthHandlers(core.Queries, core.Settings).AddTo(core.Methods);
         new DumpHandlers(core.Queries).AddTo(core.Methods);
         new SummaryHandler(core.Queries).AddTo(core.Methods);

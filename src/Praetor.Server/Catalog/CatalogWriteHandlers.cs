@@ -9,12 +9,7 @@ using Praetor.State.Catalog;
 namespace Praetor.Server.Catalog;
 
 /// <summary>Changes of the catalog: <c>Catalog.Register</c> and <c>Catalog.Deregister</c>.</summary>
-internal sealed class CatalogWriteHandlers(
-    Proposals proposals,
-    StateStore store,
-    RecordLocks locks,
-    ServerDirectory servers
-)
+internal sealed class CatalogWriteHandlers(Proposals proposals, StateStore store, RecordLocks locks)
 {
     public void AddTo(MethodTable table)
     {
@@ -64,12 +59,6 @@ internal sealed class CatalogWriteHandlers(
         if (UnknownServiceOf(completed) is { } unknown)
         {
             return RpcError.Invalid(unknown);
-        }
-
-        NodeService[] services = completed.Service is { } service ? [service] : [];
-        if (NewerCatalogFields.FaultOf(services, completed.Checks ?? [], servers) is { } newer)
-        {
-            return RpcError.Invalid(newer);
         }
 
         return await ProposeAsync(completed, caller);

@@ -7,12 +7,14 @@ using Praetor.Model.Mesh;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server.Commands;
 
 /// <summary>Proposes commands to Raft and returns the result of applying them.</summary>
 /// <remarks>Each method whose command can carry a <see cref="CommandAuthor"/> requires one.</remarks>
-internal sealed class Proposals(RaftNode raft, StateQuota quota)
+internal sealed class Proposals(RaftNode raft, StateQuota quota, VersionGate gate)
 {
     private static readonly EmptyReply Nothing = new();
 
@@ -37,7 +39,7 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeAsync(type, Command.Encode(type, command), author, NothingOf, cancellationToken);
+        ProposeRecordAsync(type, command, author, NothingOf, cancellationToken);
 
     /// <summary>Proposes a command regardless of the state's quota. For what gossip reports about members.</summary>
     public async ValueTask<RpcResult<EmptyReply>> ProposeWithoutQuotaAsync<TCommand>(
@@ -81,9 +83,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeAsync(
+        ProposeRecordAsync(
             type,
-            Command.Encode(type, command),
+            command,
             author,
             static result =>
                 result switch
@@ -103,9 +105,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CommandAuthor author,
         CancellationToken cancellationToken
     ) =>
-        ProposeAsync(
+        ProposeRecordAsync(
             MessageType.Txn,
-            Command.Encode(MessageType.Txn, request),
+            request,
             author,
             static result => result is CommandResult.Transaction txn ? txn.Response : throw Unexpected(result),
             cancellationToken
@@ -131,9 +133,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         CancellationToken cancellationToken
     )
         where TCommand : IWireRecord<TCommand> =>
-        ProposeAsync(
+        ProposeRecordAsync(
             type,
-            Command.Encode(type, command),
+            command,
             author,
             static result => result is CommandResult.Serial serial ? serial.Value : throw Unexpected(result),
             cancellationToken
@@ -144,9 +146,9 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
         ServiceVirtualIP addresses,
         CancellationToken cancellationToken
     ) =>
-        ProposeAsync(
+        ProposeRecordAsync(
             MessageType.UpdateVirtualIP,
-            Command.Encode(MessageType.UpdateVirtualIP, addresses),
+            addresses,
             CommandAuthor.None,
             static result =>
                 result is CommandResult.AddressesTaken taken
@@ -158,6 +160,34 @@ internal sealed class Proposals(RaftNode raft, StateQuota quota)
                     : ManualVirtualIPsReply.Empty,
             cancellationToken
         );
+
+    /// <summary>Returns the error for a command without a condition that was not applied, or null.</summary>
+    public static RpcError? ErrorOf(ProposeOutcome outcome) => ResultOf(outcome, NothingOf).Error;
+
+    private ValueTask<RpcResult<TReply>> ProposeRecordAsync<TCommand, TReply>(
+        MessageType type,
+        TCommand command,
+        CommandAuthor author,
+        Func<ApplyResult?, TReply> replyOf,
+        CancellationToken cancellationToken
+    )
+        where TCommand : IWireRecord<TCommand> =>
+        FeatureSearch.In(command) is { } features
+            ? gate.PassAsync(
+                command,
+                features,
+                Deferred(type, Command.Encode(type, command), author, replyOf),
+                cancellationToken
+            )
+            : ProposeAsync(type, Command.Encode(type, command), author, replyOf, cancellationToken);
+
+    /// <summary>This is a method of its own so that a command without features allocates no closure.</summary>
+    private Func<ValueTask<RpcResult<TReply>>> Deferred<TReply>(
+        MessageType type,
+        ReadOnlyMemory<byte> command,
+        CommandAuthor author,
+        Func<ApplyResult?, TReply> replyOf
+    ) => () => ProposeAsync(type, command, author, replyOf, CancellationToken.None);
 
     private static EmptyReply NothingOf(ApplyResult? result) =>
         result is CommandResult.Applied ? Nothing : throw Unexpected(result);

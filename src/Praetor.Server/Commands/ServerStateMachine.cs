@@ -3,8 +3,10 @@ using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Consensus.Log;
 using Praetor.Foundation;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Wire;
 using Praetor.Model.Operations;
+using Praetor.Model.Versions;
 using Praetor.Server.Journal;
 using Praetor.Server.Sessions;
 using Praetor.Server.Snapshots;
@@ -29,6 +31,13 @@ internal sealed partial class ServerStateMachine(
 {
     private readonly StateCommands _commands = new(metrics);
     private LogIndex _applied;
+    private ulong _replayFloor;
+
+    /// <inheritdoc cref="ServerSettings.ClusterVersionMax"/>
+    public int ClusterVersionMax { get; init; } = ClusterVersions.Latest;
+
+    /// <summary>The entries from before the cluster version was lowered may use features of a higher version.</summary>
+    public LogIndex ReplayFloor => new(Volatile.Read(ref _replayFloor));
 
     /// <summary>
     /// How the extensions of a checkpoint of Consul's log verifier begin; a range and its checksum follow. No chunk
@@ -72,7 +81,22 @@ internal sealed partial class ServerStateMachine(
     {
         store.ReplacedAt = index.Value;
         StateArchive.Restore(store, state);
+        AdoptVersion(store.View().ClusterVersion, index);
         journal?.Restore(store.View(), index.Value);
+    }
+
+    /// <exception cref="StorageException">This executable is too old for the state. The process then exits.</exception>
+    private void AdoptVersion(VersionRecord stored, LogIndex applied)
+    {
+        if (stored.Version > ClusterVersionMax)
+        {
+            throw new StorageException(
+                $"The Raft data has cluster version {stored.Version}, but this executable supports only version {ClusterVersionMax}. "
+                    + $"Start the newer executable again. To roll back, first run `praetor operator cluster-version -hold={ClusterVersionMax}`"
+            );
+        }
+
+        Volatile.Write(ref _replayFloor, Math.Min(stored.LoweredAt, applied.Value));
     }
 
     private CommandResult ApplyOrRollBack(LogEntry entry)
@@ -131,6 +155,11 @@ internal sealed partial class ServerStateMachine(
         using (metrics.Begin((MessageType)(command[0] & ~Command.IgnoreUnknownFlag)))
         {
             var response = _commands.Apply(transaction, command) ?? Unknown(command[0]);
+            if (command[0] == (byte)MessageType.SystemMetadata)
+            {
+                AdoptVersion(transaction.View.ClusterVersion, entry.Index);
+            }
+
             if (!response.IsRefused)
             {
                 journal?.Record(transaction, entry, command);

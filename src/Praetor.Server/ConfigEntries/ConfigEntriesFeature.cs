@@ -21,7 +21,6 @@ internal static class ConfigEntriesFeature
             core.Proposals,
             core.Forwarding,
             intentions,
-            core.Directory,
             core.Settings,
             core.Seams.AgentTokens,
             core.Metrics.Replication,
@@ -32,7 +31,6 @@ internal static class ConfigEntriesFeature
         var bootstrap = new ConfigEntryBootstrap(
             core.Store,
             core.Proposals,
-            core.Directory,
             core.Settings,
             core.Logger<ConfigEntryBootstrap>()
         );

@@ -4,7 +4,6 @@ using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Server.Commands;
 using Praetor.Server.Leadership;
-using Praetor.Server.Requests;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -16,7 +15,6 @@ namespace Praetor.Server.ConfigEntries;
 internal sealed partial class ConfigEntryBootstrap(
     StateStore store,
     Proposals proposals,
-    ServerDirectory servers,
     ServerSettings settings,
     ILogger<ConfigEntryBootstrap> logger
 )
@@ -42,8 +40,7 @@ internal sealed partial class ConfigEntryBootstrap(
         foreach (var entry in entries.Where(it => view.ConfigEntry(null, it.Kind, it.Name).Value is null))
         {
             var result =
-                EntryLimits.FaultOfNewerFields(entry, servers.ConsulServer(inAnyDatacenter: true))
-                ?? EntryLimits.FaultOfChainSize(store.View().EntrySet(null).Value, entry)
+                EntryLimits.FaultOfChainSize(store.View().EntrySet(null).Value, entry)
                 ?? await proposals.ProposeConditionalAsync(
                     MessageType.ConfigEntry,
                     // Only if it still does not exist.

@@ -2,7 +2,6 @@ using Microsoft.Extensions.Logging;
 using Praetor.Acl.Tokens;
 using Praetor.Foundation.Logging;
 using Praetor.Foundation.Loops;
-using Praetor.Mesh.Entries;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -23,7 +22,6 @@ internal sealed partial class EntryReplication(
     Proposals proposals,
     RequestForwarding forwarding,
     IntentionMigration intentions,
-    ServerDirectory servers,
     ServerSettings settings,
     AgentTokens tokens,
     ReplicationMetrics metrics,
@@ -97,21 +95,15 @@ internal sealed partial class EntryReplication(
         RpcError? failure = null;
         foreach (var change in EntryDifference.Between(local, primary.Entries, Kinds))
         {
-            var fault =
-                change.Op == ConfigEntryOp.Upsert
-                    ? EntryLimits.FaultOfNewerFields(change.Entry, servers.ConsulServer(inAnyDatacenter: false))
-                    : null;
-            var written =
-                fault
-                ?? await proposals.ProposeConditionalAsync(
-                    MessageType.ConfigEntry,
-                    change with
-                    {
-                        Datacenter = settings.Datacenter,
-                    },
-                    CommandAuthor.Replication,
-                    cancellationToken
-                );
+            var written = await proposals.ProposeConditionalAsync(
+                MessageType.ConfigEntry,
+                change with
+                {
+                    Datacenter = settings.Datacenter,
+                },
+                CommandAuthor.Replication,
+                cancellationToken
+            );
             // A refused entry may need one that comes later in this round. The next round then writes it.
             failure ??= written.Error;
         }

@@ -3,7 +3,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Mesh.Entries;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
-using Praetor.Server.Requests;
+using Praetor.Server.Versions;
 using Praetor.State;
 
 namespace Praetor.Server.ConfigEntries;
@@ -12,9 +12,23 @@ namespace Praetor.Server.ConfigEntries;
 /// Lets clients change entries and intentions one at a time. So the leader checks <see cref="EntryLimits"/> on the
 /// state to which the change will be applied: concurrent changes could each keep a limit, and exceed it together.
 /// </summary>
-internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDirectory servers)
+internal sealed class EntryTurns(StateStore store, Proposals proposals, VersionLimits versions)
 {
     private readonly AsyncSlots _turn = new(1);
+
+    /// <summary>Runs an action while no client changes a config entry or an intention.</summary>
+    public async ValueTask<T> PauseAsync<T>(Func<ValueTask<T>> action, CancellationToken cancellationToken)
+    {
+        await _turn.AcquireAsync(cancellationToken);
+        try
+        {
+            return await action();
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
 
     /// <summary>Runs a change in its turn. </summary>
     /// <param name="permissions">Those of the caller.</param>
@@ -38,10 +52,7 @@ internal sealed class EntryTurns(StateStore store, Proposals proposals, ServerDi
 
             var view = store.View();
             var isLimited = !permissions.Allows(AclResource.Mesh, AclAccess.Write, "");
-
-            // Entries are replicated, so the servers of all datacenters count.
-            var consulServer = servers.ConsulServer(inAnyDatacenter: true);
-            return await change(view, new EntryLimits(view.EntrySet(null).Value, isLimited, consulServer));
+            return await change(view, new EntryLimits(view.EntrySet(null).Value, isLimited, versions.MayReachConsul));
         }
         finally
         {

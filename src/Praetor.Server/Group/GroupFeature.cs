@@ -1,4 +1,5 @@
 using Praetor.Server.Autopilot;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server.Group;
 
@@ -7,7 +8,12 @@ namespace Praetor.Server.Group;
 /// </summary>
 internal static class GroupFeature
 {
-    public static GroupLoop AddTo(ServerCore core, AutopilotDuty autopilot, ProgressReader progress)
+    public static GroupLoop AddTo(
+        ServerCore core,
+        AutopilotDuty autopilot,
+        ProgressReader progress,
+        VersionChanges versions
+    )
     {
         new StatusHandlers(core.Raft, core.LocalId, core.Quota).AddTo(core.Methods);
         new OperatorHandlers(core.Raft, core.Store, core.Proposals, core.Directory, progress, autopilot).AddTo(
@@ -29,6 +35,7 @@ internal static class GroupFeature
             core.Raft,
             core.LocalId,
             core.Seams.Remote,
+            versions,
             core.Settings,
             core.Logger<GroupReconciler>()
         );

@@ -6,6 +6,7 @@ using Praetor.Links;
 using Praetor.Model.Membership;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server.Group;
 
@@ -18,6 +19,7 @@ internal sealed partial class GroupReconciler(
     RaftNode raft,
     ServerId local,
     IRemoteServers remote,
+    VersionChanges versions,
     ServerSettings settings,
     ILogger<GroupReconciler> logger
 )
@@ -51,6 +53,13 @@ internal sealed partial class GroupReconciler(
         CancellationToken cancellationToken
     )
     {
+        foreach (
+            var peer in members.Where(it => it.IsAlive && raft.View.Configuration.Find(it.Id)?.Address == it.Address)
+        )
+        {
+            await versions.AdaptToAsync(peer.Server, cancellationToken);
+        }
+
         if (now >= _next)
         {
             (_compared, _next) = ([], now + Interval);
@@ -104,6 +113,13 @@ internal sealed partial class GroupReconciler(
                 case null:
                     isComplete = false;
                     break;
+                case false when NewcomerOf(change, members) is { } newcomer:
+                    isComplete &= await versions.TryAdmitAsync(
+                        newcomer.Server,
+                        () => TryChangeAsync(change, cancellationToken),
+                        cancellationToken
+                    );
+                    break;
                 case false when !await TryChangeAsync(change, cancellationToken):
                     return false; // This server has most likely lost its leadership.
             }
@@ -111,6 +127,12 @@ internal sealed partial class GroupReconciler(
 
         return isComplete;
     }
+
+    /// <summary>Returns the server that a change adds. Returns null if the change concerns an existing peer.</summary>
+    private GroupMember? NewcomerOf(GroupChange change, IReadOnlyList<GroupMember> members) =>
+        change.IsRemoval || raft.View.Configuration.Find(change.Server.Id) is not null
+            ? null
+            : members.First(it => it.IsAlive && it.Id == change.Server.Id);
 
     /// <summary>
     /// Whether a server that would be added has a group already, none of whose servers is in this one. Two clusters
@@ -124,12 +146,11 @@ internal sealed partial class GroupReconciler(
     )
     {
         var group = raft.View.Configuration;
-        if (change.IsRemoval || group.Find(change.Server.Id) is not null)
+        if (NewcomerOf(change, members) is not { } member)
         {
             return false;
         }
 
-        var member = members.First(it => it.IsAlive && it.Id == change.Server.Id);
         var request = new DCSpecificRequest { Datacenter = settings.Datacenter, AllowStale = true };
         var result = await remote.CallAsync(member.Server.Address, StatusMethods.Peers, request, cancellationToken);
         if (!result.TryGet(out var peers, out var error))

@@ -59,13 +59,13 @@ internal static class ImportRules
     }
 
     /// <summary>
-    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses. A Consul
-    /// server would drop named ports, so with such a server the instances keep only their default port.
+    /// Instances without a fault as the catalog will have them, but for indexes and virtual addresses. If the
+    /// cluster version has no named ports, the instances keep only their default port.
     /// </summary>
     public static List<ImportedInstance> Rewritten(
         string peer,
         IReadOnlyList<CheckServiceNode> instances,
-        bool hasConsulServer = false
+        bool dropsPorts = false
     )
     {
         // A node that differed between its instances would be rewritten for each, with all that is on it. The shortest
@@ -82,7 +82,7 @@ internal static class ImportRules
         {
             var (node, service) = (
                 nodes[instance.Node?.Name ?? ""],
-                Rewritten(peer, instance.Service ?? NodeService.Empty, hasConsulServer)
+                Rewritten(peer, instance.Service ?? NodeService.Empty, dropsPorts)
             );
             rewritten.Add(new(node, service, [.. (instance.Checks ?? []).Select(it => Rewritten(it, node, service))]));
         }
@@ -185,12 +185,11 @@ internal static class ImportRules
         return null;
     }
 
-    private static NodeService Rewritten(string peer, NodeService service, bool hasConsulServer) =>
+    private static NodeService Rewritten(string peer, NodeService service, bool dropsPorts) =>
         ExportedInstances.WithoutVirtualAddress(service) with
         {
             PeerName = peer,
-            Ports =
-                hasConsulServer || NamedPorts.FaultOf(service.Port, service.Ports) is not null ? null : service.Ports,
+            Ports = dropsPorts || NamedPorts.FaultOf(service.Port, service.Ports) is not null ? null : service.Ports,
             Weights =
                 service.Weights is { } weights && weights.FaultOfRange() is null
                     ? weights

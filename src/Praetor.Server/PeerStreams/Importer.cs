@@ -6,6 +6,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.PeerStreams;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
 using Praetor.Server.Commands;
 
 namespace Praetor.Server.PeerStreams;
@@ -81,8 +82,8 @@ internal sealed class Importer(Peering peering, TokenBucket pace, StreamParts pa
 
         var began = parts.Time.GetTimestamp();
         var view = parts.Store.View();
-        var hasConsulServer = parts.Servers.ConsulServer(inAnyDatacenter: false) is not null;
-        var wanted = ImportRules.Rewritten(peering.Name, instances, hasConsulServer);
+        var dropsPorts = parts.Versions.Usable < ClusterFeatures.Ports.Version;
+        var wanted = ImportRules.Rewritten(peering.Name, instances, dropsPorts);
         var plan = new ImportPlan(view, name, peering.Name, wanted);
         var excess = plan.Entries.Count == 0 ? null : _quota.Admit(view, name, wanted);
         var comparing = (int)parts.Time.GetElapsedTime(began).TotalMilliseconds * CostOfMillisecond;

@@ -14,7 +14,7 @@ internal static class PeerStreamsFeature
             Proposals = core.Proposals,
             Statuses = new StreamStatuses(),
             Settings = core.Settings,
-            Servers = core.Directory,
+            Versions = core.VersionLimits,
             Certificates = core.Seams.Certificates,
             Time = core.Time,
             Logger = core.Logger<StreamSession>(),

@@ -5,7 +5,7 @@ using Praetor.Model.Operations;
 using Praetor.Model.Protos;
 using Praetor.Model.Rpc;
 using Praetor.Server.Commands;
-using Praetor.Server.Requests;
+using Praetor.Server.Versions;
 using Praetor.State;
 
 namespace Praetor.Server.PeerStreams;
@@ -21,7 +21,7 @@ internal sealed record StreamParts
 
     public required ServerSettings Settings { get; init; }
 
-    public required ServerDirectory Servers { get; init; }
+    public required VersionLimits Versions { get; init; }
 
     /// <summary>Reads the roots that a peer sends.</summary>
     public required ICertificateIssuer Certificates { get; init; }

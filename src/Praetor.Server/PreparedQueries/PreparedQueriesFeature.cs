@@ -5,9 +5,7 @@ internal static class PreparedQueriesFeature
 {
     public static void AddTo(ServerCore core)
     {
-        new PreparedQueryHandlers(core.Proposals, core.Queries, core.Store, core.Directory, core.Seams.Ids).AddTo(
-            core.Methods
-        );
+        new PreparedQueryHandlers(core.Proposals, core.Queries, core.Store, core.Seams.Ids).AddTo(core.Methods);
         var lookup = new QueryLookup(core.Settings, core.NewRandom());
         var failover = new QueryFailover(
             core.Directory,

@@ -15,13 +15,7 @@ using Praetor.State.PreparedQueries;
 namespace Praetor.Server.PreparedQueries;
 
 /// <summary>The definitions of prepared queries: <c>PreparedQuery.Apply</c>, <c>Get</c> and <c>List</c>.</summary>
-internal sealed class PreparedQueryHandlers(
-    Proposals proposals,
-    BlockingQuery queries,
-    StateStore store,
-    ServerDirectory servers,
-    IIdSource ids
-)
+internal sealed class PreparedQueryHandlers(Proposals proposals, BlockingQuery queries, StateStore store, IIdSource ids)
 {
     // Hundreds of usual queries. A session's ID is no secret: every reader of a lock sees it.
     private const int BytesWithoutRightMax = 256 * 1024;
@@ -120,13 +114,6 @@ internal sealed class PreparedQueryHandlers(
         if (QueryRules.FaultOf(query) is { } fault)
         {
             return RpcError.Invalid($"Invalid prepared query: {fault}");
-        }
-
-        if (query.Service.SamenessGroup.Length > 0 && servers.ConsulServer(inAnyDatacenter: false) is { } consul)
-        {
-            return RpcError.Invalid(
-                $"Invalid prepared query: Consul 1.16 does not have SamenessGroup, and the server {GoQuote.Quote(consul)} runs Consul"
-            );
         }
 
         if (DenialOfQuery(query, permissions) is { } excess)

@@ -60,15 +60,6 @@ internal sealed class ServerDirectory(GossipPool lan, GossipPool? wan, string da
             )
             : null;
 
-    /// <summary>
-    /// The name of a server of Consul in this datacenter, or with the flag in any; null if all are Praetor's.
-    /// </summary>
-    public string? ConsulServer(bool inAnyDatacenter) =>
-        LogReaders()
-            .Concat(inAnyDatacenter ? Others() : [])
-            .FirstOrDefault(static known => !known.Server.IsPraetor)
-            ?.Server.Name;
-
     /// <summary>The member that is this server of the Raft group; null if gossip does not know its ID.</summary>
     public KnownServer? Find(RaftServer server) => Find(server.Id, server.Address);
 

@@ -22,7 +22,6 @@ internal sealed class SessionHandlers(
     StateStore store,
     SessionRenewals renewals,
     SerfHealthWait serfHealth,
-    ServerDirectory servers,
     ServerSettings settings,
     IIdSource ids
 )
@@ -70,12 +69,6 @@ internal sealed class SessionHandlers(
         if (!TryCheck(session, out var text))
         {
             return RpcError.Invalid(text);
-        }
-
-        // A Consul server may have joined after the check was registered.
-        if (NewerCatalogFields.FaultOf([], store.View().ChecksSetBy(session), servers) is { } newer)
-        {
-            return RpcError.Invalid(newer);
         }
 
         await serfHealth.WaitAsync(session, cancellationToken);

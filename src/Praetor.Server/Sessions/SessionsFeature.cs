@@ -13,7 +13,6 @@ internal static class SessionsFeature
             core.Store,
             renewals,
             serfHealth,
-            core.Directory,
             core.Settings,
             core.Seams.Ids
         ).AddTo(core.Methods);

@@ -11,6 +11,7 @@ using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
 using Praetor.Server.Commands;
 using Praetor.Server.Journal;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server.Snapshots;
 
@@ -28,6 +29,7 @@ internal sealed class SnapshotHandlers(
     JournalNotes notes,
     State.StateStore store,
     StateQuota quota,
+    VersionChanges versions,
     ServerSettings settings,
     TimeProvider time,
     Func<Task> restored
@@ -120,7 +122,7 @@ internal sealed class SnapshotHandlers(
             var meta = SnapshotMeta.FromArchive(
                 await SnapshotArchive.ReadAsync(archive, upload.State, StateBytesMax, cancellationToken)
             );
-            if (!FitsQuota(upload))
+            if (!FitsQuota(upload, out var versionNeeded))
             {
                 Rejections.Count(RejectionReason.StateQuota);
                 return new RpcError(
@@ -130,8 +132,12 @@ internal sealed class SnapshotHandlers(
                 );
             }
 
-            // From here on it is finished whether the client waits or not.
-            return await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, permissions);
+            // Once the restore has begun, it is finished whether the client waits or not.
+            return await versions.RestoreAsync(
+                versionNeeded,
+                async () => await FinishAsync(await raft.RestoreAsync(upload, meta.Index), meta, permissions),
+                cancellationToken
+            );
         }
         catch (SnapshotArchiveException damaged)
         {
@@ -213,10 +219,13 @@ internal sealed class SnapshotHandlers(
     /// Reads the whole state into a store of its own: a record that cannot be read would end every server that restores
     /// it.
     /// </summary>
-    private bool FitsQuota(StateUpload upload)
+    private bool FitsQuota(StateUpload upload, out int versionNeeded)
     {
         using var state = upload.OpenWritten();
-        return StateArchive.Restore(new State.StateStore(), state, quota.BytesMaxWithReserve, live: store);
+        var trial = new State.StateStore();
+        var fits = StateArchive.Restore(trial, state, quota.BytesMaxWithReserve, live: store);
+        versionNeeded = VersionObstacles.VersionNeededBy(trial.View());
+        return fits;
     }
 
     private async ValueTask<RpcError?> FinishAsync(GroupStatus status, SnapshotMeta meta, Authorizer author)

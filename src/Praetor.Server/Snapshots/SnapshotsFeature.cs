@@ -1,13 +1,19 @@
 using Praetor.Links.Snapshots;
 using Praetor.Server.Gossip;
 using Praetor.Server.Journal;
+using Praetor.Server.Versions;
 
 namespace Praetor.Server.Snapshots;
 
 /// <summary>Builds the handlers that save and restore snapshots. They use streams instead of RPC methods.</summary>
 internal static class SnapshotsFeature
 {
-    public static SnapshotHandlers AddTo(ServerCore core, JournalNotes journal, LeaderAnnouncement announcement)
+    public static SnapshotHandlers AddTo(
+        ServerCore core,
+        JournalNotes journal,
+        LeaderAnnouncement announcement,
+        VersionChanges versions
+    )
     {
         var remote = new RemoteSnapshots(
             core.Seams.SnapshotDialer,
@@ -25,6 +31,7 @@ internal static class SnapshotsFeature
             journal,
             core.Store,
             core.Quota,
+            versions,
             core.Settings,
             core.Time,
             RestoredAsync

@@ -10,7 +10,6 @@ internal static class TransactionsFeature
             core.Store,
             core.RecordLocks,
             core.LockDelays,
-            core.Directory,
             core.Settings
         ).AddTo(core.Methods);
 }

@@ -21,7 +21,6 @@ internal sealed class TxnHandlers(
     StateStore store,
     RecordLocks locks,
     LockDelays lockDelays,
-    ServerDirectory servers,
     ServerSettings settings
 )
 {
@@ -234,16 +233,6 @@ internal sealed class TxnHandlers(
             _ when denial is not null => denial.Text,
             { KV: { Verb: KvOp.Lock, Entry.Key: var key } } when lockDelays.IsDelayed(key) =>
                 $"failed to lock key {GoQuote.Quote(key.Span)} due to lock delay",
-            { Service: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => NewerCatalogFields.FaultOf(
-                [write.Service],
-                [],
-                servers
-            ),
-            { Check: { Verb: TxnVerb.Set or TxnVerb.Cas } write } => NewerCatalogFields.FaultOf(
-                [],
-                [write.Check],
-                servers
-            ),
             _ => null,
         };
 }

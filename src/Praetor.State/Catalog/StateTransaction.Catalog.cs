@@ -1,5 +1,7 @@
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
 using Praetor.Model.Catalog;
+using Praetor.Model.Versions;
 using Praetor.State.Catalog;
 
 namespace Praetor.State;
@@ -52,6 +54,18 @@ public sealed partial class StateTransaction
             DeleteNode(request.Node, request.PeerName);
         }
     }
+
+    /// <summary>
+    /// Whether a write leaves a record unchanged. At Consul's cluster version, only the fields that Consul compares
+    /// count. Otherwise the servers would have different indexes, and a check-and-set would succeed on only some.
+    /// </summary>
+    private bool IsSame<T>(T present, T written, Func<T, T> comparedByConsul)
+        where T : class, IContentRecord<T> =>
+        present.SameContent(written)
+        || (
+            comparedByConsul(present).SameContent(comparedByConsul(written))
+            && View.ClusterVersion.Version == ClusterVersions.Consul
+        );
 
     private WriteOutcome EnsureCheckOf(RegisterRequest request, HealthCheck check)
     {

@@ -53,7 +53,11 @@ public sealed partial class StateTransaction
         // The node's name in another case is no change.
         if (
             present is not null
-            && present.SameContent(present.Node == written.Node ? written : written with { Node = present.Node })
+            && IsSame(
+                present,
+                present.Node == written.Node ? written : written with { Node = present.Node },
+                UncomparedFields.Without
+            )
         )
         {
             return WriteOutcome.Done;

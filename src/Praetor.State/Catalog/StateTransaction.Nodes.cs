@@ -112,11 +112,11 @@ public sealed partial class StateTransaction
     /// <summary>
     /// A name in another case is no change: the stored spelling stays until something else changes too.
     /// </summary>
-    private static bool IsUnchanged(Node present, Node node) =>
+    private bool IsUnchanged(Node present, Node node) =>
         present.Name == node.Name
-            ? present.SameContent(node)
+            ? IsSame(present, node, UncomparedFields.Without)
             : NameCase.SameWhenFolded(present.Name, node.Name)
-                && present.SameContent(node with { Name = present.Name });
+                && IsSame(present, node with { Name = present.Name }, UncomparedFields.Without);
 
     /// <summary>
     /// The living node that has the name already, if it is another. A node counts as living while its serf check says

@@ -41,7 +41,7 @@ public sealed partial class StateTransaction
             IndexTable.Set(_store, IndexTable.MeshTopology, Index);
         }
 
-        if (present is not null && present.Service.SameContent(written))
+        if (present is not null && IsSame(present.Service, written, UncomparedFields.Without))
         {
             return WriteOutcome.Done;
         }

@@ -3,6 +3,7 @@ using Praetor.Agent;
 using Praetor.Agent.AutoConfig;
 using Praetor.Agent.Diagnosis;
 using Praetor.Agent.Membership;
+using Praetor.Agent.Servers;
 using Praetor.Configuration;
 using Praetor.Foundation.Limits;
 using Praetor.Foundation.Loops;
@@ -456,7 +457,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
     ) =>
         new()
         {
-            Server = links.AgentLink,
+            Server = new FeatureCheck(links.AgentLink, () => pools.Lan.View.Members),
             Tokens = role.Tokens,
             Pools = pools,
             Disk = _config.DevMode ? null : data.Disk,

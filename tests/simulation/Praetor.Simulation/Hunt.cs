@@ -28,6 +28,7 @@ internal sealed record Hunt(Func<int, SimulationReport> Scenario, int FirstSeed,
             "mesh" => MeshScenario.Run,
             "peering" => PeeringScenario.Run,
             "catch-up" => CatchUpScenario.Run,
+            "versions" => VersionScenario.Run,
             "members" => MemberScenario.Run,
             _ => null,
         };

@@ -1,5 +1,4 @@
 using System.Globalization;
-using Praetor.Links.Archives;
 using Praetor.Model.Catalog;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Routing;
@@ -133,10 +132,7 @@ internal sealed class PeeredCluster(ServerWorld world, string datacenter, string
             return;
         }
 
-        var (archive, state) = (new MemoryStream(), StateComparer.FileOf(leader, index, "state.bin"));
-        var meta = StateComparer.FileOf(leader, index, "meta.json");
-        await SnapshotArchive.WriteAsync(meta, new MemoryStream(state), state.Length, archive, CancellationToken.None);
-        _archive = archive.ToArray();
+        _archive = await StateComparer.ArchiveAsync(leader, index);
     }
 
     /// <returns>Whether the last archive was restored.</returns>

@@ -5,6 +5,7 @@ using Praetor.Foundation.Loops;
 using Praetor.Foundation.Wire;
 using Praetor.Gossip.Pool;
 using Praetor.Gossip.Swim;
+using Praetor.Model.Membership;
 using Praetor.Model.Rpc;
 using Praetor.Server;
 using Praetor.TestKit.Ids;
@@ -55,6 +56,7 @@ internal sealed class SimulatedServer
                     NodeName = slot.Name,
                     Datacenter = slot.Datacenter,
                     BootstrapExpect = ServerWorld.Count,
+                    ClusterVersionMax = MemberVersion.ClusterVersionOf(slot.Tags),
                     LogVerificationInterval = VerificationInterval,
                     SessionTtlMin = TimeSpan.FromSeconds(1),
                     Journal = new(BytesMax: 16 << 10, TimeSpan.FromMinutes(5), new() { Keep = [""] }),

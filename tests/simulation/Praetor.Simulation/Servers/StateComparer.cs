@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Security.Cryptography;
+using Praetor.Links.Archives;
 using Praetor.Model.Snapshots;
 
 namespace Praetor.Simulation.Servers;
@@ -77,10 +78,19 @@ internal sealed class StateComparer(ServerWorld world)
             }
         );
 
+    /// <summary>Packs the snapshot that <see cref="CompareAsync"/> has taken at an index.</summary>
+    public static async Task<byte[]> ArchiveAsync(ServerSlot slot, ulong index)
+    {
+        var (archive, state) = (new MemoryStream(), FileOf(slot, index, "state.bin"));
+        var meta = FileOf(slot, index, "meta.json");
+        await SnapshotArchive.WriteAsync(meta, new MemoryStream(state), state.Length, archive, CancellationToken.None);
+        return archive.ToArray();
+    }
+
     /// <summary>
     /// A file of the snapshot on the disk. Its archive is not written: that would leave the simulated world's thread.
     /// </summary>
-    public static byte[] FileOf(ServerSlot slot, ulong index, string file)
+    private static byte[] FileOf(ServerSlot slot, ulong index, string file)
     {
         var snapshot = slot
             .Disk.List(SnapshotsFolder)

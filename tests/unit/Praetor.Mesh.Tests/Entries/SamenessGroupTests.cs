@@ -3,6 +3,7 @@ using Praetor.Mesh.Entries;
 using Praetor.Mesh.Intentions;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Intentions;
+using Praetor.Model.Versions;
 using Xunit;
 using static Praetor.Mesh.Tests.Entries.TestEntries;
 
@@ -106,8 +107,8 @@ public sealed class SamenessGroupTests
             EntryChecks.FaultOfDeletion(SetOf(group, entry), group)
         );
         Assert.Null(EntryChecks.FaultOfDeletion(SetOf(group), group));
-        Assert.Equal(["SamenessGroup"], NewerFields.In(entry));
-        Assert.Equal(["the kind sameness-group"], NewerFields.In(group));
+        Assert.Equal("SamenessGroup", FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul));
+        Assert.Equal("the kind sameness-group", FeatureSearch.In(group)?.MissingIn(ClusterVersions.Consul));
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Text;
 using Praetor.Foundation.Hcl;
 using Praetor.Model.ConfigEntries;
 using Praetor.Model.ConfigEntries.Gateways;
+using Praetor.Model.Versions;
 using Xunit;
 
 namespace Praetor.Model.Tests.ConfigEntries;
@@ -42,7 +43,7 @@ public sealed class NewerFieldsTests
     [InlineData(
         "http-route",
         "'Rules':[{'Filters':{'TimeoutFilter':{'RequestTimeout':5000000000}},'Services':[{'Name':'b','Filters':{'JWT':{},'RetryFilter':{'RetryOnStatusCodes':[503]}},'ResponseFilters':{'Headers':[{'Remove':['h']}]}}]}]",
-        "RetryFilter TimeoutFilter JWT ResponseFilters"
+        "TimeoutFilter ResponseFilters RetryFilter JWT"
     )]
     [InlineData("file-system-certificate", "'certificate':'/c','private_key':'/k'", "the kind file-system-certificate")]
     [InlineData(
@@ -87,7 +88,11 @@ public sealed class NewerFieldsTests
         var (entry, fault) = Read(kind, fields);
 
         Assert.Null(fault);
-        Assert.Equal(newer, string.Join(' ', NewerFields.In(entry!))); // Without a fault there is an entry.
+        Assert.Equal(
+            newer,
+            FeatureSearch.In(entry)?.MissingIn(ClusterVersions.Consul).Replace(", ", " ", StringComparison.Ordinal)
+                ?? ""
+        );
     }
 
     [Theory]

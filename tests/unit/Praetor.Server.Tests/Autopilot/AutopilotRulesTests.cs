@@ -69,6 +69,16 @@ public sealed class AutopilotRulesTests
         Assert.Equal(before.Servers[2].StableSince, now.Servers[2].StableSince);
     }
 
+    [Theory]
+    [InlineData(50, 1)]
+    [InlineData(51, 0)]
+    public void A_new_server_votes_only_when_it_has_the_entry_that_lowered_the_version(ulong floor, int promoted)
+    {
+        var input = Input(3, seconds: 0, voters: 2, last: 50) with { ReplayFloor = floor };
+
+        Assert.Equal(promoted, AutopilotRules.Suffrages(input, AutopilotRules.Health(input, before: null)).Count);
+    }
+
     [Fact]
     public void A_new_server_votes_after_the_stabilization_time()
     {

@@ -1,5 +1,4 @@
 using System.Text;
-using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Json;
 using Praetor.Model.Operations;
@@ -8,7 +7,6 @@ using Praetor.Model.Transactions;
 using Praetor.Server.Catalog;
 using Praetor.Server.PeerStreams;
 using Praetor.Server.Tests.Running;
-using Praetor.TestKit.Gossip;
 using Xunit;
 
 namespace Praetor.Server.Tests.Catalog;
@@ -60,22 +58,26 @@ public sealed class NewerCatalogFieldsTests
     [Fact]
     public async Task Leader_rejects_the_fields_while_a_Consul_server_is_a_member()
     {
-        await using var server = await StartAsync(revision: "abcdef");
+        await using var server = await RunningServer.StartAsConsulAsync(RunningServer.Settings);
         await server.CallAsync(CatalogMethods.Register, OnNode with { Service = ServiceWith("'Ports':[]") });
 
         var ports = await server.TryAsync(CatalogMethods.Register, OnNode with { Service = Web });
         var check = await server.TryAsync(CatalogMethods.Register, OnNode with { Check = Alive });
-        var transaction = await server.CallAsync(TxnMethods.Apply, SetBoth());
+        var transaction = await server.TryAsync(TxnMethods.Apply, SetBoth());
 
-        string[] expected = ["service \"web\" uses Ports", "check \"alive\" uses SessionName"];
-        Assert.Equal(expected, new[] { ports, check }.Select(static it => it.Error?.Text.Split(',')[0]));
-        Assert.Equal(expected, transaction.Errors?.Select(static it => it.What.Split(',')[0]));
+        Assert.StartsWith("The write uses Ports, which", ports.Error?.Text, StringComparison.Ordinal);
+        Assert.StartsWith("The write uses SessionName, which", check.Error?.Text, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "The write uses Ports, SessionName, which",
+            transaction.Error?.Text,
+            StringComparison.Ordinal
+        );
     }
 
     [Fact]
     public async Task Stored_fields_are_obstacles_to_a_downgrade()
     {
-        await using var server = await StartAsync(Release.Revision);
+        await using var server = await RunningServer.StartAsync();
         await server.CallAsync(CatalogMethods.Register, OnNode);
         Assert.Null((await server.CallAsync(TxnMethods.Apply, SetBoth())).Errors);
 
@@ -126,12 +128,4 @@ public sealed class NewerCatalogFieldsTests
                 },
             ],
         };
-
-    /// <summary>The revision in a member's tags says whether the member runs Praetor or Consul.</summary>
-    private static Task<RunningServer> StartAsync(string revision)
-    {
-        var tags = RunningServer.Tags("dc1");
-        tags["build"] = $"1.16.4:{revision}";
-        return RunningServer.StartAsync(LonePool.Of("alpha", tags, TimeProvider.System), wan: null);
-    }
 }

@@ -70,7 +70,7 @@ public sealed class RecordedStepsTests
         {
             var (isDecided, decided) = Decide(
                 entry.Data.Span,
-                new EntryLimits(_store.View().EntrySet(null).Value, isLimited: true, consulServer: "consul")
+                new EntryLimits(_store.View().EntrySet(null).Value, isLimited: true, mayReachConsul: true)
             );
             var applied = (machine.ApplyAlone(entry) as CommandResult.Refused)?.Text;
             Assert.True(

@@ -36,7 +36,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
 
     public async ValueTask InitializeAsync()
     {
-        _server = await RunningServer.StartAsync(
+        _server = await RunningServer.StartAsConsulAsync(
             RunningServer.WithMesh with
             {
                 Acl = new()
@@ -510,7 +510,7 @@ public sealed class LimitedWriterTests : IAsyncLifetime
         ];
 
         Assert.Contains(
-            "uses MaxRequestHeadersKB, which Consul 1.16 does not have",
+            "uses MaxRequestHeadersKB, which needs cluster version 1",
             (await _server.TryWriteAsync(Entry("service-defaults", "web", "'MaxRequestHeadersKB':96"), Root))?.Text,
             StringComparison.Ordinal
         );

@@ -22,7 +22,7 @@ public sealed class OversizedChainTests
         Assert.True(Apply(ProxyProtocol.Filled(ConfigEntry.Of(ConfigEntryKinds.ProxyDefaults, defaults))));
     }
 
-    private EntryLimits Leader => new(_store.View().EntrySet(null).Value, isLimited: false, consulServer: null);
+    private EntryLimits Leader => new(_store.View().EntrySet(null).Value, isLimited: false, mayReachConsul: false);
 
     [Theory]
     [InlineData(101, 1, "nests more than 100 splitters")]

@@ -113,7 +113,6 @@ public sealed class ServerDirectoryTests
             var directory = new ServerDirectory(own.Pool, wan: null, "dc1") { RaftPeers = () => peers };
 
             Assert.Equal(isPeer, directory.HasServerWithoutFeatures());
-            Assert.Equal(isPeer ? old.Name : null, directory.ConsulServer(inAnyDatacenter: false));
         });
 
     private static RaftServer ServerAt(PoolMember member) =>

@@ -11,6 +11,7 @@ using Praetor.Gossip.Pool;
 using Praetor.Gossip.Serf;
 using Praetor.Links;
 using Praetor.Links.Snapshots;
+using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Rpc;
 using Praetor.Model.Snapshots;
@@ -144,6 +145,14 @@ internal sealed class RunningServer : IAsyncDisposable
         return server;
     }
 
+    /// <summary>Starts a server that announces itself as Consul, and so decides as it would beside Consul.</summary>
+    public static Task<RunningServer> StartAsConsulAsync(ServerSettings settings)
+    {
+        var tags = Tags("dc1");
+        tags["build"] = "1.16.4:f8cda0a9";
+        return StartAsync(LonePool.Of("alpha", tags, TimeProvider.System), wan: null, settings: settings);
+    }
+
     /// <summary>Starts one with a gossip key, and with seams of a test's making.</summary>
     public static async Task<RunningServer> StartEncryptedAsync(
         ServerSettings settings,
@@ -221,7 +230,7 @@ internal sealed class RunningServer : IAsyncDisposable
             ["dc"] = datacenter,
             ["id"] = Id.Value,
             ["port"] = "8300",
-            ["build"] = "1.16.4:praetor",
+            ["build"] = Release.BuildTag,
         };
 
     public TokenResolver Tokens => _server.Tokens;

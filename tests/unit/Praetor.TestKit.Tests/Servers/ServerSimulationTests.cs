@@ -22,6 +22,10 @@ public sealed class ServerSimulationTests
     public void Peered_clusters_break_no_property_in_simulated_runs() =>
         Parallel.For(1, Effort.IsFull ? 21 : 2, static seed => PeeringScenario.Run(seed));
 
+    [Fact]
+    public void An_older_server_breaks_no_property_in_simulated_runs() =>
+        Parallel.For(1, Effort.IsFull ? 41 : 5, static seed => VersionScenario.Run(seed));
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -85,6 +85,38 @@ operations:
     responses:
       200: ReaderList; The readers.
 
+  - id: getClusterVersion
+    call: GET /v1/praetor/cluster-version
+    summary: Read the cluster version
+    description: Returns the cluster version, which determines the features that the servers accept.
+    permission: "`operator:read`. The names of records in `Conflicts` need `acl:write`."
+    uses: [dc]
+    responses:
+      200: ClusterVersionStatus; The version and its limits.
+
+  - id: holdClusterVersion
+    call: PUT /v1/praetor/cluster-version/hold
+    summary: Hold the cluster version
+    description: >-
+      Lowers the cluster to a version, holds it there, and makes every server take a snapshot. The request fails if a
+      stored record uses a feature of a higher version.
+    permission: "`operator:write`."
+    uses: [dc]
+    example: /v1/praetor/cluster-version/hold?version=1
+    parameters:
+      version: required int32; The version to hold, which must not be above the current version.
+    responses:
+      200: boolean; Always `true`.
+
+  - id: releaseClusterVersion
+    call: PUT /v1/praetor/cluster-version/release
+    summary: Release the cluster version
+    description: Releases the hold, so that the leader raises the version as far as all servers support it.
+    permission: "`operator:write`."
+    uses: [dc]
+    responses:
+      200: boolean; Always `true`.
+
   - id: compareServerStates
     call: PUT /v1/praetor/state-hash
     summary: Compare the states of the servers

@@ -1,0 +1,52 @@
+using System.Globalization;
+using Praetor.Http.Exchanges;
+using Praetor.Http.Requests;
+using Praetor.Http.Routing;
+using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
+
+namespace Praetor.Http.Operations;
+
+/// <summary>Reads and holds the cluster version: <c>/v1/praetor/cluster-version</c>.</summary>
+internal sealed class ClusterVersionEndpoints(ApiAgent agent)
+{
+    public IEnumerable<Route> Routes =>
+        [
+            new Route("/v1/praetor/cluster-version", ["GET"], ReadAsync),
+            new Route("/v1/praetor/cluster-version/hold", ["PUT"], HoldAsync),
+            new Route("/v1/praetor/cluster-version/release", ["PUT"], exchange => ChangeAsync(exchange, held: null)),
+        ];
+
+    private async ValueTask ReadAsync(ApiExchange exchange)
+    {
+        var request = new DCSpecificRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+        };
+        var result = await agent.Server.CallAsync(VersionMethods.Get, request, exchange.Aborted);
+        await (
+            result.TryGet(out var status, out var error)
+                ? exchange.RespondWithJsonAsync(status)
+                : exchange.RespondWithErrorAsync(error)
+        );
+    }
+
+    private ValueTask HoldAsync(ApiExchange exchange) =>
+        ushort.TryParse(exchange.Query.Get("version"), CultureInfo.InvariantCulture, out var version)
+            ? ChangeAsync(exchange, version)
+            : exchange.RespondBadRequestAsync("The parameter version must be a cluster version, such as 0 or 1");
+
+    private async ValueTask ChangeAsync(ApiExchange exchange, int? held)
+    {
+        var request = new VersionHoldRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            IsHeld = held is not null,
+            Version = held ?? 0,
+        };
+        var result = await agent.Server.CallAsync(VersionMethods.Hold, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+}

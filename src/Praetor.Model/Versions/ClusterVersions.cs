@@ -1,0 +1,17 @@
+namespace Praetor.Model.Versions;
+
+/// <summary>
+/// The cluster versions. A version is a set of replicated features that every Raft peer supports. See
+/// docs/decisions/0016-a-cluster-version.md.
+/// </summary>
+public static class ClusterVersions
+{
+    /// <summary>Consul 1.16. This is also the version of a state that has no version record.</summary>
+    public const int Consul = 0;
+
+    /// <summary>The features of Praetor 1.0.</summary>
+    public const int V1 = 1;
+
+    /// <summary>The highest version that this executable supports.</summary>
+    public const int Latest = V1;
+}

@@ -1,0 +1,171 @@
+using Microsoft.Extensions.Logging;
+using Praetor.Consensus;
+using Praetor.Foundation.Limits;
+using Praetor.Foundation.Text;
+using Praetor.Model.Membership;
+using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
+using Praetor.Server.ConfigEntries;
+using Praetor.State;
+using static System.FormattableString;
+
+namespace Praetor.Server.Versions;
+
+/// <summary>
+/// The leader's operations that can lower the cluster version: the admission of an older server, an operator's hold,
+/// and a restore. Each runs while the <see cref="VersionGate"/> is closed.
+/// </summary>
+internal sealed partial class VersionChanges(
+    StateStore store,
+    VersionGate gate,
+    VersionLimits limits,
+    EntryTurns entryTurns,
+    TimeProvider time,
+    ILogger<VersionChanges> logger
+)
+{
+    // The leader tries to admit a server again every few seconds.
+    private readonly TokenBucket _conflictLogs = new(perSecond: 1.0 / 60, burst: 1, time);
+
+    /// <summary>Says why a server is too old for the stored records. Returns null if it can store them all.</summary>
+    public string? FaultOfPeer(ServerMember server, bool namesRecords) =>
+        VersionObstacles.Describe(store.View(), server.ClusterVersion, namesRecords) is { } obstacles
+            ? $"The server {GoQuote.Quote(server.Name)} is too old to be a Raft peer, because {obstacles}"
+            : null;
+
+    /// <summary>Lowers the version for a server if necessary, and then adds the server.</summary>
+    /// <param name="add">Changes the Raft configuration. The version cannot rise until it returns.</param>
+    /// <returns>Whether the server was added.</returns>
+    public async ValueTask<bool> TryAdmitAsync(
+        ServerMember server,
+        Func<ValueTask<bool>> add,
+        CancellationToken cancellationToken
+    )
+    {
+        if (server.ClusterVersion >= ClusterVersions.Latest)
+        {
+            return await add();
+        }
+
+        // This first search keeps a server that cannot join from closing the gate at every attempt.
+        if (FaultOfPeer(server, namesRecords: true) is { } conflict)
+        {
+            if (_conflictLogs.TryTake())
+            {
+                LogConflict(logger, conflict);
+            }
+
+            return false;
+        }
+
+        var error = await CloseAsync(
+            async term =>
+                await LowerAsync(server.ClusterVersion, limits.Stored.IsHeld, namesRecords: false, term)
+                ?? (gate.LeadsIn(term) && await add() ? null : RpcError.NoLeader),
+            cancellationToken
+        );
+        return error is null;
+    }
+
+    /// <summary>
+    /// Lowers the version if a server that is already a peer does not support it. For example, Consul has restored a
+    /// snapshot with a version record, and is now being migrated.
+    /// </summary>
+    public async ValueTask AdaptToAsync(ServerMember peer, CancellationToken cancellationToken)
+    {
+        if (peer.ClusterVersion < limits.Stored.Version)
+        {
+            await TryAdmitAsync(peer, static () => ValueTask.FromResult(true), cancellationToken);
+        }
+    }
+
+    public ValueTask<RpcError?> HoldAsync(int version, bool namesRecords, CancellationToken cancellationToken) =>
+        CloseAsync(
+            async term =>
+                limits.Stored.Version is var current && (version < 0 || version > current)
+                    ? RpcError.Invalid(
+                        Invariant(
+                            $"The version to hold must be between 0 and the current cluster version, which is {current}"
+                        )
+                    )
+                    : await LowerAsync(version, isHeld: true, namesRecords, term),
+            cancellationToken
+        );
+
+    public async ValueTask<RpcError?> ReleaseAsync(CancellationToken cancellationToken)
+    {
+        var error = await gate.CloseAsync(
+            async term =>
+                limits.Stored.IsHeld ? await gate.StoreAsync(limits.Stored.Version, isHeld: false, term) : null,
+            cancellationToken
+        );
+        await gate.RaiseAsync(cancellationToken);
+        return error;
+    }
+
+    /// <summary>Runs a restore, unless a peer or a hold does not allow the snapshot's version.</summary>
+    /// <param name="needed">The result of <see cref="VersionObstacles.VersionNeededBy"/> for the snapshot.</param>
+    public ValueTask<RpcError?> RestoreAsync(
+        int needed,
+        Func<ValueTask<RpcError?>> restore,
+        CancellationToken cancellationToken
+    ) =>
+        CloseAsync(
+            async term =>
+            {
+                List<VersionLimit> exceeded = [.. limits.OfCluster().Where(it => it.Version < needed)];
+                if (exceeded.Count > 0)
+                {
+                    return RpcError.Invalid(
+                        Invariant(
+                            $"The snapshot was not restored. It needs cluster version {needed}, but {VersionLimit.Explain(exceeded)}"
+                        )
+                    );
+                }
+
+                var before = limits.Stored;
+                return await restore() ?? await KeepHoldAsync(before, term);
+            },
+            cancellationToken
+        );
+
+    /// <summary>A restore replaces the version record, but must not release an operator's hold.</summary>
+    private async ValueTask<RpcError?> KeepHoldAsync(VersionRecord before, Term term) =>
+        before.IsHeld && await gate.StoreAsync(before.Version, isHeld: true, term) is { } error
+            ? new RpcError(
+                RpcErrorCode.Internal,
+                $"The snapshot was restored, but the cluster version may no longer be held: {error.Text}. Hold the version again"
+            )
+            : null;
+
+    /// <summary>
+    /// Also stops all writes of config entries, because two splitters that use no feature can crash Consul together.
+    /// </summary>
+    private ValueTask<RpcError?> CloseAsync(
+        Func<Term, ValueTask<RpcError?>> change,
+        CancellationToken cancellationToken
+    ) => entryTurns.PauseAsync(() => gate.CloseAsync(change, cancellationToken), cancellationToken);
+
+    /// <summary>Searches the state even at a low version, because builds without the gate wrote no version.</summary>
+    private async ValueTask<RpcError?> LowerAsync(int version, bool isHeld, bool namesRecords, Term term)
+    {
+        if (VersionObstacles.Describe(store.View(), version, namesRecords) is { } obstacles)
+        {
+            return RpcError.Invalid(
+                $"The version was not lowered, because {obstacles}. Change or delete these records"
+            );
+        }
+
+        var stored = limits.Stored;
+        return version < stored.Version || isHeld != stored.IsHeld
+            ? await gate.StoreAsync(version, isHeld, term)
+            : null;
+    }
+
+    [LoggerMessage(
+        EventId = 5478,
+        Level = LogLevel.Error,
+        Message = "{Conflict}. Upgrade or stop that server, or change the records that `praetor operator downgrade-check` lists"
+    )]
+    private static partial void LogConflict(ILogger logger, string conflict);
+}

@@ -1,0 +1,75 @@
+using Praetor.Foundation.Text;
+using Praetor.Mesh.Entries;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Operations;
+using Praetor.Model.Versions;
+using Praetor.State;
+using static System.FormattableString;
+
+namespace Praetor.Server.Versions;
+
+/// <summary>Finds the stored records that a server of a lower cluster version could not store. Pure.</summary>
+internal static class VersionObstacles
+{
+    // More names would make a log line unreadable. downgrade-check lists all records.
+    private const int NamesMax = 5;
+
+    public static IEnumerable<DowngradeObstacle> In(StateView view, int version)
+    {
+        if (version >= ClusterVersions.Latest)
+        {
+            return [];
+        }
+
+        var records =
+            from it in view.RecordsWithFeatures()
+            let used = FeatureSearch.In(it.Record)
+            where used?.Version > version
+            select new DowngradeObstacle
+            {
+                Kind = it.Kind,
+                Name = it.Name,
+                Uses = used.MissingIn(version),
+            };
+        return version == ClusterVersions.Consul ? records.Concat(ChainsThatStopConsul(view)) : records;
+    }
+
+    /// <summary>Returns a clause about the obstacles for a message, or null if there are none.</summary>
+    /// <param name="namesRecords">Whether the reader may see the names of all records.</param>
+    public static string? Describe(StateView view, int version, bool namesRecords)
+    {
+        var first = In(view, version).Take(NamesMax + 1).ToList();
+        if (first.Count == 0)
+        {
+            return null;
+        }
+
+        var names = first.Select(
+            static (it, at) => at < NamesMax ? $"{it.Kind} {GoQuote.Quote(it.Name)} ({it.Uses})" : "and others"
+        );
+        return Invariant($"stored records use features that cluster version {version} lacks")
+            + (namesRecords ? $": {string.Join(", ", names)}" : " (a token with acl:write shows their names)");
+    }
+
+    /// <summary>Returns the lowest cluster version that a server must support to load a state.</summary>
+    public static int VersionNeededBy(StateView view)
+    {
+        var version = view.ClusterVersion.Version;
+        while (In(view, version).Any())
+        {
+            version++;
+        }
+
+        return version;
+    }
+
+    private static IEnumerable<DowngradeObstacle> ChainsThatStopConsul(StateView view) =>
+        EntryChecks
+            .ChainsThatStopConsul(view.EntrySet(null).Value)
+            .Select(static name => new DowngradeObstacle
+            {
+                Kind = ConfigEntryKinds.ServiceSplitter,
+                Name = name,
+                Uses = "nested header changes, which crash Consul",
+            });
+}

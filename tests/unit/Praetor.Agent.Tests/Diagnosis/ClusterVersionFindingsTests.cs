@@ -1,0 +1,32 @@
+using Praetor.Agent.Diagnosis;
+using Praetor.Agent.Tests.Membership;
+using Praetor.Gossip.Serf;
+using Praetor.Model;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Diagnosis;
+
+public sealed class ClusterVersionFindingsTests
+{
+    private static readonly SerfMember[] Clients =
+    [
+        Members.Of("new", Members.Agent("1", build: Release.BuildTag)),
+        Members.Of("old", Members.Agent("2")),
+        Members.Of("gone", Members.Agent("3"), MemberStatus.Left),
+    ];
+
+    [Fact]
+    public void Running_agents_below_the_cluster_version_are_named() =>
+        Assert.EndsWith(
+            ": old",
+            Assert.Single(ClusterVersionFindings.Of(new() { Version = 1 }, Clients)).Problem,
+            StringComparison.Ordinal
+        );
+
+    [Fact]
+    public void Rejected_server_and_hold_are_reported() =>
+        Assert.Equal(
+            ["server-too-old", "version-held"],
+            ClusterVersionFindings.Of(new() { Held = true, Conflicts = ["s1"] }, Clients).Select(static it => it.Kind)
+        );
+}

@@ -1,0 +1,189 @@
+using System.Collections;
+using System.Globalization;
+using System.Reflection;
+using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.ConfigEntries;
+using Praetor.Model.Coordinates;
+using Praetor.Model.Encoded;
+using Praetor.Model.Kv;
+using Praetor.Model.Mesh;
+using Praetor.Model.Operations;
+using Praetor.Model.PreparedQueries;
+using Praetor.Model.Sessions;
+using Praetor.Model.Transactions;
+using Praetor.Model.Versions;
+using Xunit;
+
+namespace Praetor.Model.Tests.Versions;
+
+/// <summary>
+/// Compares the replicated records with consul-1.16.txt. For each field that the file lacks, the test builds a command
+/// that sets only that field, and <see cref="FeatureSearch"/> must find a feature in the command.
+/// </summary>
+public sealed class ClusterFeaturesTests
+{
+    private static readonly HashSet<string> KnownToConsul =
+    [
+        .. from line in File.ReadLines(Path.Combine(AppContext.BaseDirectory, "Versions", "consul-1.16.txt"))
+        where !line.StartsWith('#')
+        let words = line.Split(' ')
+        from member in words.Skip(1)
+        select $"{words[0]}.{member}",
+    ];
+
+    // The Raft commands in msgpack that store a record, and the requests that have another type than their command.
+    private static readonly Type[] Commands =
+    [
+        typeof(RegisterRequest),
+        typeof(DeregisterRequest),
+        typeof(KvsRequest),
+        typeof(SessionRequest),
+        typeof(TombstoneRequest),
+        typeof(Coordinate),
+        typeof(TxnRequest),
+        typeof(AutopilotSetConfigRequest),
+        typeof(SystemMetadataRequest),
+        typeof(PreparedQueryRequest),
+        typeof(IntentionRequest),
+        typeof(CARequest),
+        typeof(FederationStateRequest),
+        typeof(ServiceVirtualIP),
+        typeof(AclBootstrapEntry),
+        typeof(AclTokenSetEntry),
+        typeof(AclTokenSetRequest),
+        typeof(AclPolicySetEntry),
+        typeof(AclPolicySetRequest),
+        typeof(AclRoleSetEntry),
+        typeof(AclRoleSetRequest),
+        typeof(AclBindingRuleSetEntry),
+        typeof(AclBindingRuleSetRequest),
+        typeof(AclAuthMethodSetEntry),
+        typeof(AclAuthMethodSetRequest),
+    ];
+
+    [Fact]
+    public void Every_field_of_a_command_is_known_to_Consul_or_declared() =>
+        Assert.Empty(Commands.SelectMany(static type => UndeclaredIn(type, type.Name, static it => it)));
+
+    [Fact]
+    public void Every_kind_and_field_of_a_config_entry_is_known_to_Consul_or_declared() =>
+        Assert.All(
+            ConfigEntryKinds.All,
+            static kind =>
+            {
+                var type = RecordOf(kind);
+                var isKnown = KnownToConsul.Contains($"kind.{kind}");
+                Assert.Equal(isKnown, FeatureSearch.In(RequestFor(kind, New(type))) is null);
+                Assert.Empty(isKnown ? UndeclaredIn(type, kind, record => RequestFor(kind, record)) : []);
+            }
+        );
+
+    [Fact]
+    public void Only_the_journal_has_a_log_entry_type_that_Consul_lacks() =>
+        Assert.Equal(
+            [MessageType.Journal],
+            Enum.GetValues<MessageType>().Where(static it => !KnownToConsul.Contains($"MessageType.{it}"))
+        );
+
+    [Fact]
+    public void Every_feature_has_a_version_that_this_executable_supports() =>
+        Assert.All(
+            ClusterFeatures.All,
+            static it => Assert.InRange(it.Version, ClusterVersions.V1, ClusterVersions.Latest)
+        );
+
+    /// <param name="toCommand">Builds the command around a record of the type.</param>
+    private static IEnumerable<string> UndeclaredIn(Type type, string path, Func<object, object> toCommand) =>
+        FieldsOf(type)
+            // A sidecar's definition can contain a sidecar again.
+            .Where(field => path.Split('.').Count(it => it == field.Name) < 3)
+            .SelectMany(field =>
+            {
+                var element = ElementOf(field.PropertyType);
+                if (KnownToConsul.Contains($"{type.Name}.{field.Name}"))
+                {
+                    return UndeclaredIn(element, $"{path}.{field.Name}", With);
+                }
+
+                return FeatureSearch.In(With(Sample(element))) is null ? [$"{path}.{field.Name}"] : [];
+
+                object With(object value) => toCommand(Set(New(type), field, value));
+            });
+
+    private static Type RecordOf(string kind) => ConfigEntryKinds.Of(kind).GetType().GenericTypeArguments[0];
+
+    private static ConfigEntryRequest RequestFor(string kind, object record) =>
+        new((ConfigEntry)ConfigEntry.Of(kind, (dynamic)record));
+
+    private static bool IsRecord(Type type) =>
+        type.GetInterfaces()
+            .Any(static it => it.IsGenericType && it.GetGenericTypeDefinition() == typeof(IWireRecord<>));
+
+    private static IEnumerable<PropertyInfo> FieldsOf(Type type) =>
+        IsRecord(type)
+            ? type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(static it => it.CanWrite)
+            : [];
+
+    /// <summary>Unwraps lists, maps, nullable values and stored records.</summary>
+    private static Type ElementOf(Type type) => type.IsGenericType ? ElementOf(type.GenericTypeArguments[^1]) : type;
+
+    private static object New(Type type, params object[] arguments)
+    {
+        var record = Activator.CreateInstance(type, arguments)!; // Only a nullable value type gives null.
+        type.GetProperty("Verb")?.SetValue(record, TxnVerb.Set);
+        return record;
+    }
+
+    private static object Set(object record, PropertyInfo field, object element)
+    {
+        field.SetValue(record, Wrap(field.PropertyType, element));
+        return record;
+    }
+
+    /// <summary>Returns a value that is not empty, as far as the type allows that.</summary>
+    private static object Sample(Type type)
+    {
+        if (type.IsPrimitive || type == typeof(string))
+        {
+            return Convert.ChangeType(1, type, CultureInfo.InvariantCulture);
+        }
+
+        var sample = type == typeof(GoDuration) ? GoDuration.FromSeconds(1) : New(type);
+        foreach (var field in FieldsOf(type))
+        {
+            Set(sample, field, Sample(ElementOf(field.PropertyType)));
+        }
+
+        return sample;
+    }
+
+    /// <summary>The inverse of <see cref="ElementOf"/> for a value.</summary>
+    private static object Wrap(Type type, object element)
+    {
+        if (!type.IsGenericType || type.IsValueType)
+        {
+            return element;
+        }
+
+        var arguments = type.GenericTypeArguments;
+        var inner = Wrap(arguments[^1], element);
+        if (type.GetGenericTypeDefinition() == typeof(StoredRecord<>))
+        {
+            return New(type, inner);
+        }
+
+        if (arguments.Length == 2)
+        {
+            var map = (IDictionary)New(typeof(SortedList<,>).MakeGenericType(arguments));
+            map["key"] = inner;
+            return map;
+        }
+
+        var list = Array.CreateInstance(arguments[0], 1);
+        list.SetValue(inner, 0);
+        return list;
+    }
+}

@@ -1,0 +1,169 @@
+using Praetor.Foundation.Storage;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Rpc;
+using Praetor.Model.Versions;
+using Praetor.Server.Tests.Running;
+using Praetor.TestKit.Gossip;
+using Praetor.TestKit.Simulation;
+using Xunit;
+
+namespace Praetor.Server.Tests.Versions;
+
+/// <summary>The decisions of one leader. <c>VersionScenario</c> tests several servers under faults.</summary>
+public sealed class ClusterVersionTests
+{
+    private const string Root = "11111111-1111-4111-8111-111111111111";
+
+    private static readonly VersionHoldRequest Hold = new() { IsHeld = true, Version = ClusterVersions.Consul };
+    private static readonly RegisterRequest WithPorts = new()
+    {
+        Node = "n",
+        Address = "10.0.0.1",
+        Service = new()
+        {
+            Service = "web",
+            Ports =
+            [
+                new()
+                {
+                    Name = "http",
+                    Port = 80,
+                    Default = true,
+                },
+            ],
+        },
+    };
+
+    /// <summary>Bug: a token had other permissions on a Praetor server than on a Consul server.</summary>
+    [Fact]
+    public async Task Templated_policies_are_rejected_beside_a_Consul_server()
+    {
+        await using var server = await RunningServer.StartAsConsulAsync(
+            RunningServer.Settings with
+            {
+                Acl = new() { Enabled = true, InitialManagement = Root },
+            }
+        );
+        await server.AwaitFirstRoundAsync(Root);
+        AclTemplatedPolicy[] dns = [new() { TemplateName = "builtin/dns" }];
+
+        var token = await server.TryAsync(
+            AclMethods.TokenSet,
+            new()
+            {
+                Token = Root,
+                Create = true,
+                AclToken = new() { TemplatedPolicies = dns },
+            }
+        );
+        var role = await server.TryAsync(
+            AclMethods.RoleSet,
+            new()
+            {
+                Token = Root,
+                Role = new() { Name = "dns", TemplatedPolicies = dns },
+            }
+        );
+
+        Assert.Matches("TemplatedPolicies.*\"alpha\" in dc1 runs Consul", token.Error?.Text);
+        Assert.Matches("TemplatedPolicies.*\"alpha\" in dc1 runs Consul", role.Error?.Text);
+    }
+
+    [Fact]
+    public async Task Hold_needs_a_state_without_newer_features_and_lasts_until_its_release()
+    {
+        await using var server = await RunningServer.StartAsync();
+        await server.CallAsync(CatalogMethods.Register, WithPorts);
+        Assert.Contains(
+            "service \"n/web\" (Ports)",
+            (await server.TryAsync(VersionMethods.Hold, Hold)).Error?.Text,
+            StringComparison.Ordinal
+        );
+
+        await server.CallAsync(CatalogMethods.Deregister, new() { Node = "n" });
+        await server.CallAsync(VersionMethods.Hold, Hold);
+        Assert.Contains(
+            "-release",
+            (await server.TryAsync(CatalogMethods.Register, WithPorts)).Error?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Equal(
+            RpcErrorCode.Invalid,
+            (await server.TryAsync(VersionMethods.Hold, Hold with { Version = 1 })).Error?.Code
+        );
+
+        await server.CallAsync(VersionMethods.Hold, new());
+        await server.CallAsync(CatalogMethods.Register, WithPorts);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Only_the_first_of_a_concurrent_write_and_hold_succeeds(bool isWriteFirst)
+    {
+        var world = new SimWorld(1);
+        world.Run(
+            async () =>
+            {
+                await using var server = await RunningServer.StartAsync(world, new MemoryDisk());
+                await server.AwaitFirstRoundAsync();
+
+                var errors = await (
+                    isWriteFirst ? Task.WhenAll(WriteAsync(), HoldAsync()) : Task.WhenAll(HoldAsync(), WriteAsync())
+                );
+
+                Assert.Equal([null, RpcErrorCode.Invalid], errors.Select(static it => it?.Code));
+
+                async Task<RpcError?> WriteAsync() => (await server.TryAsync(CatalogMethods.Register, WithPorts)).Error;
+                async Task<RpcError?> HoldAsync() => (await server.TryAsync(VersionMethods.Hold, Hold)).Error;
+            },
+            TimeSpan.FromMinutes(1)
+        );
+    }
+
+    [Fact]
+    public async Task Restore_neither_exceeds_nor_releases_a_hold()
+    {
+        await using var consul = await RunningServer.StartAsConsulAsync(RunningServer.Settings);
+        await using var server = await RunningServer.StartAsync();
+        await consul.AwaitFirstRoundAsync();
+        using var older = new MemoryStream(await consul.SaveAsync());
+        using var newer = new MemoryStream(await server.SaveAsync());
+        await server.CallAsync(VersionMethods.Hold, Hold);
+
+        Assert.Contains(
+            "needs cluster version 1",
+            (await server.Snapshots.RestoreAsync(new(), newer, CancellationToken.None))?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Null(await server.Snapshots.RestoreAsync(new(), older, CancellationToken.None));
+        Assert.True(await server.CallAsync(VersionMethods.Get, new()) is { Version: 0, Held: true });
+    }
+
+    [Fact]
+    public async Task Server_does_not_start_from_a_snapshot_of_a_higher_version()
+    {
+        var disk = new MemoryDisk();
+        await using (var newer = await StartAsync(disk, ClusterVersions.Latest))
+        {
+            await newer.AwaitFirstRoundAsync();
+            await newer.SaveAsync();
+        }
+
+        var failure = await Assert.ThrowsAsync<StorageException>(() => StartAsync(disk, ClusterVersions.Consul));
+
+        Assert.Contains("cluster-version -hold=0", failure.Message, StringComparison.Ordinal);
+    }
+
+    private static Task<RunningServer> StartAsync(IDisk disk, int versionMax) =>
+        RunningServer.StartAsync(
+            LonePool.Of("alpha", RunningServer.Tags("dc1"), TimeProvider.System),
+            wan: null,
+            disk,
+            settings: RunningServer.Settings with
+            {
+                ClusterVersionMax = versionMax,
+            }
+        );
+}
