@@ -205,6 +205,7 @@ stage_walkthroughs() {
   eng/setup.sh go clients other-tools mesh s3 firewalls clocks packages
   use_go_partner
   use_native_executable
+  use_earlier_executable
   for walk in tests/end-to-end/walkthroughs/*.sh; do
     [ "${walk##*/}" != lib.sh ] || continue
     echo "= ${walk##*/}"
@@ -251,7 +252,7 @@ stage_mutants() {
 # The simulations with many more seeds than the unit tests use.
 stage_hunts() {
   once build
-  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "peering --seeds 100" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
+  for hunt in "disk --seeds 10000" "raft --seeds 1000" "restore --seeds 1000" "catch-up --seeds 100" "peering --seeds 100" "versions --seeds 200" "members --seeds 2000" "gossip-fuzz --count 1000000"; do
     echo "= $hunt"
     # shellcheck disable=SC2086
     check dotnet artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll --scenario $hunt
@@ -304,6 +305,18 @@ use_native_executable() {
   [ -z "${PRAETOR_BINARY:-}" ] || return 0
   once publish
   export PRAETOR_BINARY=$PWD/artifacts/publish/praetor
+}
+
+# The upgrade test starts from the last build that stored no cluster version.
+use_earlier_executable() {
+  [ -z "${PRAETOR_FROM:-}" ] || return 0
+  local commit=33cb9b27 sources
+  export PRAETOR_FROM=$PWD/artifacts/earlier/$commit/praetor
+  [ ! -e "$PRAETOR_FROM" ] || return 0
+  sources=$(mktemp -d)
+  git archive "$commit" | tar -x -C "$sources"
+  "$sources/eng/publish.sh" "${PRAETOR_FROM%/*}"
+  rm -rf "$sources"
 }
 
 use_go_partner() {
