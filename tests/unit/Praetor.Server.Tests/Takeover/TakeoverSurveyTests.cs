@@ -1,7 +1,6 @@
 using Praetor.Links;
 using Praetor.Model.Catalog;
 using Praetor.Model.Membership;
-using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Server.Takeover;
 using Xunit;
