@@ -40,7 +40,7 @@ public static class ResendTable
             [RpcErrorCode.Unavailable] = (Resent.Nothing, Resent.Nothing),
             [RpcErrorCode.Interrupted] = (Resent.Reads, Resent.Reads),
             [RpcErrorCode.NoResponse] = (Resent.Nothing, Resent.Nothing),
-            [RpcErrorCode.Overloaded] = (Resent.ReadsAndWrites, Resent.Nothing),
+            [RpcErrorCode.Overloaded] = (Resent.ReadsAndWrites, Resent.ReadsAndWrites),
             [RpcErrorCode.ServerRateLimited] = (Resent.ReadsAndWrites, Resent.Nothing),
             [RpcErrorCode.LeaderRateLimited] = (Resent.Nothing, Resent.Nothing),
             [RpcErrorCode.RateLimited] = (Resent.Nothing, Resent.Nothing),
