@@ -64,6 +64,9 @@ public sealed class GossipPool : IAsyncDisposable
     /// <summary>What this member is called.</summary>
     public string Name => _options.Member.Name;
 
+    /// <summary>The addresses of the other members that the snapshot had when this member started.</summary>
+    public IEnumerable<string> RememberedAddresses => _rejoin.Addresses;
+
     /// <summary>The key that encrypts at this moment, in base64; null without keys. From any thread.</summary>
     public string? PrimaryKey => _options.Layers.Keyring is { } keys ? Convert.ToBase64String(keys.Primary) : null;
 

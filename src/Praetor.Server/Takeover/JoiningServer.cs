@@ -1,9 +1,7 @@
-using System.Net;
 using Microsoft.Extensions.Logging;
 using Praetor.Consensus;
 using Praetor.Consensus.Driver;
 using Praetor.Gossip.Pool;
-using Praetor.Gossip.Serf;
 using Praetor.Links;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
@@ -49,12 +47,15 @@ public sealed partial class JoiningServer(
     public async Task RunAsync(CancellationToken stopping)
     {
         LogJoining(logger);
+        var join = new RepeatedJoin(lan);
         for (var round = 1; !hasJoined(); round++)
         {
             await Task.Delay(Interval, time, stopping);
             if (round % RoundsPerAnnouncement == 0)
             {
-                await AnnounceAsync(stopping);
+                // The old server's leave has this server's name. A Consul leader that hears that leave late lists this
+                // server as leaving, and does not promote it. Each join broadcasts a newer join intent.
+                await join.TryNextAsync(stopping);
             }
         }
 
@@ -63,19 +64,6 @@ public sealed partial class JoiningServer(
         files.FinishJoining();
         _isReady = true;
         LogJoined(logger);
-    }
-
-    /// <summary>
-    /// The old server's leave has this server's name. If a Consul leader hears that leave again after this server has
-    /// joined, it lists this server as leaving, and does not promote it. Each join broadcasts a newer join intent.
-    /// </summary>
-    private async Task AnnounceAsync(CancellationToken stopping)
-    {
-        var others =
-            from member in lan.View.Members
-            where member.Status == MemberStatus.Alive && member.Name != lan.Name
-            select new IPEndPoint(member.Address, member.Port).ToString();
-        await lan.JoinAsync([.. others.Take(1)], ignoresOldEvents: true, stopping);
     }
 
     [LoggerMessage(

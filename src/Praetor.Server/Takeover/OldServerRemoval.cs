@@ -27,6 +27,7 @@ public sealed partial class OldServerRemoval(
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var survey = new TakeoverSurvey(remote, time);
+        var join = new RepeatedJoin(observer);
         TakeoverStep? last = null;
         while (last is not TakeoverStep.Proceed)
         {
@@ -45,6 +46,10 @@ public sealed partial class OldServerRemoval(
             {
                 // A leader of either product removes a member that has left from the Raft peers and from the catalog.
                 await observer.ForceLeaveAsync(settings.NodeName, prune: false, cancellationToken);
+            }
+            else if (step is TakeoverStep.WaitForLeader)
+            {
+                await join.TryNextAsync(cancellationToken);
             }
 
             last = step;
@@ -82,7 +87,8 @@ public sealed partial class OldServerRemoval(
         EventId = 5472,
         Level = LogLevel.Warning,
         Message = "Takeover: waiting until the other servers have a leader ({Reason}). Consul's Raft log is unchanged. "
-            + "If no leader is elected, start Consul again on this data directory, and replace one server at a time. "
+            + "Start any other server that is down. If you have replaced several servers at once, start Consul again on "
+            + "their data directories, and replace one server at a time. "
             + "For a cluster of one or two servers, see \"Migrate a single server\" in docs/howto/move-from-consul.md"
     )]
     private static partial void LogWaitingForLeader(ILogger logger, string reason);
@@ -91,8 +97,8 @@ public sealed partial class OldServerRemoval(
         EventId = 5473,
         Level = LogLevel.Information,
         Message = "Takeover: removing the Consul server from the cluster, and waiting until the Raft peer {Peer} is "
-            + "removed or confirms the removal. If this takes more than a minute, start that peer, or remove it "
-            + "with `consul operator raft remove-peer` on another server"
+            + "removed or confirms the removal. If this takes more than a minute and that peer is on another host, "
+            + "start that peer, or remove it with `consul operator raft remove-peer` on a running server"
     )]
     private static partial void LogRemoving(ILogger logger, string peer);
 

@@ -28,10 +28,16 @@ internal sealed partial class VersionChanges(
     private readonly TokenBucket _conflictLogs = new(perSecond: 1.0 / 60, burst: 1, time);
 
     /// <summary>Says why a server is too old for the stored records. Returns null if it can store them all.</summary>
-    public string? FaultOfPeer(ServerMember server, bool namesRecords) =>
-        VersionObstacles.Describe(store.View(), server.ClusterVersion, namesRecords) is { } obstacles
-            ? $"The server {GoQuote.Quote(server.Name)} is too old to be a Raft peer, because {obstacles}"
-            : null;
+    public string? FaultOfPeer(ServerMember server, bool namesRecords)
+    {
+        var cause =
+            server.Version is { Major: 1, Minor: < 9 } && limits.Stored != default
+                ? "Consul before 1.9 cannot load the cluster's system metadata"
+                : VersionObstacles.Describe(store.View(), server.ClusterVersion, namesRecords);
+        return cause is null
+            ? null
+            : $"The server {GoQuote.Quote(server.Name)} is too old to be a Raft peer, because {cause}";
+    }
 
     /// <summary>Lowers the version for a server if necessary, and then adds the server.</summary>
     /// <param name="add">Changes the Raft configuration. The version cannot rise until it returns.</param>

@@ -155,10 +155,14 @@ change_address "$second"
 run "$binary" "$second"
 has_taken_over "$second"
 
-echo "- The last server returns with another address under a Praetor leader."
+echo "- The last server returns with another address under a Praetor leader, in a partition and without retry_join."
 stop_consul "$third"
 change_address "$third"
+sed -i /retry_join/d "$third.hcl"
+link "$third" nomaster
 run "$binary" "$third"
+logs "$third" 'Failed to re-join'
+link "$third" master bridge
 has_taken_over "$third"
 
 echo "- Consul does not start on a directory that was taken over."

@@ -25,6 +25,8 @@ internal sealed record GroupServerOptions(string Name, int Port)
 {
     public ServerId Id { get; init; } = new($"00000000-0000-4000-8000-{Port:D12}");
 
+    public string Build { get; init; } = Release.BuildTag;
+
     public int Expect { get; init; }
 
     public bool IsBootstrap { get; init; }
@@ -45,7 +47,7 @@ internal sealed record GroupServerOptions(string Name, int Port)
                 ["dc"] = "dc1",
                 ["id"] = Id.Value,
                 ["port"] = Port.ToString(CultureInfo.InvariantCulture),
-                ["build"] = Release.BuildTag,
+                ["build"] = Build,
             };
             if (Expect > 0)
             {

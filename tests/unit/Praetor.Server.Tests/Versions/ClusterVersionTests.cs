@@ -70,6 +70,23 @@ public sealed class ClusterVersionTests
         Assert.Matches("TemplatedPolicies.*\"alpha\" in dc1 runs Consul", role.Error?.Text);
     }
 
+    /// <summary>Bug: the leader added such a server, and kept sending it a snapshot that it could not load.</summary>
+    [Fact]
+    public async Task Consul_without_system_metadata_conflicts_with_a_stored_version()
+    {
+        await using var group = new ServerGroup();
+        var leader = await group.StartAsync(new GroupServerOptions("a", 8401) { IsBootstrap = true });
+        Assert.Null((await leader.Link.CallAsync(VersionMethods.Hold, Hold, default)).Error);
+        await group.StartAsync(new GroupServerOptions("old", 8402) { Build = "1.7.3:" });
+
+        await group.UntilAsync(
+            "the leader reports the conflict",
+            async () => (await leader.Link.CallAsync(VersionMethods.Get, new(), default)).Value.Conflicts is [_]
+        );
+
+        Assert.Single(leader.Raft.Configuration.Servers);
+    }
+
     [Fact]
     public async Task Hold_needs_a_state_without_newer_features_and_lasts_until_its_release()
     {
