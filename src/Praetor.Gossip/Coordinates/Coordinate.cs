@@ -8,7 +8,7 @@ namespace Praetor.Gossip.Coordinates;
 /// </summary>
 public sealed record Coordinate
 {
-    /// <summary>Where every node begins.</summary>
+    /// <summary>The initial coordinate of every node.</summary>
     public static Coordinate Origin { get; } = new();
 
     /// <summary>The vector, in seconds. Never written to.</summary>
@@ -23,10 +23,12 @@ public sealed record Coordinate
     /// <summary>The latency of the node's access link, in seconds; positive.</summary>
     public double Height { get; init; } = VivaldiPlace.HeightMin;
 
-    /// <summary>Whether it is a place in our space: the right dimensions and finite numbers.</summary>
+    /// <summary>Whether the vector has the expected number of dimensions and all numbers are finite.</summary>
     public bool IsValid => Vector.Length == VivaldiPlace.Dimensions && Place.IsFinite;
 
-    /// <summary>The estimated round trip to another place, in seconds; both are valid.</summary>
+    /// <summary>
+    /// Estimates the round-trip time to another coordinate, in seconds. Both coordinates must be valid.
+    /// </summary>
     public double SecondsTo(Coordinate other) => Place.SecondsTo(other.Place);
 
     /// <summary>The distance in seconds without adjustments.</summary>
@@ -51,7 +53,7 @@ public sealed record Coordinate
     }
 
     /// <summary>Reads a coordinate, valid or not.</summary>
-    /// <exception cref="WireFormatException">The value is no map.</exception>
+    /// <exception cref="WireFormatException">The value is not a map.</exception>
     public static Coordinate Read(ref MsgPackReader reader)
     {
         var coordinate = new Coordinate

@@ -6,8 +6,8 @@ namespace Praetor.Gossip.Coordinates;
 /// Computes this node's network coordinate (Vivaldi, Dabek and others 2004, with height; adjustment after Lee and
 /// others, "On suitability of Euclidean embedding for host-based network coordinate systems"; filtering and gravity
 /// after Ledlie and others, "Network coordinates in the wild"). For each round trip: 1. take the median of the peer's
-/// last three; 2. move along the force between the places; 3. adjust by what is still wrong; 4. drift towards the
-/// origin, so that the pool does not wander; 5. reset if a number is out of bounds.
+/// last three round-trip times; 2. move along the force between the coordinates; 3. adjust by the remaining error; 4.
+/// drift towards the origin, so that the pool does not wander; 5. reset if a number is out of bounds.
 /// </summary>
 internal sealed class CoordinateClient(Random random)
 {
@@ -19,7 +19,7 @@ internal sealed class CoordinateClient(Random random)
     private const int MedianWindow = 3;
     private static readonly TimeSpan RoundTripMax = TimeSpan.FromSeconds(10);
 
-    // At most as many as the pool has nodes: see Forget.
+    // Holds at most one entry per member, because Forget removes the entries of reaped members.
     private readonly Dictionary<string, List<double>> _recent = new(StringComparer.Ordinal);
     private readonly double[] _wrong = new double[AdjustmentWindow];
     private int _wrongPlace;
@@ -31,7 +31,8 @@ internal sealed class CoordinateClient(Random random)
     public int Resets { get; private set; }
 
     /// <summary>
-    /// Updates the coordinate by a measured round trip; false if that or the peer's coordinate is invalid.
+    /// Updates the coordinate from a measured round-trip time. Returns false if that time or the peer's coordinate is
+    /// invalid.
     /// </summary>
     public bool Update(string peer, Coordinate other, TimeSpan roundTrip)
     {
@@ -52,7 +53,7 @@ internal sealed class CoordinateClient(Random random)
         return true;
     }
 
-    /// <summary>Removes the round trips of a peer that has left or failed.</summary>
+    /// <summary>Removes the round-trip times of a peer that was removed from the member list.</summary>
     public void Forget(string peer) => _recent.Remove(peer);
 
     private double Median(string peer, double seconds)
@@ -95,7 +96,9 @@ internal sealed class CoordinateClient(Random random)
         return Push(at, -Math.Pow(distance / GravityRadius, 2), Coordinate.Origin);
     }
 
-    /// <summary>Moves a place away from another by a force in seconds; negative ones draw it nearer.</summary>
+    /// <summary>
+    /// Moves a coordinate away from another by a force, in seconds. A negative force moves it closer.
+    /// </summary>
     private Coordinate Push(Coordinate at, double force, Coordinate from)
     {
         var (direction, length) = Direction(from.Vector, at.Vector);
@@ -113,7 +116,8 @@ internal sealed class CoordinateClient(Random random)
     }
 
     /// <summary>
-    /// The unit vector from one to another, and how far it is; a random one with length zero if they coincide.
+    /// Returns the unit vector and the distance between two points. If they coincide, returns a random unit vector and
+    /// a distance of zero.
     /// </summary>
     private (double[] Unit, double Length) Direction(double[] from, double[] to)
     {

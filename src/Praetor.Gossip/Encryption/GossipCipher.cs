@@ -19,10 +19,10 @@ internal static class GossipCipher
     /// <summary>Whether the version is known.</summary>
     public static bool IsKnown(byte version) => version <= Unpadded;
 
-    /// <summary>The most that a version adds to a plaintext.</summary>
+    /// <summary>Returns the maximum number of bytes that this encryption version adds to a plaintext.</summary>
     public static int OverheadOf(byte version) => 1 + NonceBytes + TagBytes + (version == Padded ? BlockBytes : 0);
 
-    /// <summary>How long a plaintext of that length becomes.</summary>
+    /// <summary>Returns the length of a plaintext after encryption, in bytes.</summary>
     public static int SealedLength(byte version, int plainLength) =>
         1 + NonceBytes + TagBytes + (version == Padded ? plainLength + PaddingOf(plainLength) : plainLength);
 

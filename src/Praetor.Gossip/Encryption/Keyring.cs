@@ -7,7 +7,7 @@ namespace Praetor.Gossip.Encryption;
 /// </summary>
 public sealed class Keyring
 {
-    /// <summary>A rotation needs two; more are old ones that were not removed.</summary>
+    /// <summary>A key rotation needs only two keys. The limit leaves room for old keys that were not removed.</summary>
     public const int KeysMax = 64;
 
     private volatile byte[][] _keys;
@@ -23,7 +23,7 @@ public sealed class Keyring
     /// <summary>Creates a keyring if all its keys are valid.</summary>
     /// <param name="primary">The key that encrypts; 16, 24 or 32 bytes.</param>
     /// <param name="others">Further keys for decryption.</param>
-    /// <returns>The keyring, or why a key was refused.</returns>
+    /// <returns>The keyring, or why a key was rejected.</returns>
     public static (Keyring? Ring, KeyringOutcome Outcome) Create(byte[] primary, IEnumerable<byte[]> others)
     {
         if (!IsKey(primary))

@@ -12,8 +12,10 @@ namespace Praetor.Gossip.Pool;
 
 /// <summary>
 /// A member of a gossip pool on a real or simulated network: owns the core, the sockets, the snapshot and their loops.
-/// First <see cref="Run"/>; the other members may be called from any thread until the loops stop; calls in progress are
-/// cancelled then.
+/// ; the other members may be called from any thread until the loops stop; calls in progress are cancelled then.>Call
+/// <see cref="Run"/> first. After that, any thread may use the pool. Calls that are in progress when the loops stop are
+/// cancelled.>; the other members may be called from any thread until the loops stop; calls in progress are cancelled
+/// then.
 /// </summary>
 public sealed class GossipPool : IAsyncDisposable
 {
@@ -29,7 +31,7 @@ public sealed class GossipPool : IAsyncDisposable
     private readonly Rejoin _rejoin;
 
     /// <summary>Creates the member, and reads the snapshot that it wrote before the restart.</summary>
-    /// <exception cref="StorageException">The snapshot cannot be read, or the file is no snapshot.</exception>
+    /// <exception cref="StorageException">The snapshot cannot be read, or the file is not a snapshot.</exception>
     public GossipPool(PoolOptions options, PoolSeams seams)
     {
         var address = options.Member.Address;
@@ -61,13 +63,14 @@ public sealed class GossipPool : IAsyncDisposable
 
     public PortTrials Trials { get; }
 
-    /// <summary>What this member is called.</summary>
     public string Name => _options.Member.Name;
 
     /// <summary>The addresses of the other members that the snapshot had when this member started.</summary>
     public IEnumerable<string> RememberedAddresses => _rejoin.Addresses;
 
-    /// <summary>The key that encrypts at this moment, in base64; null without keys. From any thread.</summary>
+    /// <summary>
+    /// The current primary key in base64, or null if the pool has no keyring. Any thread may read it.
+    /// </summary>
     public string? PrimaryKey => _options.Layers.Keyring is { } keys ? Convert.ToBase64String(keys.Primary) : null;
 
     /// <summary>
@@ -77,20 +80,21 @@ public sealed class GossipPool : IAsyncDisposable
     public ChannelReader<SerfEvent> Events => _loop.Events;
 
     /// <summary>
-    /// Has the pool reach some members through tunnels instead of at their addresses. Before <see cref="Run"/>.
+    /// Makes the pool reach some members through tunnels instead of at their addresses. Call it before
+    /// <see cref="Run"/>.
     /// </summary>
     public void UseTunnels(IPoolTunnels tunnels) => _paths.Use(tunnels);
 
     /// <summary>
-    /// Takes the packets that another member sends through a tunnel, until that ends. The caller has authenticated the
-    /// member.
+    /// Receives another member's packets from a tunnel until the tunnel closes or is idle. The caller must have
+    /// authenticated the member.
     /// </summary>
-    /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
+    /// <exception cref="IOException">The tunnel broke or carried an invalid frame.</exception>
     public Task ServePacketsAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
         _packets.ServeAsync(tunnel, new IPEndPoint(from, 0), stopping);
 
     /// <summary>
-    /// Answers a stream that another member has opened through a tunnel. The caller has authenticated the member.
+    /// Serves a stream that another member has opened through a tunnel. The caller has authenticated the member.
     /// </summary>
     public Task ServeStreamAsync(Stream tunnel, IPAddress from, CancellationToken stopping) =>
         _streams.ServeAsync(new TunnelConnection(tunnel, new IPEndPoint(from, 0)), stopping);
@@ -193,23 +197,23 @@ public sealed class GossipPool : IAsyncDisposable
         CancellationToken cancellationToken
     ) => RequestAsync(new SerfInput.SetTags(tags), cancellationToken);
 
-    /// <summary>Sends a query to members, and waits until its timeout.</summary>
+    /// <summary>Sends a query to members and collects their responses until the query times out.</summary>
     public ValueTask<QueryResult> QueryAsync(PoolQuery query, CancellationToken cancellationToken) =>
         SubmitAsync<QueryResult>(
             done => new PoolInput.StartQuery(query, EndsWithLastResponse: false, done),
             cancellationToken
         );
 
-    /// <summary>Answers a query that arrived in <see cref="Events"/>. Returns Serf's error text, or null.</summary>
+    /// <summary>Responds to a query that arrived in <see cref="Events"/>. Returns Serf's error text, or null.</summary>
     public ValueTask<string?> RespondAsync(QueryTicket ticket, byte[]? payload, CancellationToken cancellationToken) =>
         RequestAsync(new SerfInput.Response(ticket, payload), cancellationToken);
 
     /// <summary>
-    /// Changes or lists the gossip keys of all members, and waits until all have answered or the query times out.
+    /// Changes or lists the gossip keys of all members, and waits until all have responded or the query times out.
     /// </summary>
     /// <param name="operation">What to do.</param>
     /// <param name="key">The key; empty to list keys.</param>
-    /// <param name="relayFactor">Through how many other members each answer is also relayed.</param>
+    /// <param name="relayFactor">Through how many other members each response is also relayed.</param>
     /// <param name="cancellationToken">Ends the wait; the operation continues.</param>
     public async ValueTask<KeyringResult> ChangeKeysAsync(
         KeyOperation operation,

@@ -15,12 +15,12 @@ internal static class JoinAddress
     /// <summary>Further addresses of a name are ignored.</summary>
     private const int AddressesMax = 256;
 
-    /// <summary>Finds where to join.</summary>
-    /// <param name="text">What was written.</param>
-    /// <param name="defaultPort">The port, where none was written.</param>
-    /// <param name="names">Finds the addresses of names.</param>
-    /// <param name="cancellationToken">Ends the search.</param>
-    /// <exception cref="TransportException">The text is no address, or the name cannot be resolved.</exception>
+    /// <summary>Resolves a join address to IP addresses and ports.</summary>
+    /// <param name="text">The address as the operator wrote it.</param>
+    /// <param name="defaultPort">The port to use if the text has none.</param>
+    /// <param name="names">Resolves host names.</param>
+    /// <param name="cancellationToken">Cancels the lookup.</param>
+    /// <exception cref="TransportException">The text is not an address, or the name cannot be resolved.</exception>
     public static async ValueTask<IReadOnlyList<GossipAddress>> ResolveAsync(
         string text,
         int defaultPort,
@@ -48,7 +48,7 @@ internal static class JoinAddress
 
     private static (string Host, ushort Port) Split(string text, int defaultPort)
     {
-        // "::1" is an address, "[::1]:8301" one with a port, "host:8301" a name with one.
+        // "::1" has no port, whereas "[::1]:8301" and "host:8301" have one.
         var colon = text.LastIndexOf(':');
         var isBare = colon < 0 || (text.IndexOf(':', StringComparison.Ordinal) != colon && text[colon - 1] != ']');
         if (isBare)

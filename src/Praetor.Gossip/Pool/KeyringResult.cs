@@ -18,22 +18,22 @@ public enum KeyOperation
     Remove,
 }
 
-/// <summary>The members' answers to an operation on keys.</summary>
+/// <summary>The members' responses to an operation on keys.</summary>
 public sealed record KeyringResult
 {
-    /// <summary>Serf's error text if a member did not answer or refused; null if all succeeded.</summary>
+    /// <summary>Serf's error text if a member did not respond or reported a failure; null if all succeeded.</summary>
     public string? Error { get; init; }
 
-    /// <summary>Members that were asked.</summary>
+    /// <summary>The number of members that were expected to respond.</summary>
     public required int Members { get; init; }
 
     /// <summary>Error texts and remarks of members, by member name.</summary>
     public required IReadOnlyDictionary<string, string> Messages { get; init; }
 
-    /// <summary>How many members have a key, by its base64.</summary>
+    /// <summary>How many members have a key, indexed by the base64-encoded key.</summary>
     public required IReadOnlyDictionary<string, int> Keys { get; init; }
 
-    /// <summary>How many members have a key as their primary key, by its base64.</summary>
+    /// <summary>How many members have a key as their primary key, indexed by the base64-encoded key.</summary>
     public required IReadOnlyDictionary<string, int> PrimaryKeys { get; init; }
 
     /// <summary>The name of the Serf query for the operation.</summary>
@@ -46,7 +46,7 @@ public sealed record KeyringResult
             _ => InternalQueries.RemoveKey,
         };
 
-    /// <summary>Adds up what members answered.</summary>
+    /// <summary>Combines the members' responses into one result.</summary>
     internal static KeyringResult Of(QueryResult result)
     {
         var messages = new SortedDictionary<string, string>(StringComparer.Ordinal);

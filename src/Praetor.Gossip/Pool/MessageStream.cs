@@ -8,26 +8,26 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>Reads one message from a stream, within the limits of size and memory.</summary>
-/// <param name="codec">Its layers. One message at a time.</param>
-/// <param name="budget">What all streams together may hold.</param>
-/// <param name="from">Whose share of the budget the message counts for.</param>
+/// <param name="codec">Decrypts and decodes the message. It handles one message at a time.</param>
+/// <param name="budget">The memory budget that the streams share.</param>
+/// <param name="from">The peer address to which the memory is charged.</param>
 /// <param name="slots">Limits how many messages are decompressed at once.</param>
 internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddress from, AsyncSlots slots)
 {
     private const int FirstBytes = 4 * 1024;
 
-    // Pings, joins and the state of some hundred members pass when strangers hold all of the budget. 64 MiB for all
-    // streams that are accepted.
+    // Each stream may use this much outside the budget, so that pings, joins and the state of a few hundred members
+    // still pass when attackers have exhausted the budget. This adds up to 64 MiB for all accepted streams.
     private const int FreeBytes = 64 * 1024;
 
     /// <summary>
-    /// Pings and their answers are smaller than this, encrypted or not, and do not wait for a slot behind large
+    /// Pings and their acks are smaller than this, encrypted or not, and do not wait for a slot behind large
     /// push/pulls. A message of this size decompresses to 26 kB at most: each LZW code stands for at most one byte more
     /// than the codes before it.
     /// </summary>
     private const int SmallBytes = 256;
 
-    /// <summary>How long the last message was on the wire.</summary>
+    /// <summary>The size of the last message on the wire, in bytes.</summary>
     public int Length { get; private set; }
 
     /// <summary>Reads a message and calls its handler. Holds a slot until the handler is done.</summary>
@@ -64,7 +64,7 @@ internal sealed class MessageStream(StreamCodec codec, ByteBudget budget, IPAddr
 
                 if (read == size)
                 {
-                    // Twice as large: what is held is bounded by what arrived, whatever length a peer claims.
+                    // Doubling keeps the buffer proportional to the bytes received, whatever length the peer claims.
                     size *= 2;
                     if (!claim.TryResize(size))
                     {

@@ -8,7 +8,7 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>Receives packets, opens their layers and hands them to the pool's loop.</summary>
+/// <summary>Receives packets, decrypts and decodes them, and passes their messages to the pool's loop.</summary>
 internal sealed partial class PacketLoop(
     PoolOptions options,
     PoolSeams seams,
@@ -43,9 +43,10 @@ internal sealed partial class PacketLoop(
     }
 
     /// <summary>
-    /// Takes the packets of one tunnel until it ends or is idle. Beside <see cref="RunAsync"/> and other tunnels.
+    /// Receives packets from one tunnel until it closes or is idle. It may run concurrently with <see cref="RunAsync"/>
+    /// and with other tunnels.
     /// </summary>
-    /// <exception cref="IOException">The tunnel broke, or its bytes are no packets.</exception>
+    /// <exception cref="IOException">The tunnel broke or carried an invalid frame.</exception>
     public async Task ServeAsync(Stream tunnel, IPEndPoint from, CancellationToken stopping)
     {
         var codec = new PacketCodec(options.Layers, seams.Entropy);

@@ -3,7 +3,9 @@ using Praetor.Gossip.Swim;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>Who waits for what the core will tell later. The pool's loop alone.</summary>
+/// <summary>
+/// Tracks the callers that wait for a join, a query or a leave to complete. Only the pool's loop may use it.
+/// </summary>
 internal sealed class PoolCompletions
 {
     private readonly Dictionary<long, TaskCompletionSource<string?>> _joins = [];
@@ -16,7 +18,7 @@ internal sealed class PoolCompletions
 
     public void Add(TaskCompletionSource<string?> left) => _leavers.Add(left);
 
-    /// <summary>A join came to its end.</summary>
+    /// <summary>Completes the caller that waits for this join.</summary>
     public void Joined(JoinEnd end)
     {
         if (_joins.Remove(end.Request, out var done))
@@ -25,7 +27,7 @@ internal sealed class PoolCompletions
         }
     }
 
-    /// <summary>The member has left.</summary>
+    /// <summary>Completes all callers that wait for this member to leave.</summary>
     public void Left()
     {
         foreach (var left in _leavers)
@@ -36,7 +38,7 @@ internal sealed class PoolCompletions
         _leavers.Clear();
     }
 
-    /// <summary>A question was not asked.</summary>
+    /// <summary>Completes a query with the error that prevented it from being sent.</summary>
     public void Refuse(long query, string refusal)
     {
         if (_queries.Remove(query, out var pending))
@@ -45,7 +47,7 @@ internal sealed class PoolCompletions
         }
     }
 
-    /// <summary>Takes an event that belongs to a question of ours; false for any other.</summary>
+    /// <summary>Handles an event about a query that this member sent. Returns false for any other event.</summary>
     public bool TryTake(SerfEvent happened)
     {
         switch (happened)
@@ -72,7 +74,7 @@ internal sealed class PoolCompletions
         }
     }
 
-    /// <summary>The pool has ended: callers that still wait get no answer.</summary>
+    /// <summary>Cancels all waiting callers when the pool stops.</summary>
     public void CancelAll()
     {
         foreach (var join in _joins.Values)
@@ -92,14 +94,16 @@ internal sealed class PoolCompletions
     }
 }
 
-/// <summary>A question of ours under way. What it holds is bounded by the members there are.</summary>
+/// <summary>
+/// Collects the acks and responses of a query that this member sent. The size of the pool limits their number.
+/// </summary>
 internal sealed class PendingQuery(int members, bool endsWithLastResponse, TaskCompletionSource<QueryResult> done)
 {
     private readonly List<KeyValuePair<string, byte[]?>> _responses = [];
 
     public List<string> Acks { get; } = [];
 
-    /// <summary>Takes an answer; true if it was the last that counts.</summary>
+    /// <summary>Records a response. Returns true if the response completed the query.</summary>
     public bool Take(SerfEvent.ResponseReceived response)
     {
         _responses.Add(KeyValuePair.Create(response.From, response.Payload));

@@ -9,7 +9,7 @@ namespace Praetor.Gossip.Pool;
 internal sealed class PoolInbox
 {
     /// <summary>
-    /// memberlist's bound on messages that wait for its handler. The loop takes a packet in some ten microseconds.
+    /// memberlist has the same limit for its handler queue. The loop processes a packet in tens of microseconds.
     /// </summary>
     private const int WaitingMax = 1024;
 

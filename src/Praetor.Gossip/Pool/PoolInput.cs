@@ -12,7 +12,7 @@ internal abstract record PoolInput
     /// <summary>The loop has ended: cancels the sender's wait.</summary>
     public virtual void Cancel() { }
 
-    /// <summary>A deadline of the core may have come.</summary>
+    /// <summary>Wakes the loop so that it checks the core's next deadline.</summary>
     internal sealed record Wake : PoolInput
     {
         public static readonly Wake Instance = new();
@@ -22,7 +22,7 @@ internal abstract record PoolInput
     internal sealed record Swim(SwimInput Input) : PoolInput;
 
     /// <summary>
-    /// A message on a stream that another node opened. Completes with the answer to send, or null for none.
+    /// A message on a stream that another node opened. Completes with the response to send, or null for none.
     /// </summary>
     internal sealed record StreamMessage(SwimMessage Message, TaskCompletionSource<byte[]?> Response) : PoolInput
     {

@@ -10,9 +10,9 @@ namespace Praetor.Gossip.Pool;
 
 /// <summary>
 /// Owns the core. For each input it steps the core and performs the effects in this order: 1. the new view is
-/// published, so that those who hear of a change find it there; 2. packets go out, and streams are opened; 3. waiting
-/// callers are completed; 4. lines go to the snapshot, and events to their reader; 5. changed keys are written to disk,
-/// and only then, in another step, does the core answer the query that changed them.
+/// published, so that the reader of an event finds the change in the view; 2. packets go out, and streams are opened;
+/// 3. waiting callers are completed; 4. lines go to the snapshot, and events to their reader; 5. changed keys are
+/// written to disk, and only then, in another step, does the core respond to the query that changed them.
 /// </summary>
 internal sealed partial class PoolLoop
 {
@@ -86,7 +86,7 @@ internal sealed partial class PoolLoop
     /// <summary>The pool as of the last step; never waits.</summary>
     public PoolView View => _view;
 
-    /// <summary>What happened, for one reader.</summary>
+    /// <summary>The pool's events in order. Only one reader is allowed.</summary>
     public ChannelReader<SerfEvent> Events => _events.Reader;
 
     private TimeSpan Now => _seams.Time.GetElapsedTime(_started);
@@ -184,7 +184,7 @@ internal sealed partial class PoolLoop
         }
     }
 
-    /// <summary>Members that may answer, counted as memberlist does.</summary>
+    /// <summary>Counts the members that can respond to a query: the alive and suspect ones, as in memberlist.</summary>
     private int CountPresent() => _core.Swim.Table.Nodes.Count(static node => !node.IsGone);
 
     private async ValueTask<string?> StepAsync(

@@ -13,12 +13,12 @@ internal sealed class PoolMembers(ImmutableSortedDictionary<string, MemberEntry>
         [.. byName.Values.Select(static entry => entry.ToMember())]
     );
 
-    /// <summary>All, in the order of names; the same each time.</summary>
+    /// <summary>All members, sorted by name. Every call returns the same array.</summary>
     public ImmutableArray<SerfMember> All => _all.Value;
 
-    /// <summary>Whether these are the core's.</summary>
+    /// <summary>Whether this object was built from the core's current member collection.</summary>
     public bool Are(ImmutableSortedDictionary<string, MemberEntry> current) => ReferenceEquals(byName, current);
 
-    /// <summary>A member, or null.</summary>
+    /// <summary>Returns the member with this name, or null if it is unknown.</summary>
     public SerfMember? Find(string name) => byName.GetValueOrDefault(name)?.ToMember();
 }

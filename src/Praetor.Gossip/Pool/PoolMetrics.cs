@@ -5,17 +5,17 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>The metrics of a pool. From any thread.</summary>
+/// <summary>The metrics of a pool. Any thread may record them.</summary>
 internal sealed class PoolMetrics : IDisposable
 {
-    // Operators choose the names of events, so that each could be new. Those that come later are in the sum of all
-    // events.
+    // Operators choose event names, so their number is unbounded. Events with further names count only towards the
+    // total.
     private const int EventNamesMax = 100;
 
     private readonly Meter _meter;
     private readonly TimeProvider _time;
 
-    // Consul's name for it.
+    // The label that names the pool. Consul calls it "network".
     private readonly KeyValuePair<string, object?> _network;
     private readonly Counter<long> _bytesReceived;
     private readonly Counter<long> _bytesSent;
@@ -123,7 +123,7 @@ internal sealed class PoolMetrics : IDisposable
     /// <summary>What memberlist and Serf measure of the protocol.</summary>
     public ProtocolMetrics Protocol { get; }
 
-    /// <summary>Reports levels of the pool.</summary>
+    /// <summary>Registers the gauges for the member counts and the health score.</summary>
     public void Observe(GossipPool pool)
     {
         Protocol.Observe(() => pool.View);

@@ -13,22 +13,22 @@ namespace Praetor.Gossip.Pool;
 /// <summary>The configuration of a pool and of this member. Only the tags can change later.</summary>
 public sealed record PoolOptions
 {
-    /// <summary>What logs and measurements call the pool: <c>lan</c> or <c>wan</c>.</summary>
+    /// <summary>The pool's name in logs and metrics: <c>lan</c> or <c>wan</c>.</summary>
     public required string Pool { get; init; }
 
     /// <summary>The name, tags and protocol settings of the local member.</summary>
     public required SerfOptions Member { get; init; }
 
-    /// <summary>The layers around its messages, with the keys.</summary>
+    /// <summary>The label, compression and encryption settings, including the keyring.</summary>
     public LayerOptions Layers { get; init; } = new();
 
     /// <summary>
-    /// Writes changed keys to disk, the primary key first; null: keys are not written. The pool's loop waits for it:
-    /// the query that changed the keys is answered afterwards.
+    /// Writes changed keys to disk, with the primary key first. If it is null, keys are not persisted. The pool's loop
+    /// waits for the write before it responds to the query that changed the keys.
     /// </summary>
     public Func<IReadOnlyList<byte[]>, ValueTask>? KeepKeys { get; init; }
 
-    /// <summary>Where its snapshot is on the disk; null for none.</summary>
+    /// <summary>The path of the snapshot file, or null to keep no snapshot.</summary>
     public string? SnapshotPath { get; init; }
 
     /// <summary>Whether to rejoin the members of the snapshot even if this member had left the pool.</summary>
@@ -37,7 +37,7 @@ public sealed record PoolOptions
     /// <summary>Networks members may come from; all when empty.</summary>
     public IReadOnlyList<IPNetwork> AllowedNetworks { get; init; } = [];
 
-    /// <summary>The port of addresses to join that name none.</summary>
+    /// <summary>The port to use for a join address that has no port.</summary>
     public int DefaultPort { get; init; } = 8301;
 }
 
@@ -47,7 +47,7 @@ public sealed record PoolSeams
     /// <summary>The network. The pool owns it.</summary>
     public required ITransport Transport { get; init; }
 
-    /// <summary>For names in addresses to join.</summary>
+    /// <summary>Resolves the host names in join addresses.</summary>
     public required INameResolver Names { get; init; }
 
     /// <summary>Where the snapshot is; null if there is none.</summary>
@@ -55,10 +55,10 @@ public sealed record PoolSeams
 
     public required TimeProvider Time { get; init; }
 
-    /// <summary>For probes and their answers, which a busy thread pool must not delay.</summary>
+    /// <summary>Runs the loops that handle probes and acks, which a busy thread pool must not delay.</summary>
     public required ILoopThreads Threads { get; init; }
 
-    /// <summary>For choices of members and the phase of timers.</summary>
+    /// <summary>Used to pick members and to stagger timers.</summary>
     public required Random Random { get; init; }
 
     /// <summary>The source of the nonces for encryption.</summary>
@@ -66,6 +66,6 @@ public sealed record PoolSeams
 
     public required ILoggerFactory Loggers { get; init; }
 
-    /// <summary>Where measurements go; null for a meter of our own.</summary>
+    /// <summary>Creates the pool's meter. If it is null, the pool creates the meter itself.</summary>
     public IMeterFactory? Meters { get; init; }
 }

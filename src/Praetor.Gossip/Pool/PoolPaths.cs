@@ -5,7 +5,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>Sends what the pool has for a member to its address, or through a tunnel if its name has one.</summary>
+/// <summary>
+/// Routes packets and streams to a member's address, or through a tunnel if one leads to that member.
+/// </summary>
 internal sealed class PoolPaths(string pool, PoolSeams seams, ILogger logger)
 {
     private IPoolTunnels? _tunnels;
@@ -13,7 +15,7 @@ internal sealed class PoolPaths(string pool, PoolSeams seams, ILogger logger)
     /// <summary>Null for a pool without tunnels.</summary>
     public PacketTunnels? Packets { get; private set; }
 
-    /// <summary>Before the pool's loops run.</summary>
+    /// <summary>Enables tunnels. Call it before the pool's loops start.</summary>
     public void Use(IPoolTunnels tunnels) =>
         (_tunnels, Packets) = (tunnels, new PacketTunnels(tunnels, pool, seams.Time, logger));
 

@@ -23,22 +23,21 @@ internal sealed partial class PoolStreams(
 )
 {
     /// <summary>
-    /// memberlist's limit of push/pulls at the same time. Above it a push/pull is not answered, and the other node
-    /// retries.
+    /// memberlist's limit on concurrent push/pulls. Above it, a stream gets no response, and the other node retries.
     /// </summary>
     private const int RespondingMax = 128;
 
     /// <summary>
-    /// Of all addresses: streams that wait for a slot or for their end also count. One address may have
-    /// <see cref="RespondingMax"/>.
+    /// The limit on incoming streams from all addresses together, including streams that are only waiting. One address
+    /// may have <see cref="RespondingMax"/>.
     /// </summary>
     private const int StreamsMax = 1024;
 
-    /// <summary>How many messages are decompressed at once: as many as a small machine has processors.</summary>
+    /// <summary>How many messages are decompressed at once: as many as a small host has processors.</summary>
     private const int DecompressionsMax = 2;
 
     /// <summary>
-    /// For all messages that are still arriving: one of the largest possible, or thousands of usual ones.
+    /// The size of each memory budget for partly received messages, in bytes. It holds thousands of typical messages.
     /// </summary>
     private static readonly long ArrivingBytesMax = Math.Clamp(
         MemoryShares.Gossip.Bytes / 2,
@@ -52,8 +51,8 @@ internal sealed partial class PoolStreams(
     private readonly ChildTasks _dials = new(logger);
     private readonly ByteBudget _ofAccepted = new(ArrivingBytesMax);
 
-    // Apart, so that this member can synchronize its state while strangers hold the other budget: they need no key to
-    // send bytes.
+    // Outgoing streams have their own budget, so that this member can still sync its state when attackers exhaust the
+    // budget of incoming streams. An attacker needs no key to send bytes.
     private readonly ByteBudget _ofDialed = new(ArrivingBytesMax);
     private readonly ClientCounts<IPAddress> _places = new(StreamsMax);
     private readonly AsyncSlots _slots = new(DecompressionsMax);
@@ -62,12 +61,12 @@ internal sealed partial class PoolStreams(
     private readonly RateLimitedLog _refused = new(seams.Time, LogInterval);
     private readonly RateLimitedLog _unexpected = new(seams.Time, LogInterval);
 
-    // By itself.
+    // The number of responses being sent. It is updated with Interlocked and needs no lock.
     private int _responding;
 
     private TimeSpan Timeout => options.Member.Profile.StreamTimeout;
 
-    /// <summary>Takes streams until stopping, and then waits for those that are open.</summary>
+    /// <summary>Accepts streams until the pool stops, and then waits for the open streams to finish.</summary>
     public async Task AcceptAsync(CancellationToken stopping)
     {
         var open = new List<Task>();
@@ -97,8 +96,8 @@ internal sealed partial class PoolStreams(
     }
 
     /// <summary>
-    /// Answers a stream that came through a tunnel. Its address is that of the tunnel's last hop, and so need not be an
-    /// allowed one.
+    /// Serves a stream that arrived through a tunnel. The allowed networks are not checked, because the remote address
+    /// belongs to the tunnel's last hop.
     /// </summary>
     public Task ServeAsync(ITransportConnection stream, CancellationToken stopping)
     {
@@ -154,12 +153,12 @@ internal sealed partial class PoolStreams(
         }
         catch (Exception end) when (end is TransportException or OperationCanceledException)
         {
-            // Its end is its own: by its peer, the deadline, or our stop.
+            // The peer closed the stream, the deadline passed, or the pool is stopping. No other stream is affected.
             LogStreamEnded(logger, options.Pool, stream.RemoteAddress, end);
         }
         catch (Exception unexpected)
         {
-            // The boundary of a connection: what a peer provokes must not end the process.
+            // An exception that a peer provokes must not terminate the process.
             LogUnexpected(stream, unexpected);
         }
         finally
@@ -215,7 +214,7 @@ internal sealed partial class PoolStreams(
         CancellationToken cancellationToken
     )
     {
-        // A peer that requests our state and does not read the answer holds memory of this process.
+        // A peer that requests our state and does not read the response holds memory of this process.
         if (Interlocked.Increment(ref _responding) <= RespondingMax)
         {
             try
@@ -281,7 +280,7 @@ internal sealed partial class PoolStreams(
         }
         catch (OperationCanceledException)
         {
-            // The loop that would take it has ended.
+            // The pool's loop has stopped, so it no longer needs the outcome.
         }
     }
 
@@ -293,7 +292,7 @@ internal sealed partial class PoolStreams(
         return await CancellableWait.WaitAsync(taken, stopping);
     }
 
-    /// <summary>Sends the request and gives the core the answer. Returns the failure, or null.</summary>
+    /// <summary>Sends the request and gives the core the response. Returns the failure, or null.</summary>
     private async ValueTask<SwimInput.StreamFailed?> ExchangeAsync(StreamOpen request, CancellationToken stopping)
     {
         var codec = new StreamCodec(options.Layers, seams.Entropy);
@@ -342,7 +341,7 @@ internal sealed partial class PoolStreams(
         }
         catch (Exception unexpected)
         {
-            // The boundary of a connection: what a peer provokes must not end the process.
+            // An exception that a peer provokes must not terminate the process.
             LogStreamFailed(logger, options.Pool, request.To, unexpected);
             return new SwimInput.StreamFailed(request.Stream, unexpected.Message);
         }

@@ -5,30 +5,30 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Pool;
 
-/// <summary>A pool at one moment; never changes.</summary>
+/// <summary>An immutable view of a pool at one moment.</summary>
 public sealed record PoolView
 {
     private readonly PoolMembers _members;
 
     internal PoolView(PoolMembers members) => _members = members;
 
-    /// <summary>
-    /// The members, those that left or failed and are not forgotten among them, in the order of names.
-    /// </summary>
+    /// <summary>All members, sorted by name. Members that left or failed are included until they are reaped.</summary>
     public ImmutableArray<SerfMember> Members => _members.All;
 
     /// <summary>This member's network coordinate; null if coordinates are disabled.</summary>
     public required Coordinate? Place { get; init; }
 
-    /// <summary>The network coordinates of other members, from their last answers to pings of this member.</summary>
+    /// <summary>The network coordinates that other members sent in their latest acks, by member name.</summary>
     public required ImmutableSortedDictionary<string, Coordinate> Places { get; init; }
 
-    /// <summary>The names of the members that did not answer a probe and are not declared failed yet, sorted.</summary>
+    /// <summary>
+    /// The names of the members that did not respond to a probe and are not declared failed yet, sorted.
+    /// </summary>
     public required IReadOnlyCollection<string> Suspects { get; init; }
 
     /// <summary>
-    /// Whether the pool seems to know this member's name at another address: that of a second machine, or its own
-    /// before a restart.
+    /// Whether the pool seems to know this member's name at another address. That address belongs to a second host, or
+    /// belonged to this member before a restart.
     /// </summary>
     public required bool IsNameTaken { get; init; }
 
@@ -38,13 +38,12 @@ public sealed record PoolView
     /// </summary>
     public required ImmutableSortedDictionary<string, GossipAddress> SecondAddresses { get; init; }
 
-    /// <summary>Numbers about the pool.</summary>
     public required PoolNumbers Numbers { get; init; }
 
-    /// <summary>A member, or null.</summary>
+    /// <summary>Returns the member with this name, or null if it is unknown.</summary>
     public SerfMember? Find(string name) => _members.Find(name);
 
-    /// <summary>How many are in a state.</summary>
+    /// <summary>Counts the members that have this status.</summary>
     public int CountOf(MemberStatus status) => Members.Count(member => member.Status == status);
 }
 

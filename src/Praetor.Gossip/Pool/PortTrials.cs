@@ -6,9 +6,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Tries the ports of other members for an operator, from the pool's own address. The failure detector cannot tell: it
-/// hides a closed port behind indirect pings and pings over TCP. No result changes the state of a member. From any
-/// thread.
+/// Tests for an operator whether the ports of other members are reachable from the pool's own address. The failure
+/// detector hides a blocked port, because it falls back to indirect pings and TCP pings. A test never changes a
+/// member's state. Any thread may call this class.
 /// </summary>
 public sealed class PortTrials
 {
@@ -22,7 +22,7 @@ public sealed class PortTrials
     private readonly Lock _gate = new();
     private readonly Dictionary<uint, TaskCompletionSource> _awaited = [];
 
-    // Counts down, and the failure detector counts up, so neither takes the other's acks.
+    // This sequence counts down while the failure detector's counts up, so their acks cannot be confused.
     private uint _sequence = uint.MaxValue;
 
     internal PortTrials(LayerOptions layers, PoolSeams seams) => (_layers, _seams) = (layers, seams);

@@ -6,7 +6,7 @@ namespace Praetor.Gossip.Pool;
 
 /// <summary>
 /// The measurements of the gossip protocol that memberlist and Serf have too, under their names: probes, push/pulls,
-/// queues and coordinates. From any thread.
+/// queues and coordinates. Any thread may record them.
 /// </summary>
 internal sealed class ProtocolMetrics
 {
@@ -30,7 +30,7 @@ internal sealed class ProtocolMetrics
     private readonly Histogram<long> _events;
     private readonly Histogram<long> _queries;
 
-    /// <param name="meter">That of the pool's metrics, which own it.</param>
+    /// <param name="meter">The meter, which the pool's metrics own.</param>
     /// <param name="network">The label that names the pool.</param>
     public ProtocolMetrics(Meter meter, KeyValuePair<string, object?> network)
     {
@@ -81,7 +81,7 @@ internal sealed class ProtocolMetrics
             "Members by state"
         );
 
-    /// <summary>Takes what a core has noted.</summary>
+    /// <summary>Records a measurement from the effects of a core.</summary>
     public void Take(GossipMeasurement measurement)
     {
         switch (measurement.What)
@@ -112,9 +112,9 @@ internal sealed class ProtocolMetrics
 
     public void SentByStream(int bytes) => _bytesSent.Add(bytes, _network);
 
-    /// <summary>Another member has this member's whole state, and this one has the other's.</summary>
-    /// <param name="took">How long it took.</param>
-    /// <param name="bytes">How long the other's state was.</param>
+    /// <summary>Records a completed push/pull that this member started.</summary>
+    /// <param name="took">The duration, including the dial.</param>
+    /// <param name="bytes">The size of the other member's state on the wire.</param>
     public void StatesExchanged(TimeSpan took, int bytes)
     {
         _exchanges.Record(took.TotalSeconds, _network);

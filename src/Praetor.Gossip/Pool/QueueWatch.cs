@@ -12,7 +12,9 @@ internal sealed partial class QueueWatch(SerfCore core, string pool, ProtocolMet
     /// <summary>Serf checks its queues at the same interval.</summary>
     private static readonly TimeSpan Every = TimeSpan.FromSeconds(30);
 
-    /// <summary>Serf's own depth to warn at is 128; joins of whole racks pass that, and drain in seconds.</summary>
+    /// <summary>
+    /// Serf warns at a depth of 128. A whole rack that joins exceeds that depth, but the queue drains in seconds.
+    /// </summary>
     private const int WarnAt = 1024;
 
     private TimeSpan _next = Every;

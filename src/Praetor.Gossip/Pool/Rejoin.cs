@@ -7,9 +7,10 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members. A member
-/// that had another address, and finds it vacant, says so in a tag. It looks only once: a copy that starts beside its
-/// original must not succeed it at a later restart.
+/// Rejoins the pool after a restart, through one member of the snapshot. Gossip then finds the other members. If this
+/// member's address has changed and nothing listens at the old address, the member announces the move in a tag. It
+/// checks only once, so that a clone that started while its original was running cannot replace the original at a later
+/// restart.
 /// </summary>
 internal sealed partial class Rejoin(
     GossipPool pool,
@@ -19,15 +20,15 @@ internal sealed partial class Rejoin(
     ILogger logger
 )
 {
-    // An address at which nothing answers takes the whole timeout of a stream, so further attempts begin beside it: as
-    // many as a large group has servers.
+    // An unresponsive address uses up the whole stream timeout, so several attempts run concurrently. The limit is the
+    // number of servers in a large cluster.
     private const int AtOnceMax = 5;
     private static readonly TimeSpan Stagger = TimeSpan.FromMilliseconds(500);
 
     // Linux reports a missing host after three seconds of ARP.
     private static readonly TimeSpan VacancyTimeout = TimeSpan.FromSeconds(4);
 
-    // Two intervals of push/pulls. After that the usual wait for a name is over too.
+    // Two push/pull intervals. By then, the usual wait to reclaim a dead node's name is over too.
     private static readonly TimeSpan MoveAnnounced = TimeSpan.FromMinutes(1);
 
     private readonly GossipAddress? _ownBefore =
@@ -54,7 +55,7 @@ internal sealed partial class Rejoin(
             return;
         }
 
-        // If the tags have no room for this one, the member waits for its name as any other.
+        // If this tag exceeds the size limit of the tags, the member waits as usual to reclaim its name.
         var tags = new Dictionary<string, string>(member.Tags, StringComparer.Ordinal)
         {
             [SerfDelegate.MovedFromTag] = old.ToString(),
@@ -74,7 +75,7 @@ internal sealed partial class Rejoin(
         }
         catch (Exception failure) when (failure is TransportException or OperationCanceledException)
         {
-            // Silence is no evidence: it may be a partition.
+            // A timeout does not prove that the address is vacant, because the network may be partitioned.
             return failure is TransportException { IsAddressVacant: true };
         }
     }

@@ -7,8 +7,8 @@ using Praetor.Gossip.Serf;
 namespace Praetor.Gossip.Pool;
 
 /// <summary>
-/// Writes the snapshot beside the pool's loop, which must not wait for a disk. A disk that fails costs rejoining, not
-/// the pool.
+/// Writes the snapshot in a separate loop, because the pool's loop must not wait for the disk. A disk failure can
+/// prevent a rejoin after a restart, but does not stop the pool.
 /// </summary>
 internal sealed partial class SnapshotLoop(
     string pool,
@@ -18,7 +18,8 @@ internal sealed partial class SnapshotLoop(
     ILogger logger
 ) : IDisposable
 {
-    // Batches of lines; each of the pool's steps makes at most one. A disk this far behind is as good as broken.
+    // The limit counts batches of lines, and each step of the pool adds at most one. If the disk falls this far behind,
+    // the oldest batches are dropped.
     private const int WaitingMax = 4096;
 
     private static readonly TimeSpan LogInterval = TimeSpan.FromSeconds(30);
@@ -31,7 +32,7 @@ internal sealed partial class SnapshotLoop(
     /// <summary>Adds lines; never waits.</summary>
     public void Add(IEnumerable<SnapshotLine> lines) => _lines.Writer.TryWrite([.. lines]);
 
-    /// <summary>Writes what is added, until nothing more comes.</summary>
+    /// <summary>Writes queued lines until the pool stops, and then syncs the file.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         try
@@ -43,7 +44,7 @@ internal sealed partial class SnapshotLoop(
         }
         finally
         {
-            // The last line is that this member left.
+            // The remaining lines may record that this member has left.
             Write();
             await SyncAsync();
         }

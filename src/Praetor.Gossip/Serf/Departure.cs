@@ -3,9 +3,9 @@ using Praetor.Gossip.Swim;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// How a member leaves: 1. it broadcasts Serf's leave intent, so that others do not take it for failed; 2. it
-/// broadcasts memberlist's dead message about itself; 3. it keeps answering for a while, until the messages have
-/// spread. Each step has a timeout.
+/// How a member leaves: 1. it broadcasts Serf's leave intent, so that others do not mark it as failed; 2. it broadcasts
+/// memberlist's dead message about itself; 3. it keeps responding for a while, until the messages have spread. Each
+/// step has a timeout.
 /// </summary>
 internal sealed class Departure(SerfCore core)
 {
@@ -37,7 +37,8 @@ internal sealed class Departure(SerfCore core)
 
         if (core.Swim.IsNameTaken)
         {
-            // The messages carry only the name: the pool would take the other member of that name for gone.
+            // Leave messages carry only a name, so the pool would conclude that the other member with this name has
+            // left.
             core.Effects.Snapshot.Add(new SnapshotLine.Leave());
             _step = Step.Gone;
             return;

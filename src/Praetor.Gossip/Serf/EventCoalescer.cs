@@ -1,12 +1,12 @@
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Delays events for a while, so that their reader gets the outcome of a burst and not each step of it: of a member's
-/// changes the last, of events that coalesce the last of each name. Delayed events are released when nothing new has
-/// come for the quiet time, or at the latest at the end of the period. Serf's agents do this; Consul's do not.
+/// Delays events so that the reader gets only the outcome of a burst: the last change of each member, and the latest
+/// coalescing user events of each name. Events are released after the quiet time, or at the end of the period at the
+/// latest. Serf agents coalesce events, but Consul agents do not.
 /// </summary>
 /// <param name="period">The longest delay of an event; zero disables coalescing.</param>
-/// <param name="quiet">How long nothing new must have come; at most the period.</param>
+/// <param name="quiet">The time without new events after which events are released. At most the period.</param>
 internal sealed class EventCoalescer(TimeSpan period, TimeSpan quiet)
 {
     // In the order of names, so that every simulation run releases them in the same order. At most one for each member.
@@ -16,10 +16,12 @@ internal sealed class EventCoalescer(TimeSpan period, TimeSpan quiet)
     private TimeSpan _endsAt = TimeSpan.MaxValue;
     private TimeSpan _quietAt = TimeSpan.MaxValue;
 
-    /// <summary>When what is held goes on.</summary>
+    /// <summary>When the delayed events are due to be released.</summary>
     public TimeSpan NextDeadline => _endsAt < _quietAt ? _endsAt : _quietAt;
 
-    /// <summary>Takes events that may be held out of the list, and adds those whose time has come.</summary>
+    /// <summary>
+    /// Removes the events that can be coalesced from the list, and appends the delayed events if they are due.
+    /// </summary>
     public void Pass(List<SerfEvent> events, TimeSpan now)
     {
         if (period <= TimeSpan.Zero)
@@ -71,7 +73,8 @@ internal sealed class EventCoalescer(TimeSpan period, TimeSpan quiet)
     {
         foreach (var (name, member) in _members)
         {
-            // It failed and came back within the period: for the reader nothing has changed.
+            // Skip a change that the reader already knows, for example when a member failed and rejoined within the
+            // period.
             if (
                 member.Change == MemberChange.Updated
                 || !_delivered.TryGetValue(name, out var before)

@@ -3,7 +3,7 @@ using Praetor.Gossip.Encryption;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>The queries that Serf itself answers: ping, name conflicts, and operations on keys.</summary>
+/// <summary>The queries that Serf itself handles: ping, name conflicts, and operations on keys.</summary>
 internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
 {
     private const string Prefix = "_serf_";
@@ -12,7 +12,9 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
     /// <summary>Asks what address a name has, with the name as payload.</summary>
     public const string Conflict = Prefix + "conflict";
 
-    /// <summary>With a <see cref="SerfMessage.KeyRequest"/> as payload, as the following.</summary>
+    /// <summary>
+    /// The payload of this query and of the other key queries is a <see cref="SerfMessage.KeyRequest"/>.
+    /// </summary>
     public const string InstallKey = Prefix + "install-key";
 
     public const string UseKey = Prefix + "use-key";
@@ -21,7 +23,7 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
 
     public const string ListKeys = Prefix + "list-keys";
 
-    /// <summary>Answers a query, if it is one of these; false if it is the application's.</summary>
+    /// <summary>Handles an internal query. Returns false if the query is for the application.</summary>
     public bool TryRespond(QueryTicket ticket, byte[]? payload)
     {
         if (!ticket.Name.StartsWith(Prefix, StringComparison.Ordinal))
@@ -32,7 +34,7 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
         switch (ticket.Name)
         {
             case Ping:
-                // The acknowledgement, which was sent already, is the answer.
+                // A ping needs no response other than the ack, which was already sent if requested.
                 break;
             case Conflict:
                 RespondToConflict(ticket, Encoding.UTF8.GetString(payload ?? []));
@@ -48,9 +50,9 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
         return true;
     }
 
-    /// <summary>Answers the query that changed keys.</summary>
-    /// <param name="ticket">The question.</param>
-    /// <param name="problem">What went wrong; null if it is done.</param>
+    /// <summary>Responds to a query that requested a keyring change.</summary>
+    /// <param name="ticket">Identifies the query.</param>
+    /// <param name="problem">The error text, or null on success.</param>
     public void RespondToKeyChange(QueryTicket ticket, string? problem) =>
         core.Queries.Respond(ticket, SerfCodec.Encode(new SerfMessage.KeyResponse(problem is null, problem ?? "")));
 
@@ -71,8 +73,8 @@ internal sealed class InternalQueries(SerfCore core, Keyring? keyring)
         }
         else
         {
-            // Answered when the keys are on disk: an operator who rotates keys must not rely on a key that a restart
-            // would lose.
+            // The response is sent when the keys are on disk: an operator who rotates keys must not rely on a key that
+            // a restart would lose.
             core.Effects.Events.Add(new SerfEvent.KeysChanged(ticket));
         }
     }

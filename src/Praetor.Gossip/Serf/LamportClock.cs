@@ -8,13 +8,13 @@ internal sealed class LamportClock
     /// </summary>
     private const ulong Latest = ulong.MaxValue / 2;
 
-    /// <summary>Now. The first is 1, so that 0 is before everything.</summary>
+    /// <summary>The current time. It starts at 1, so that 0 precedes every message.</summary>
     public ulong Time { get; private set; } = 1;
 
-    /// <summary>The time of something that happens here.</summary>
+    /// <summary>Returns the time for a local event and advances the clock.</summary>
     public ulong Next() => Time++;
 
-    /// <summary>A message with that time arrived: the clock moves past it.</summary>
+    /// <summary>Advances the clock past the time of a received message.</summary>
     public void Witness(ulong time)
     {
         if (time >= Time && time < Latest)

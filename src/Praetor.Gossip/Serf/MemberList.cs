@@ -11,10 +11,10 @@ namespace Praetor.Gossip.Serf;
 /// </summary>
 internal sealed class MemberList(SerfCore core)
 {
-    /// <summary>Intents for nodes not known yet; more are dropped.</summary>
+    /// <summary>The maximum number of intents kept for unknown nodes. Further intents are dropped.</summary>
     private const int IntentsMax = 4096;
 
-    /// <summary>Serf's: who comes back sooner has probably not failed.</summary>
+    /// <summary>As in Serf, a failed member that rejoins within this time counts as a flap.</summary>
     private static readonly TimeSpan FlapMax = TimeSpan.FromMinutes(1);
 
     /// <summary>Several times what a <see cref="Departure"/> takes at most.</summary>
@@ -36,7 +36,7 @@ internal sealed class MemberList(SerfCore core)
 
     public MemberEntry? Find(string name) => ByName.GetValueOrDefault(name);
 
-    /// <summary>The member that is alive and has an ID; null if there is none.</summary>
+    /// <summary>Returns the alive member with this ID, or null if there is none.</summary>
     public MemberEntry? AliveWith(string id) =>
         _namesById.TryGetValue(id, out var name) && Find(name) is { Status: MemberStatus.Alive } entry ? entry : null;
 
@@ -126,7 +126,8 @@ internal sealed class MemberList(SerfCore core)
 
         if (leave.Node == core.Options.Name && !core.IsLeaving)
         {
-            // From before a restart, or a force-leave: this member is alive.
+            // The intent predates a restart or comes from a force-leave. This member is alive, so it refutes the
+            // intent.
             core.BroadcastJoin(core.Clock.Time);
             return false;
         }
@@ -194,8 +195,8 @@ internal sealed class MemberList(SerfCore core)
             }
             else if (entry.Status == MemberStatus.Leaving && gone > LeavingMax && Responds(entry))
             {
-                // The intent was not its own: it was forced out during a partition, and its refutation was lost or had
-                // the same time.
+                // The member did not send the leave intent. It was forced to leave during a partition, and its
+                // refutation was lost or had the same Lamport time.
                 Keep(entry with { Status = MemberStatus.Alive, IsPruned = false });
             }
         }
@@ -227,7 +228,7 @@ internal sealed class MemberList(SerfCore core)
     {
         if (entry.Status == MemberStatus.Leaving)
         {
-            // It is still alive, and is removed as soon as it is not.
+            // The member is still alive. It is removed when memberlist reports that it is gone.
             Keep(entry with { IsPruned = true });
         }
         else if (entry.Status is MemberStatus.Left or MemberStatus.Failed)
@@ -284,7 +285,7 @@ internal sealed class MemberList(SerfCore core)
     private readonly record struct Intent(ulong Time, bool IsLeave, TimeSpan ReceivedAt);
 }
 
-/// <summary>What the core knows of a member. Another takes its place when that changes.</summary>
+/// <summary>The core's immutable record of a member. A change replaces the record.</summary>
 internal sealed record MemberEntry(string Name)
 {
     public GossipAddress Address { get; init; }
@@ -295,10 +296,10 @@ internal sealed record MemberEntry(string Name)
 
     public MemberStatus Status { get; init; }
 
-    /// <summary>The time, on the clock of members, of the intent that counts.</summary>
+    /// <summary>The Lamport time of the last join or leave intent that was applied.</summary>
     public ulong StatusTime { get; init; }
 
-    /// <summary>Since when it is leaving, has left or has failed.</summary>
+    /// <summary>When the member began to leave, left or failed.</summary>
     public TimeSpan GoneAt { get; init; }
 
     /// <summary>Whether it is to be removed from the list when it has left.</summary>

@@ -3,14 +3,15 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// The vote on a name that two members use: the member that most others know by it keeps it, the other must stop.
+/// Counts the votes on a name that two members use. This member keeps the name only if a majority of the responses have
+/// its address.
 /// </summary>
 internal sealed class NameVote
 {
     private int _responses;
     private int _ours;
 
-    /// <summary>Counts an answer; a malformed one is ignored.</summary>
+    /// <summary>Counts a response. A malformed response is ignored.</summary>
     public void Count(byte[]? payload, SerfOptions options)
     {
         if (SerfReader.TryDecode(payload) is SerfMessage.ConflictResponse { Member: var member })

@@ -4,12 +4,12 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Queries to all or some members. A query spreads by gossip; acknowledgements and answers are sent directly to its
+/// Queries to all or some members. A query spreads by gossip; acknowledgements and responses are sent directly to its
 /// sender, and also relayed by other members if it requests that.
 /// </summary>
 internal sealed class Queries(SerfCore core, BroadcastQueue queue)
 {
-    /// <summary>How many queries of this member may run at once; more are refused.</summary>
+    /// <summary>How many queries of this member may run at once; more are rejected.</summary>
     private const int UnderWayMax = 1024;
 
     /// <summary>The default timeout in gossip intervals, times the digits of the pool's size.</summary>
@@ -19,16 +19,16 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
     private readonly SortedDictionary<(ulong Time, uint Id), Pending> _pending = [];
     private ulong _earliest;
 
-    /// <summary>The clock of queries.</summary>
+    /// <summary>The Lamport clock that orders queries.</summary>
     public LamportClock Clock { get; } = new();
 
     /// <summary>When the next query of this member times out.</summary>
     public TimeSpan NextDeadline => _pending.Count == 0 ? TimeSpan.MaxValue : _pending.Values.Min(it => it.EndsAt);
 
-    /// <summary>How many are waiting to be rebroadcast.</summary>
+    /// <summary>How many queries are waiting to be rebroadcast.</summary>
     public int Waiting => queue.Count;
 
-    /// <summary>How many were dropped because too many waited.</summary>
+    /// <summary>How many queries were dropped because too many waited.</summary>
     public long Dropped => queue.Dropped;
 
     /// <summary>Ignores queries from before that time.</summary>
@@ -38,9 +38,11 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
     public TimeSpan DefaultTimeout() =>
         core.Options.Profile.GossipInterval * (TimeoutMultiplier * Math.Ceiling(Math.Log10(core.Members.Count + 1)));
 
-    /// <summary>Sends a query. Returns Serf's error text if it is too large, otherwise null.</summary>
-    /// <param name="request">The question.</param>
-    /// <param name="conflict">Counts the answers of a query about a name conflict; otherwise null.</param>
+    /// <summary>
+    /// Sends a query. Returns an error text if the query is too large or too many queries are running, otherwise null.
+    /// </summary>
+    /// <param name="request">The query to send.</param>
+    /// <param name="conflict">Counts the responses of a query about a name conflict; otherwise null.</param>
     public string? StartQuery(SerfInput.StartQuery request, NameVote? conflict = null)
     {
         if (_pending.Count >= UnderWayMax)
@@ -81,7 +83,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         }
     }
 
-    /// <summary>An answer arrived, or an acknowledgement.</summary>
+    /// <summary>Handles a response or an ack for a query that this member sent.</summary>
     public void Receive(SerfMessage.QueryResponse response)
     {
         if (!_pending.TryGetValue((response.Time, response.Id), out var pending))
@@ -89,7 +91,8 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
             return;
         }
 
-        // Relayed answers arrive several times. Counting only names of members limits what a hostile peer can add.
+        // Relayed responses arrive several times. Limiting the number of senders by the size of the pool bounds what a
+        // hostile peer can add.
         var isAck = response.Flags.HasFlag(QueryFlags.Ack);
         var heard = isAck ? pending.Acks : pending.Responses;
         if (heard.Count > core.Members.Count || !heard.Add(response.From))
@@ -111,7 +114,7 @@ internal sealed class Queries(SerfCore core, BroadcastQueue queue)
         }
     }
 
-    /// <summary>Answers a query. Returns Serf's error text, or null.</summary>
+    /// <summary>Responds to a query. Returns Serf's error text, or null.</summary>
     public string? Respond(QueryTicket ticket, byte[]? payload)
     {
         if (core.Now > ticket.EndsAt)

@@ -13,10 +13,10 @@ internal static class QueryFilter
     private const byte Nodes = 0;
     private const byte Tag = 1;
 
-    /// <summary>Serf's size limit of a whole query: a valid query has no longer expression.</summary>
+    /// <summary>Serf's size limit for a whole query, so no valid query has a longer expression.</summary>
     private const int ExpressionLengthMax = 1024;
 
-    /// <summary>The filters for these names and tags; null for none.</summary>
+    /// <summary>Encodes the filters for these node names and tags. Returns null if there are no filters.</summary>
     public static IReadOnlyList<byte[]>? Encode(IReadOnlyList<string>? nodes, IReadOnlyDictionary<string, string>? tags)
     {
         List<byte[]> filters = [.. (tags ?? WireMap<string>.Empty).Select(tag => OfTag(tag.Key, tag.Value))];
@@ -28,7 +28,7 @@ internal static class QueryFilter
         return filters.Count > 0 ? filters : null;
     }
 
-    /// <summary>The nodes of these names.</summary>
+    /// <summary>Encodes a filter that selects the nodes with these names.</summary>
     public static byte[] OfNodes(IReadOnlyList<string> names)
     {
         var output = new ArrayBufferWriter<byte>(64);
@@ -38,7 +38,7 @@ internal static class QueryFilter
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>The members whose tag matches; a missing tag counts as empty.</summary>
+    /// <summary>Encodes a filter that selects members by the value of a tag. A missing tag counts as empty.</summary>
     /// <param name="tag">The tag's name.</param>
     /// <param name="expression">A regular expression that is found anywhere in its value.</param>
     public static byte[] OfTag(string tag, string expression)
@@ -55,7 +55,8 @@ internal static class QueryFilter
     }
 
     /// <summary>
-    /// Whether all filters of a query match a member. None does if those for tags are longer in sum than a valid query.
+    /// Whether all filters of a query match a member. Returns false if the tag filters together exceed the size limit
+    /// of a query.
     /// </summary>
     public static bool AllFit(IReadOnlyList<byte[]> filters, string name, IReadOnlyDictionary<string, string> tags) =>
         filters.Sum(static filter => filter is [Tag, ..] ? filter.Length : 0) <= ExpressionLengthMax

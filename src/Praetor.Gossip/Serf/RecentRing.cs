@@ -5,20 +5,20 @@ namespace Praetor.Gossip.Serf;
 /// often gossip delivers it. Anything older than the ring counts as seen.
 /// </summary>
 /// <typeparam name="T">The event or query.</typeparam>
-/// <param name="bytesOf">What a thing takes.</param>
+/// <param name="bytesOf">Returns the size of an item in bytes.</param>
 internal sealed class RecentRing<T>(Func<T, int> bytesOf)
 {
-    /// <summary>Serf's, and the length of the list in its push/pulls.</summary>
+    /// <summary>The number of buckets, as in Serf. It is also the length of the event list in a push/pull.</summary>
     public const int Size = 512;
 
     /// <summary>
-    /// How many different ones may have the same time: each node may create one. Further ones count as seen.
+    /// The maximum number of items with the same Lamport time. Each node may create one. Further items count as seen.
     /// </summary>
     public const int SameTimeMax = 256;
 
     /// <summary>
-    /// What all things may take: thirty times as much as events of Serf's usual bound in every place, and little enough
-    /// for the push/pulls that carry it. While it is full, new ones count as seen.
+    /// The maximum size of all items together. It allows about thirty events of Serf's default maximum size per bucket,
+    /// and still fits into a push/pull. Items that would exceed it count as seen.
     /// </summary>
     public const int BytesMax = 8 * 1024 * 1024;
 
@@ -26,14 +26,14 @@ internal sealed class RecentRing<T>(Func<T, int> bytesOf)
 
     private long _bytes;
 
-    /// <summary>The remembered ones, by place in the ring.</summary>
+    /// <summary>The remembered items, indexed by Lamport time modulo the ring's size.</summary>
     public IReadOnlyList<(ulong Time, List<T> Seen)?> Buckets => _ring;
 
-    /// <summary>Remembers something; false if it was seen before.</summary>
-    /// <param name="time">Its time.</param>
-    /// <param name="now">The clock's, after it has witnessed that.</param>
+    /// <summary>Remembers an item. Returns false if the item was seen before, is too old or exceeds a limit.</summary>
+    /// <param name="time">The item's Lamport time.</param>
+    /// <param name="now">The clock's time after it has witnessed the item's time.</param>
     /// <param name="thing">What to remember.</param>
-    /// <param name="isSame">Whether two are the same.</param>
+    /// <param name="isSame">Compares two items for equality.</param>
     public bool TryAdd(ulong time, ulong now, T thing, Func<T, T, bool> isSame)
     {
         if (now > Size && time < now - Size)

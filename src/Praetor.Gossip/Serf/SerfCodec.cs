@@ -6,7 +6,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// Serf's messages to bytes: a kind and a msgpack map, keys in byte order. <see cref="SerfReader"/> is the way back.
+/// Encodes a Serf message as a type byte and a msgpack map with its keys in byte order. <see cref="SerfReader"/>
+/// decodes it.
 /// </summary>
 internal static class SerfCodec
 {

@@ -9,7 +9,8 @@ namespace Praetor.Gossip.Serf;
 
 /// <summary>
 /// Serf: members with tags, events, queries and network coordinates, on top of <see cref="SwimCore"/>, which it owns.
-/// No clock, lock, await or I/O: input in, effects out. The parts share this object and its step.
+/// Each step turns an input into effects, without clocks, locks, awaits or I/O. The components read the current step's
+/// time and effects from this object.
 /// </summary>
 internal sealed class SerfCore
 {
@@ -25,7 +26,7 @@ internal sealed class SerfCore
     private readonly SnapshotClocks _clocks;
     private readonly EventCoalescer _coalescer;
 
-    // As many as there are streams under way.
+    // The running joins that ignore old events. The limit on open streams bounds their number.
     private readonly HashSet<long> _ignoringJoins = [];
     private SerfEffects? _beforeFirstStep = new();
     private TimeSpan _nextReap;
@@ -88,20 +89,20 @@ internal sealed class SerfCore
     /// <summary>This member's network coordinate; null if coordinates are disabled.</summary>
     public CoordinateClient? Coordinates { get; }
 
-    /// <summary>The network coordinates of other members, from their last answers to pings.</summary>
+    /// <summary>The network coordinates of other members, from their latest acks.</summary>
     public ImmutableSortedDictionary<string, Coordinate> Places { get; private set; } =
         ImmutableSortedDictionary.Create<string, Coordinate>(StringComparer.Ordinal);
 
-    /// <summary>The clock of members.</summary>
+    /// <summary>The Lamport clock that orders join and leave intents.</summary>
     public LamportClock Clock { get; } = new();
 
-    /// <summary>Intents on their way.</summary>
+    /// <summary>The join and leave intents that are waiting to be broadcast.</summary>
     public BroadcastQueue Intents { get; }
 
-    /// <summary>The time of the step; valid during one.</summary>
+    /// <summary>The monotonic time of the current step. It is valid only during a step.</summary>
     public TimeSpan Now { get; private set; }
 
-    /// <summary>What the step asks for; valid during one.</summary>
+    /// <summary>The effects of the current step. They are valid only during a step.</summary>
     public SerfEffects Effects { get; private set; }
 
     /// <summary>Whether a join is in progress that ignores the old events of the pool.</summary>
@@ -109,7 +110,7 @@ internal sealed class SerfCore
 
     public bool IsLeaving => _departure.HasBegun;
 
-    /// <summary>Whether this member has left, and may stop answering.</summary>
+    /// <summary>Whether this member has left, and may stop responding.</summary>
     public bool HasLeft => _departure.IsDone;
 
     /// <summary>When the core wants its next <see cref="SerfInput.Swim.Tick"/>.</summary>
@@ -119,11 +120,11 @@ internal sealed class SerfCore
             Min(Min(Queries.NextDeadline, _departure.NextDeadline), _coalescer.NextDeadline)
         );
 
-    /// <summary>Takes in what happened.</summary>
-    /// <param name="input">What happened.</param>
+    /// <summary>Processes one input and runs the timers that are due.</summary>
+    /// <param name="input">The input to process.</param>
     /// <param name="now">Monotonic time, never less than before.</param>
-    /// <param name="effects">Where to add what must be done.</param>
-    /// <returns>Serf's error text if the input is a request that was refused; otherwise null.</returns>
+    /// <param name="effects">Receives the actions that the driver must perform.</param>
+    /// <returns>Serf's error text if the input is a request that was rejected; otherwise null.</returns>
     public string? Step(SerfInput input, TimeSpan now, SerfEffects effects)
     {
         if (_beforeFirstStep is { } earlier)
@@ -146,7 +147,7 @@ internal sealed class SerfCore
     /// <summary>Gives an input to memberlist's core, in this step.</summary>
     public void StepSwim(SwimInput input) => Swim.Step(input, Now, Effects.Swim);
 
-    /// <summary>Sends a message to one node, now, once, and alone.</summary>
+    /// <summary>Sends a message directly to one node, without retransmission or piggybacked broadcasts.</summary>
     public void Send(GossipAddress to, string node, byte[] message) =>
         Effects.Swim.Packets.Add(
             new PacketSend(to, [SwimMessageCodec.Encode(new SwimMessage.User(message))], WithChecksum: false)
@@ -177,10 +178,10 @@ internal sealed class SerfCore
         Intents.Add(null, SerfCodec.Encode(join));
     }
 
-    /// <summary>A member has sent its network coordinate.</summary>
+    /// <summary>Stores the network coordinate that a member has sent.</summary>
     public void Found(string name, Coordinate place) => Places = Places.SetItem(name, place);
 
-    /// <summary>Removes what is kept of a member outside of the list.</summary>
+    /// <summary>Removes a member's coordinate and round-trip times.</summary>
     public void Forget(string name)
     {
         Places = Places.Remove(name);

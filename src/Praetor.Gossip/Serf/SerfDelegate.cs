@@ -6,9 +6,7 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>
-/// What Serf adds to memberlist: its messages, its state in push/pulls, its coordinates in answers to pings.
-/// </summary>
+/// <summary>What Serf adds to memberlist: its messages, its state in push/pulls, its coordinates in acks.</summary>
 /// <param name="core">The core that owns it.</param>
 /// <param name="queues">The broadcast queues, the most urgent first.</param>
 internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISwimDelegate
@@ -18,7 +16,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
     /// </summary>
     public const string MovedFromTag = "praetor_moved_from";
 
-    /// <summary>The version of what follows in the answer to a ping.</summary>
+    /// <summary>The version byte that precedes the coordinate in an ack's payload.</summary>
     private const byte PingVersion = 1;
 
     private bool _hasConflict;
@@ -81,7 +79,7 @@ internal sealed class SerfDelegate(SerfCore core, BroadcastQueue[] queues) : ISw
             return;
         }
 
-        // Their clocks are ahead of what they have seen by one.
+        // Each remote clock is one ahead of the last time that it has witnessed.
         core.Clock.Witness(Before(theirs.Time));
         core.Events.Clock.Witness(Before(theirs.EventTime));
         core.Queries.Clock.Witness(Before(theirs.QueryTime));

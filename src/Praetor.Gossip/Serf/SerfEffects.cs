@@ -15,7 +15,7 @@ internal sealed class SerfEffects
     /// <summary>What to append to the snapshot.</summary>
     public List<SnapshotLine> Snapshot { get; } = [];
 
-    /// <summary>Messages of peers that were refused.</summary>
+    /// <summary>The number of messages from peers that were rejected as malformed.</summary>
     public int Refused { get; set; }
 
     public void Clear()
@@ -30,10 +30,10 @@ internal sealed class SerfEffects
 /// <summary>Something the application may want to know.</summary>
 public abstract record SerfEvent
 {
-    /// <summary>A member came, went, failed, changed or was forgotten.</summary>
+    /// <summary>A member joined, left, failed, was updated or was reaped.</summary>
     public sealed record Member(MemberChange Change, SerfMember Who) : SerfEvent;
 
-    /// <summary>An event arrived; each once, except after a restart.</summary>
+    /// <summary>A user event has arrived. Each event is reported once, but may be repeated after a restart.</summary>
     public sealed record User(ulong Time, string Name, byte[]? Payload, bool Coalesces) : SerfEvent;
 
     /// <summary>
@@ -51,8 +51,8 @@ public abstract record SerfEvent
     internal sealed record QueryEnded(long Request) : SerfEvent;
 
     /// <summary>
-    /// A query changed the keyring: write it to disk, and report the result with <see cref="SerfInput.KeysKept"/>.
-    /// The query is answered then.
+    /// A query changed the keyring: write it to disk, and report the result with <see cref="SerfInput.KeysKept"/>. The
+    /// core then responds to the query.
     /// </summary>
     public sealed record KeysChanged(QueryTicket Ticket) : SerfEvent;
 
@@ -70,11 +70,11 @@ public enum MemberChange
     Reaped,
 }
 
-/// <summary>A query that arrived, and where its answer goes.</summary>
+/// <summary>A query that arrived, and where its response goes.</summary>
 public sealed record QueryTicket(ulong Time, uint Id, string Name, GossipAddress ReplyTo, string SourceNode)
 {
     public byte RelayFactor { get; init; }
 
-    /// <summary>When its time is over.</summary>
+    /// <summary>The deadline for a response, in the core's monotonic time.</summary>
     public TimeSpan EndsAt { get; init; }
 }

@@ -41,8 +41,8 @@ internal sealed class SerfFields
     public ProtocolVersions Versions;
 
     /// <summary>Reads the fields of a Serf message from a msgpack map.</summary>
-    /// <exception cref="WireFormatException">The value is no map.</exception>
-    /// <exception cref="GossipFormatException">A part is over its bound or makes no sense.</exception>
+    /// <exception cref="WireFormatException">The value is not a map.</exception>
+    /// <exception cref="GossipFormatException">A field is invalid or exceeds its limit.</exception>
     public static SerfFields Read(ref MsgPackReader reader)
     {
         var it = new SerfFields();

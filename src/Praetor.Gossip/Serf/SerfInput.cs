@@ -12,9 +12,11 @@ internal abstract record SerfInput
         public static Swim Tick { get; } = new(SwimInput.Tick.Instance);
     }
 
-    /// <summary>Join the pool of the node at an address. Ends in <see cref="SwimEffects.Joins"/>.</summary>
-    /// <param name="Request">The caller's number for it; not negative.</param>
-    /// <param name="Address">Where.</param>
+    /// <summary>
+    /// Join the pool of the node at an address. The result appears in <see cref="SwimEffects.Joins"/>.
+    /// </summary>
+    /// <param name="Request">The caller's ID for this join. It must not be negative.</param>
+    /// <param name="Address">The node's gossip address.</param>
     /// <param name="IgnoresOldEvents">Whether events from before the join are ignored.</param>
     internal sealed record Join(long Request, GossipAddress Address, bool IgnoresOldEvents) : SerfInput
     {
@@ -50,7 +52,7 @@ internal abstract record SerfInput
         public TimeSpan? Timeout { get; init; }
     }
 
-    /// <summary>Keys that a query changed are on disk, or why they are not.</summary>
+    /// <summary>Reports that changed keys were written to disk, or the error that prevented the write.</summary>
     internal sealed record KeysKept(QueryTicket Ticket, string? Error) : SerfInput;
 
     /// <summary>Responds to a query that this node has received.</summary>

@@ -25,7 +25,7 @@ internal abstract record SerfMessage
     private SerfMessage() { }
 
     /// <summary>Leave intent: a node is about to leave, or an operator forces it to.</summary>
-    /// <param name="Time">On the clock of members.</param>
+    /// <param name="Time">The Lamport time of the intent.</param>
     /// <param name="Node">The name of the member.</param>
     /// <param name="Prune">Whether all members remove it from their lists at once.</param>
     internal sealed record Leave(ulong Time, string Node, bool Prune) : SerfMessage;
@@ -33,12 +33,12 @@ internal abstract record SerfMessage
     /// <summary>Join intent: a node is a member.</summary>
     internal sealed record Join(ulong Time, string Node) : SerfMessage;
 
-    /// <summary>An event of the application's.</summary>
+    /// <summary>An event that the application broadcasts to all members.</summary>
     internal sealed record UserEvent(ulong Time, string Name) : SerfMessage
     {
         public byte[]? Payload { get; init; }
 
-        /// <summary>Whether only the newest of its name matters.</summary>
+        /// <summary>Whether a receiver may keep only the newest event with this name.</summary>
         public bool Coalesces { get; init; }
     }
 
@@ -49,20 +49,20 @@ internal abstract record SerfMessage
 
         public string SourceNode { get; init; } = "";
 
-        /// <summary>Encoded filters, all of which must fit; see <see cref="QueryFilter"/>.</summary>
+        /// <summary>Encoded filters, all of which must match; see <see cref="QueryFilter"/>.</summary>
         public IReadOnlyList<byte[]>? Filters { get; init; }
 
         public QueryFlags Flags { get; init; }
 
         public byte RelayFactor { get; init; }
 
-        /// <summary>How long the query takes answers, in nanoseconds.</summary>
+        /// <summary>How long the query accepts responses, in nanoseconds.</summary>
         public long Timeout { get; init; }
 
         public byte[]? Payload { get; init; }
     }
 
-    /// <summary>An answer to a query, or its acknowledgement.</summary>
+    /// <summary>A response to a query, or its acknowledgement.</summary>
     internal sealed record QueryResponse(ulong Time, uint Id, string From) : SerfMessage
     {
         public QueryFlags Flags { get; init; }
@@ -70,7 +70,9 @@ internal abstract record SerfMessage
         public byte[]? Payload { get; init; }
     }
 
-    /// <summary>The member that a node knows by a name that two members use.</summary>
+    /// <summary>
+    /// The response to a name conflict query: the member that the responder knows by the disputed name.
+    /// </summary>
     internal sealed record ConflictResponse(SerfMember Member) : SerfMessage;
 
     /// <summary>A key to install, use or remove.</summary>
@@ -85,9 +87,9 @@ internal abstract record SerfMessage
         public string PrimaryKey { get; init; } = "";
     }
 
-    /// <summary>A message to pass on.</summary>
-    /// <param name="Address">To where; the port is a number of its own on the wire.</param>
-    /// <param name="Node">The name of the receiver.</param>
+    /// <summary>Asks the receiver to forward a message to another node.</summary>
+    /// <param name="Address">The address of the destination.</param>
+    /// <param name="Node">The name of the destination.</param>
     /// <param name="Message">An encoded message.</param>
     internal sealed record Relay(GossipAddress Address, string Node, byte[] Message) : SerfMessage;
 
@@ -102,7 +104,7 @@ internal abstract record SerfMessage
     }
 }
 
-/// <summary>The events of one time.</summary>
+/// <summary>The user events that have the same Lamport time.</summary>
 internal sealed record EventBucket(ulong Time, IReadOnlyList<RecentEvent> Events);
 
 /// <summary>An event that has arrived before.</summary>
@@ -111,16 +113,16 @@ internal readonly record struct RecentEvent(string Name, byte[]? Payload)
     public bool SaysSame(RecentEvent other) => Name == other.Name && Payload.AsSpan().SequenceEqual(other.Payload);
 }
 
-/// <summary>How a query is answered and passed on.</summary>
+/// <summary>Controls whether a query is acknowledged and rebroadcast.</summary>
 [Flags]
 internal enum QueryFlags : uint
 {
     None = 0,
 
-    /// <summary>Of a query: acknowledge it. Of a response: it only acknowledges.</summary>
+    /// <summary>In a query, requests an ack. In a response, marks the response as an ack.</summary>
     Ack = 1,
 
-    /// <summary>Do not gossip it.</summary>
+    /// <summary>Receivers do not rebroadcast the query.</summary>
     NoBroadcast = 2,
 }
 

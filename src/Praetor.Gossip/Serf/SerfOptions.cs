@@ -30,7 +30,7 @@ public sealed record SerfOptions
     public TimeSpan BroadcastTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long a leaving member still answers, so that no member suspects it while the broadcasts spread.
+    /// How long a leaving member still responds, so that no member suspects it while the broadcasts spread.
     /// </summary>
     public TimeSpan LeavePropagateDelay { get; init; } = TimeSpan.FromSeconds(3);
 
@@ -47,13 +47,18 @@ public sealed record SerfOptions
     /// <summary>How long a member that left is remembered.</summary>
     public TimeSpan TombstoneTimeout { get; init; } = TimeSpan.FromHours(24);
 
-    /// <summary>How long intents of nodes are kept that are not known yet.</summary>
+    /// <summary>How long an intent is kept for a node that is not known yet.</summary>
     public TimeSpan RecentIntentTimeout { get; init; } = TimeSpan.FromMinutes(5);
 
-    /// <summary>How many members are held, with the failed and those that left; more are not admitted.</summary>
+    /// <summary>
+    /// The maximum number of members, including those that failed or left. Further members are not admitted.
+    /// </summary>
     public int MembersMax { get; init; } = GossipLimits.PushPullNodesMax;
 
-    /// <summary>Name and payload of an event, together.</summary>
+    /// <summary>
+    /// The maximum size of a user event in bytes. It applies to the name plus the payload, and also to the encoded
+    /// message.
+    /// </summary>
     public int UserEventBytesMax { get; init; } = 512;
 
     public int QueryBytesMax { get; init; } = 1024;
@@ -80,11 +85,14 @@ public sealed record SerfOptions
     public Func<SerfMember, bool>? Admits { get; init; }
 
     /// <summary>
-    /// What only one living member may have, whatever its name; null for a member without one. A second member with it
-    /// is not admitted.
+    /// Returns a member's unique ID, or null if it has none. A member is not admitted if an alive member with another
+    /// name has the same ID.
     /// </summary>
     public Func<SerfMember, string?>? IdOf { get; init; }
 
-    /// <summary>Why members must not be joined; null for never.</summary>
+    /// <summary>
+    /// Validates the other pool's members during a join. It returns the reason to reject the merge, or null to allow
+    /// it. If it is not set, no such check is made.
+    /// </summary>
     public Func<IReadOnlyList<SerfMember>, string?>? FaultOfMerge { get; init; }
 }

@@ -3,10 +3,10 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Serf;
 
-/// <summary>The map of a push/pull's user state, and its parts.</summary>
+/// <summary>Writes Serf's state in a push/pull, and reads its event buckets.</summary>
 internal static class SerfPushPull
 {
-    /// <summary>Appends the six pairs.</summary>
+    /// <summary>Writes the six fields of the message, without the map header.</summary>
     public static void Write(ref MsgPackWriter writer, SerfMessage.PushPull message)
     {
         writer.WriteString("EventLTime");
@@ -24,7 +24,7 @@ internal static class SerfPushPull
     }
 
     /// <summary>Reads a bucket, or nil.</summary>
-    /// <exception cref="WireFormatException">It is neither.</exception>
+    /// <exception cref="WireFormatException">The value is neither a valid bucket nor nil.</exception>
     public static EventBucket? ReadBucket(ref MsgPackReader reader)
     {
         if (reader.TryReadNil())

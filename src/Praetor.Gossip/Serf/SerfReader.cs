@@ -8,7 +8,7 @@ namespace Praetor.Gossip.Serf;
 internal static class SerfReader
 {
     /// <summary>Decodes a Serf message, whose first byte is its type.</summary>
-    /// <exception cref="GossipFormatException">It is none.</exception>
+    /// <exception cref="GossipFormatException">The message is malformed or exceeds a limit.</exception>
     public static SerfMessage Decode(ReadOnlySpan<byte> bytes)
     {
         if (bytes.IsEmpty)
@@ -24,12 +24,12 @@ internal static class SerfReader
         }
         catch (WireFormatException malformed)
         {
-            // Callers treat both in the same way, so only one type of exception leaves this layer.
+            // Callers treat all format errors alike, so this layer throws only one type of exception.
             throw new GossipFormatException(GossipFault.Malformed, malformed.Message);
         }
     }
 
-    /// <summary>Reads a message; null if it is none.</summary>
+    /// <summary>Decodes a message. Returns null if the bytes are not a valid message.</summary>
     public static SerfMessage? TryDecode(ReadOnlySpan<byte> bytes)
     {
         try

@@ -8,14 +8,14 @@ namespace Praetor.Gossip.Serf;
 /// at the start, to rejoin and to restore the clocks. A crash may lose the last lines, which costs a rejoin address or
 /// an event seen twice; so nothing waits for the disk.
 /// </summary>
-/// <remarks>One caller at a time. A line without its end, after a crash, is left out.</remarks>
+/// <remarks>One caller at a time. An incomplete last line, which a crash can leave, is ignored.</remarks>
 internal sealed class SnapshotFile : IDisposable
 {
     private const int CompactBytesMin = 128 * 1024;
     private const int MemberBytes = 128;
     private const int CompactFactor = 2;
 
-    /// <summary>This code never writes a larger file; such a file is refused.</summary>
+    /// <summary>This code never writes a larger file; such a file is rejected.</summary>
     private const int BytesMax = 64 * 1024 * 1024;
 
     private readonly IDisk _disk;
@@ -38,7 +38,7 @@ internal sealed class SnapshotFile : IDisposable
     public SnapshotState State { get; }
 
     /// <summary>Opens the file, and creates it if it does not exist.</summary>
-    /// <exception cref="StorageException">The disk failed, or the file is no snapshot.</exception>
+    /// <exception cref="StorageException">The disk failed, or the file is not a snapshot.</exception>
     public static SnapshotFile Open(IDisk disk, string path, bool rejoinsAfterLeave)
     {
         disk.CreateDirectory(path[..Math.Max(path.LastIndexOf('/'), 0)]);
@@ -117,7 +117,7 @@ internal sealed class SnapshotFile : IDisposable
             file.Append(Encoding.UTF8.GetBytes(text.ToString()));
         }
 
-        // Windows replaces no file that is open.
+        // Windows cannot replace an open file.
         _file?.Dispose();
         _file = null;
         _disk.Rename(fresh, _path);

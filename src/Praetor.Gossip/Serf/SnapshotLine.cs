@@ -26,7 +26,7 @@ internal abstract record SnapshotLine
     /// <summary>This member has left: the members in the lines before are not rejoined.</summary>
     internal sealed record Leave : SnapshotLine;
 
-    /// <summary>The line's text, without its end.</summary>
+    /// <summary>Returns the line's text without the newline.</summary>
     public sealed override string ToString() =>
         this switch
         {
@@ -36,7 +36,9 @@ internal abstract record SnapshotLine
             _ => LeaveMark,
         };
 
-    /// <summary>Reads a line; null if it is none of these: a comment, or of another version.</summary>
+    /// <summary>
+    /// Parses a line. Returns null for an unrecognized line, such as a comment or a line from another version.
+    /// </summary>
     public static SnapshotLine? Parse(string line)
     {
         if (line == LeaveMark)

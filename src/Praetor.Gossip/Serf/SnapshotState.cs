@@ -15,7 +15,7 @@ internal sealed class SnapshotState
     /// <summary>The last time of a clock; 0 for none.</summary>
     public ulong TimeOf(SnapshotClock clock) => _times[(int)clock];
 
-    /// <summary>Takes a line in.</summary>
+    /// <summary>Updates the state with one line of the snapshot.</summary>
     /// <param name="line">The line.</param>
     /// <param name="keepsAfterLeave">Whether members are kept for rejoining even after this one has left.</param>
     public void Apply(SnapshotLine line, bool keepsAfterLeave)
@@ -38,7 +38,7 @@ internal sealed class SnapshotState
         }
     }
 
-    /// <summary>The shortest lines that add up to the same.</summary>
+    /// <summary>Returns the fewest lines that reproduce this state.</summary>
     public IEnumerable<SnapshotLine> ToLines()
     {
         foreach (var (name, address) in _members)

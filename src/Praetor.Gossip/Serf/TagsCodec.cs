@@ -5,7 +5,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Serf;
 
 /// <summary>
-/// A member's tags as memberlist's meta: 255 and a msgpack map. Meta without 255 is the role, from old nodes.
+/// Encodes a member's tags as memberlist metadata: the byte 255 and a msgpack map. Old nodes send only their role,
+/// without that byte.
 /// </summary>
 internal static class TagsCodec
 {
@@ -21,7 +22,7 @@ internal static class TagsCodec
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>The tags in the bytes; none if they are no tags, since a member is one also without.</summary>
+    /// <summary>Decodes the tags. Malformed metadata yields no tags, because a member is valid without them.</summary>
     public static IReadOnlyDictionary<string, string> Decode(ReadOnlySpan<byte> meta)
     {
         if (meta.IsEmpty)

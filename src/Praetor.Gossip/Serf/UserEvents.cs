@@ -14,17 +14,17 @@ internal sealed class UserEvents(SerfCore core, BroadcastQueue queue)
     );
     private ulong _earliest;
 
-    /// <summary>The clock of events.</summary>
+    /// <summary>The Lamport clock that orders user events.</summary>
     public LamportClock Clock { get; } = new();
 
     /// <summary>The recent events, for a push/pull.</summary>
     public IReadOnlyList<EventBucket?> Recent =>
         [.. _recent.Buckets.Select(it => it is { } bucket ? new EventBucket(bucket.Time, bucket.Seen) : null)];
 
-    /// <summary>How many are waiting to be rebroadcast.</summary>
+    /// <summary>How many events are waiting to be rebroadcast.</summary>
     public int Waiting => queue.Count;
 
-    /// <summary>How many were dropped because too many waited.</summary>
+    /// <summary>How many events were dropped because too many waited.</summary>
     public long Dropped => queue.Dropped;
 
     /// <summary>Ignores events from before that time.</summary>

@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Swim;
 
-/// <summary>A number that the pure cores note in their effects, for the metrics.</summary>
+/// <summary>A measurement that a core adds to its effects, for the metrics.</summary>
 /// <param name="What">What was measured.</param>
-/// <param name="Value">How much; 1 for something that is counted.</param>
+/// <param name="Value">The measured value, or 1 for a counter.</param>
 internal readonly record struct GossipMeasurement(Measured What, double Value = 1);
 
 /// <summary>What the cores measure.</summary>
@@ -26,6 +26,6 @@ internal enum Measured
     /// <summary>A ping whose time or coordinate was not valid.</summary>
     RejectedCoordinate,
 
-    /// <summary>A ping that took no time by the clock.</summary>
+    /// <summary>A ping with a measured round-trip time of zero.</summary>
     ZeroRoundTrip,
 }

@@ -3,12 +3,12 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Sends broadcasts to a few random nodes at each interval, and along with whatever else is sent. While nothing waits
-/// to be sent it has no deadline, so that an idle agent sleeps.
+/// Sends broadcasts to a few random nodes at each interval, and piggybacks them on other packets. While no broadcast is
+/// queued it has no deadline, so that an idle agent sleeps.
 /// </summary>
 internal sealed class Gossiper
 {
-    /// <summary>Checksum and the first part's place in a compound.</summary>
+    /// <summary>The bytes reserved for the checksum and the compound header.</summary>
     private const int LayerBytes = 5 + Compound.HeaderBytes;
 
     private readonly SwimCore _core;
@@ -26,8 +26,8 @@ internal sealed class Gossiper
     }
 
     /// <summary>
-    /// When it sends next. A broadcast added outside of a step, by the application, ends the pause with a tick at once,
-    /// which only finds the time to send.
+    /// When the next tick is due. If the application queues a broadcast while the gossiper is idle, a tick is due at
+    /// once. That tick only schedules the next send.
     /// </summary>
     public TimeSpan NextDeadline =>
         _next == TimeSpan.MaxValue || !HasWork() ? TimeSpan.MaxValue
@@ -38,8 +38,8 @@ internal sealed class Gossiper
     {
         if (_isIdle && _core.Now >= _next)
         {
-            // Continues in the phase of before the pause. If the first broadcast were sent at once, all nodes of a pool
-            // would rebroadcast an event within milliseconds, and their packets would collide.
+            // Keep the timer's phase from before the idle period. If the first broadcast were sent at once, all nodes
+            // of a pool would rebroadcast an event within milliseconds, and their packets would collide.
             var interval = _core.Profile.GossipInterval;
             _next += interval * (Math.Floor((_core.Now - _next) / interval) + 1);
         }
@@ -89,8 +89,8 @@ internal sealed class Gossiper
         };
 
     /// <summary>
-    /// Whether a broadcast waits, and there is a node to send it to: a server alone keeps its own for the first that
-    /// joins.
+    /// Whether a broadcast is queued and there is a node to send it to. A node without peers keeps its broadcasts until
+    /// another node joins.
     /// </summary>
     private bool HasWork() =>
         (_core.Broadcasts.Count > 0 || _core.Application.HasBroadcasts) && _core.Table.Nodes.Exists(IsToldOf);
@@ -105,7 +105,7 @@ internal sealed class Gossiper
             messages
         );
 
-        // The application's messages carry their kind beside the part's length.
+        // Each application message needs a type byte in addition to its length field.
         const int UserBytes = Compound.PartBytes + 1;
         var first = messages.Count;
         if (left > UserBytes)

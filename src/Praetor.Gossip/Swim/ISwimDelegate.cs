@@ -12,29 +12,29 @@ internal interface ISwimDelegate
     /// <summary>Why the pools must not merge, given the other pool's nodes; null if they may.</summary>
     string? FaultOfMerge(IReadOnlyList<SwimMember> members);
 
-    /// <summary>What to add to a push/pull.</summary>
+    /// <summary>Returns the application's state to include in a push/pull.</summary>
     byte[] LocalState(bool isJoin);
 
-    /// <summary>The application's part of another node's push/pull. The bytes are not validated yet.</summary>
+    /// <summary>Merges the application's part of another node's push/pull. The bytes are not validated yet.</summary>
     void MergeState(ReadOnlySpan<byte> state, bool isJoin);
 
-    /// <summary>A message from another node's application. The bytes are not validated yet.</summary>
+    /// <summary>Handles a message from another node's application. The bytes are not validated yet.</summary>
     void Receive(ReadOnlyMemory<byte> message);
 
     /// <summary>Whether <see cref="TakeBroadcasts"/> has messages to add. Also called between steps.</summary>
     bool HasBroadcasts { get; }
 
-    /// <summary>Adds messages to send along, and returns the bytes they take.</summary>
-    /// <param name="bytesEach">What each takes beside its own bytes.</param>
-    /// <param name="bytesMax">What all may take.</param>
-    /// <param name="countMax">How many.</param>
-    /// <param name="into">Where they are added.</param>
+    /// <summary>Adds broadcasts to a packet, and returns their size in bytes, including the overhead.</summary>
+    /// <param name="bytesEach">The overhead of each message, in bytes.</param>
+    /// <param name="bytesMax">The space for all messages, including their overhead.</param>
+    /// <param name="countMax">The maximum number of messages to add.</param>
+    /// <param name="into">The list to which the messages are added.</param>
     int TakeBroadcasts(int bytesEach, int bytesMax, int countMax, List<ReadOnlyMemory<byte>> into);
 
-    /// <summary>What to add to the answer to a ping; null for nothing.</summary>
+    /// <summary>Returns the payload to include in an ack, or null for none.</summary>
     byte[]? AckPayload();
 
-    /// <summary>A ping was answered at once.</summary>
+    /// <summary>Called when a node acknowledges a direct ping before indirect probing has begun.</summary>
     void PingCompleted(SwimMember member, TimeSpan roundTrip, byte[]? payload);
 
     /// <summary>A node has joined or come back.</summary>
@@ -50,7 +50,8 @@ internal interface ISwimDelegate
     void Conflicted(SwimMember existing, SwimMember other);
 
     /// <summary>
-    /// Whether a node has the ID of the one whose name it claims, and says that it found that one's address vacant.
+    /// Whether the claimant has the same ID as the known node, and announces that it has moved from that node's
+    /// address.
     /// </summary>
     bool IsSuccessor(SwimMember claimant, SwimMember of);
 }

@@ -3,14 +3,14 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Pings nodes on behalf of others, and forwards the answer. Sends a nack if that was requested and the ping timed out.
+/// Pings nodes on behalf of others, and forwards the ack. Sends a nack if that was requested and the ping timed out.
 /// </summary>
 internal sealed class IndirectPings(SwimCore core)
 {
     /// <summary>Far more than other members request within a probe's timeout; more are ignored.</summary>
     private const int UnderWayMax = 1024;
 
-    // In the order they began, which is that of their deadlines.
+    // Ordered by start time, and therefore also by deadline.
     private readonly List<RelayedPing> _relayed = [];
 
     public TimeSpan NextDeadline => _relayed.Count == 0 ? TimeSpan.MaxValue : _relayed[0].EndsAt;

@@ -37,7 +37,7 @@ internal sealed class MemberClaims(SwimCore core)
         core.Application.Joined(self.ToMember());
     }
 
-    /// <summary>A node is alive.</summary>
+    /// <summary>Applies a claim that a node is alive.</summary>
     public void Alive(SwimMessage.Alive claim)
     {
         var isSelf = claim.Node == core.Options.Name;
@@ -93,7 +93,7 @@ internal sealed class MemberClaims(SwimCore core)
             return;
         }
 
-        // The application sees a failure and a join, as after the wait.
+        // The application sees a failure and then a join, as it does when a dead node's name is reclaimed.
         var dead = node.In(NodeState.Dead, node.Incarnation, core.Now);
         if (!node.IsGone)
         {
@@ -103,7 +103,7 @@ internal sealed class MemberClaims(SwimCore core)
         Believe(dead, MemberOf(claim), claim);
     }
 
-    /// <summary>A node does not answer.</summary>
+    /// <summary>Applies a claim that a node is suspect.</summary>
     public void Suspect(SwimMessage.Suspect claim)
     {
         if (core.Table.Find(claim.Node) is not { } node || claim.Incarnation < node.Incarnation)
@@ -148,7 +148,7 @@ internal sealed class MemberClaims(SwimCore core)
         );
     }
 
-    /// <summary>A node is dead, or leaves: then the claim comes from the node itself.</summary>
+    /// <summary>Applies a claim that a node is dead. A claim from the node itself means that it has left.</summary>
     public void Dead(SwimMessage.Dead claim)
     {
         if (core.Table.Find(claim.Node) is not { } node || claim.Incarnation < node.Incarnation || node.IsGone)
@@ -195,7 +195,7 @@ internal sealed class MemberClaims(SwimCore core)
     public ImmutableSortedDictionary<string, GossipAddress> SecondAddresses { get; private set; } =
         ImmutableSortedDictionary.Create<string, GossipAddress>(StringComparer.Ordinal);
 
-    /// <summary>Lets no suspicion time out before a time.</summary>
+    /// <summary>Prevents all suspicions from timing out before the given time.</summary>
     public void HoldSuspicionsUntil(TimeSpan time) => _suspects.HeldUntil = time;
 
     /// <summary>Marks nodes as dead whose suspicion has timed out.</summary>
@@ -234,7 +234,7 @@ internal sealed class MemberClaims(SwimCore core)
             return null;
         }
 
-        // Dead with incarnation 0, so that the claim that brought it counts like any other.
+        // The node starts as dead with incarnation 0, so that its first alive claim needs no special handling.
         var node = new SwimNode(name) { Address = address, ChangedAt = core.Now };
         core.Table.Insert(node);
         return node;
@@ -306,7 +306,8 @@ internal sealed class MemberClaims(SwimCore core)
             return;
         }
 
-        // With the same incarnation it is mostly this node's own message; after a restart it may be one from before.
+        // A claim with the same incarnation is usually an echo of this node's own message, but it may predate a
+        // restart.
         var isSame =
             claim.Incarnation == self.Incarnation
             && claim.Meta.AsSpan().SequenceEqual(self.Meta)

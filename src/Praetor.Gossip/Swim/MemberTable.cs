@@ -7,9 +7,8 @@ namespace Praetor.Gossip.Swim;
 /// is first probed after half a round on average (SWIM, section 4.3).
 /// </summary>
 /// <remarks>
-/// What is known is kept in persistent collections: a reader may hold <see cref="Nodes"/> for as long as it likes, and
-/// tables that know the same take the memory of one, without which a simulation of 10,000 tables would not fit a
-/// machine.
+/// The collections are immutable, so a reader may hold <see cref="Nodes"/> for as long as it likes. Copied tables share
+/// their memory, which lets a simulation of 10,000 tables fit on one host.
 /// </remarks>
 internal sealed class MemberTable(string self, Random random)
 {
@@ -18,17 +17,17 @@ internal sealed class MemberTable(string self, Random random)
         StringComparer.Ordinal
     );
 
-    // Places in the list, in the order of probing.
+    // Indexes into _nodes, in probe order.
     private readonly List<int> _order = [];
 
-    /// <summary>The nodes, with the dead that are not forgotten yet.</summary>
+    /// <summary>All nodes, including dead nodes that have not been removed yet.</summary>
     public ImmutableList<SwimNode> Nodes => _nodes;
 
     public int Count => _nodes.Count;
 
     public SwimNode? Find(string name) => _places.TryGetValue(name, out var place) ? _nodes[place] : null;
 
-    /// <summary>The node to probe at a place of the order.</summary>
+    /// <summary>Returns the node at this position of the probe order.</summary>
     public SwimNode InOrder(int place) => _nodes[_order[place]];
 
     public void Insert(SwimNode node)
@@ -60,20 +59,20 @@ internal sealed class MemberTable(string self, Random random)
         Shuffle();
     }
 
-    /// <summary>Takes over the nodes of another table, in an order of its own.</summary>
+    /// <summary>Replaces the nodes with those of another table, and shuffles the probe order.</summary>
     public void CopyFrom(MemberTable other)
     {
         (_nodes, _places) = (other._nodes, other._places);
         Shuffle();
     }
 
-    /// <summary>Up to that many different random nodes that match.</summary>
+    /// <summary>Picks up to the given number of distinct random nodes that match the predicate.</summary>
     public List<SwimNode> Pick(int count, Func<SwimNode, bool> isWanted)
     {
         var picked = new List<SwimNode>(count);
 
-        // Three tries for each node: if few nodes match, some may be missed, which does no harm. Mostly
-        // nearly all match, and there are as many tries as picks.
+        // Three tries for each node: if few nodes match, some may be missed, which does no harm. Usually almost all
+        // nodes match, so each pick takes about one try.
         for (var tries = 0; tries < 3 * _nodes.Count && picked.Count < count; tries++)
         {
             var node = _nodes[random.Next(_nodes.Count)];
@@ -86,7 +85,7 @@ internal sealed class MemberTable(string self, Random random)
         return picked;
     }
 
-    /// <summary>Whether another node is there.</summary>
+    /// <summary>Whether any other node is alive or suspect.</summary>
     public bool HasOthers() => _nodes.Exists(node => !node.IsGone && node.Name != self);
 
     private void Forget(int place, string name)

@@ -3,9 +3,9 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Probes one node after another. 1. A ping. 2. If it is not answered in time, other nodes are asked to ping it, and it
-/// is pinged over a stream. 3. If there is no answer at the end of the interval, which is longer the higher this node's
-/// health score is, the node is suspect (SWIM, section 3.1; Lifeguard, section 4.1).
+/// Probes one node after another (SWIM, section 3.1; Lifeguard, section 4.1). 1. It pings the node. 2. If no ack
+/// arrives in time, it asks other nodes to ping the node, and also pings it over a stream. 3. If no ack has arrived by
+/// the end of the probe interval, it suspects the node. The interval grows with this node's health score.
 /// </summary>
 internal sealed class Prober
 {
@@ -18,7 +18,7 @@ internal sealed class Prober
     {
         _core = core;
 
-        // As in memberlist, an interval of zero or less is never.
+        // As in memberlist, an interval of zero or less disables probing.
         var interval = core.Profile.ProbeInterval;
         _nextProbe = interval > TimeSpan.Zero ? core.Now + interval * core.Random.NextDouble() : TimeSpan.MaxValue;
     }
@@ -42,7 +42,7 @@ internal sealed class Prober
 
         if (_probe is null && _core.Now >= _nextProbe)
         {
-            // What came due while a probe lasted longer than its interval is not made up for.
+            // Skip the intervals that were missed while a probe ran late.
             var late = (_core.Now - _nextProbe) / _core.Profile.ProbeInterval;
             _nextProbe += _core.Profile.ProbeInterval * (Math.Floor(late) + 1);
             if (Next() is { } node)
@@ -55,7 +55,7 @@ internal sealed class Prober
     /// <summary>Ends the probe under way without a result; the node is probed again in the next round.</summary>
     public void Abandon() => _probe = null;
 
-    /// <summary>Takes an answer, if it is to the probe under way.</summary>
+    /// <summary>Handles an ack for the current probe. Returns false for any other ack.</summary>
     public bool TryAcknowledge(SwimMessage.Ack ack, bool isOverStream)
     {
         if (_probe is not { } probe || probe.Sequence != ack.Sequence)
@@ -65,7 +65,7 @@ internal sealed class Prober
 
         if (isOverStream)
         {
-            // Counts only at the end of the probe: an answer to a packet is preferred.
+            // An ack over a stream counts only at the end of the probe, because an ack in a packet is preferred.
             probe.AcceptsStreams = true;
             return true;
         }
@@ -80,7 +80,9 @@ internal sealed class Prober
         return true;
     }
 
-    /// <summary>A helper answered, but got no answer from the target: so this node's own network works.</summary>
+    /// <summary>
+    /// Counts a nack. It shows that this node can reach the helper, and that the helper got no ack from the target.
+    /// </summary>
     public void CountNack(uint sequence)
     {
         if (_probe?.Sequence == sequence)
@@ -186,8 +188,8 @@ internal sealed class Prober
         _core.Awareness.Apply(probe.NacksExpected > 0 ? Math.Max(0, probe.NacksExpected - probe.Nacks) : 1);
         _core.Effects.Notices.Add(new SwimNotice(SwimNoticeKind.Suspected, probe.Node.Name));
 
-        // The current record, with the newest incarnation: an alive message in the meantime does not replace the
-        // missing answer.
+        // Suspect the newest incarnation, because an alive message during the probe is no substitute for the missing
+        // ack.
         var node = _core.Table.Find(probe.Node.Name) ?? probe.Node;
         _core.Claims.Suspect(new SwimMessage.Suspect(node.Incarnation, node.Name, _core.Options.Name));
     }
@@ -203,7 +205,7 @@ internal sealed class Prober
 
     private sealed class Probe(SwimNode node, uint sequence, TimeSpan sentAt)
     {
-        /// <summary>As it was known at the beginning.</summary>
+        /// <summary>The node's record at the start of the probe.</summary>
         public SwimNode Node { get; } = node;
 
         public uint Sequence { get; } = sequence;

@@ -3,13 +3,13 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// The protocol over streams: push/pulls, to join and at intervals with a random node, which repair what
-/// gossip missed; and pings to nodes that do not answer packets.
+/// Implements the parts of the protocol that use streams. A push/pull joins a pool, and periodic push/pulls with a
+/// random node repair what gossip missed. Pings over streams probe nodes that do not respond to packets.
 /// </summary>
 internal sealed class StateExchange
 {
     /// <summary>
-    /// memberlist's limit of push/pulls at once. Above it a join is refused, and a periodic push/pull is skipped.
+    /// memberlist's limit of push/pulls at once. Above it a join is rejected, and a periodic push/pull is skipped.
     /// </summary>
     private const int UnderWayMax = 128;
 
@@ -78,7 +78,7 @@ internal sealed class StateExchange
                 _core.Application.Receive(user.Payload);
                 break;
             case SwimMessage.PushPull theirs:
-                // The answer is built before the merge, so that it has this node's state and not an echo of theirs.
+                // The response is built before the merge, so that it has this node's state and not an echo of theirs.
                 _core.Effects.Responses.Add(new StreamResponse(request.Ticket, LocalState(theirs.IsJoin)));
                 if (Merge(theirs) is { } refusal)
                 {
@@ -166,7 +166,7 @@ internal sealed class StateExchange
         return SwimMessageCodec.Encode(new SwimMessage.PushPull(isJoin, nodes, _core.Application.LocalState(isJoin)));
     }
 
-    /// <summary>Merges another node's state. Returns the reason if it is refused, otherwise null.</summary>
+    /// <summary>Merges another node's state. Returns the reason if it is rejected, otherwise null.</summary>
     private string? Merge(SwimMessage.PushPull theirs)
     {
         if (VersionCheck.FaultOf(_core.Table.Nodes, theirs.Nodes) is { } incompatible)

@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Praetor.Gossip.Swim;
 
-/// <summary>The suspicions by node, and in the order in which they end: none is looked at before its time.</summary>
+/// <summary>Indexes the suspicions by node and by deadline, so that finding the next timeout needs no scan.</summary>
 internal sealed class Suspects
 {
     private readonly Dictionary<string, Suspicion> _byNode = new(StringComparer.Ordinal);
@@ -12,7 +12,7 @@ internal sealed class Suspects
         )
     );
 
-    /// <summary>When the next one times out.</summary>
+    /// <summary>When the next suspicion times out.</summary>
     public TimeSpan NextDeadline =>
         _byEnd.Count == 0 ? TimeSpan.MaxValue
         : _byEnd.Min.EndsAt > HeldUntil ? _byEnd.Min.EndsAt
@@ -27,7 +27,7 @@ internal sealed class Suspects
 
     public Suspicion? Find(string node) => _byNode.GetValueOrDefault(node);
 
-    /// <summary>Puts a node under suspicion that is not.</summary>
+    /// <summary>Adds a suspicion. The node must not be suspected already.</summary>
     public void Add(string node, Suspicion suspicion)
     {
         _byNode.Add(node, suspicion);

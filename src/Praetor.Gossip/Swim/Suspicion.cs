@@ -1,8 +1,8 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// A node's time to refute (Lifeguard, section 4.2): long while one node alone suspects it, shorter with every other
-/// that confirms, so that one slow accuser does little harm.
+/// The time that a suspected node has to refute the suspicion (Lifeguard, section 4.2). It starts long and shrinks with
+/// each confirmation from another node, so that one slow accuser does little harm.
 /// </summary>
 internal sealed class Suspicion
 {
@@ -20,7 +20,7 @@ internal sealed class Suspicion
         Deadline = _began + SwimFormulas.SuspicionLength(0, expected, min, max);
     }
 
-    /// <summary>When the node is dead.</summary>
+    /// <summary>When the node is declared dead unless it refutes the suspicion.</summary>
     public TimeSpan Deadline { get; private set; }
 
     /// <summary>How many others have confirmed.</summary>
@@ -29,7 +29,9 @@ internal sealed class Suspicion
     /// <summary>Whether as many have confirmed as were expected in a pool of this size.</summary>
     public bool IsConfirmed => Confirmations >= _expected;
 
-    /// <summary>Takes in a confirmation; false if it is of no new accuser, or no more are needed.</summary>
+    /// <summary>
+    /// Counts a confirmation. Returns false if the accuser was already counted or no more confirmations are needed.
+    /// </summary>
     public bool Confirm(string accuser)
     {
         if (IsConfirmed || _accusers.Contains(accuser))

@@ -4,15 +4,15 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// memberlist (SWIM, Das and others 2002; Lifeguard, Dadgar and others 2017): failure detection and membership
-/// without a central node. No clock, lock, await or I/O: input in, effects out. The parts share this object and its
-/// step.
+/// memberlist (SWIM, Das and others 2002; Lifeguard, Dadgar and others 2017): failure detection and membership without
+/// a central node. Each step turns an input into effects, without clocks, locks, awaits or I/O. The components read the
+/// current step's time and effects from this object.
 /// </summary>
 internal sealed class SwimCore
 {
     /// <summary>
-    /// A step that is later than this follows a stall of the process: half the probe timeout of a LAN, far above the
-    /// jitter of timers.
+    /// If a step is late by more than this, the process is assumed to have stalled. The value is half the LAN probe
+    /// timeout, and far above the jitter of timers.
     /// </summary>
     private static readonly TimeSpan LateMax = TimeSpan.FromMilliseconds(250);
 
@@ -41,7 +41,7 @@ internal sealed class SwimCore
         Awareness = new Awareness(Profile.AwarenessMaxMultiplier);
         Broadcasts = new BroadcastQueue(
             () => SwimFormulas.RetransmitLimit(Profile.RetransmitMultiplier, Table.Count),
-            // One message a node, so this bound is reached only by pools larger than NodesMax.
+            // The queue holds one message per node, so this bound is reached only by pools larger than NodesMax.
             () => options.NodesMax
         );
         Claims = new MemberClaims(this);
@@ -68,21 +68,22 @@ internal sealed class SwimCore
 
     public MemberClaims Claims { get; }
 
-    /// <summary>This node, which knows itself always.</summary>
+    /// <summary>This node's own record, which is always in the table.</summary>
     public SwimNode Self => Table.Find(Options.Name)!;
 
-    /// <summary>The time of the step; valid during one.</summary>
+    /// <summary>The monotonic time of the current step. It is valid only during a step.</summary>
     public TimeSpan Now { get; private set; }
 
-    /// <summary>What the step asks for; valid during one.</summary>
+    /// <summary>The effects of the current step. They are valid only during a step.</summary>
     public SwimEffects Effects { get; private set; } = new();
 
     /// <summary>Whether this node is leaving or has left.</summary>
     public bool IsLeaving { get; private set; }
 
     /// <summary>
-    /// Whether the pool knows this node's name at another address: it has heard of such a node, and was not probed
-    /// since. The node that had the name first hears of the second one too, but is probed about once in an interval.
+    /// Whether the pool seems to know this node's name at another address. A claim with such an address sets the flag,
+    /// and a ping for this node clears it. The name's original owner also receives such claims, but it is pinged about
+    /// once per probe interval.
     /// </summary>
     public bool IsNameTaken { get; set; }
 
@@ -100,10 +101,10 @@ internal sealed class SwimCore
         }
     }
 
-    /// <summary>Takes in what happened.</summary>
-    /// <param name="input">What happened.</param>
+    /// <summary>Processes one input and runs the timers that are due.</summary>
+    /// <param name="input">The input to process.</param>
     /// <param name="now">Monotonic time, never less than before.</param>
-    /// <param name="effects">Where to add what must be done.</param>
+    /// <param name="effects">Receives the actions that the driver must perform.</param>
     public void Step(SwimInput input, TimeSpan now, SwimEffects effects)
     {
         Invariant.Check(now >= Now, "time does not go back");
@@ -160,7 +161,7 @@ internal sealed class SwimCore
     public void Send(GossipAddress to, string node, SwimMessage message) =>
         _gossiper.Send(to, node, SwimMessageCodec.Encode(message));
 
-    /// <summary>Pings a node over a stream. An answer goes to the prober.</summary>
+    /// <summary>Pings a node over a stream. The ack goes to the prober.</summary>
     public void PingOverStream(SwimNode node, uint sequence, TimeSpan timeout) =>
         _exchange.Ping(node, sequence, timeout, checksMove: false);
 
@@ -170,7 +171,7 @@ internal sealed class SwimCore
     /// </summary>
     public void CheckMove(SwimNode node) => _exchange.Ping(node, NextSequence(), MoveCheckTimeout, checksMove: true);
 
-    /// <summary>A node answered a ping, over a packet or a stream.</summary>
+    /// <summary>Handles an ack that arrived in a packet or over a stream.</summary>
     public void Acknowledged(SwimMessage.Ack ack, bool isOverStream)
     {
         if (!_prober.TryAcknowledge(ack, isOverStream))
@@ -179,7 +180,7 @@ internal sealed class SwimCore
         }
     }
 
-    /// <summary>A number no ping under way has.</summary>
+    /// <summary>Returns the sequence number for a new ping.</summary>
     public uint NextSequence() => ++_lastSequence;
 
     private void Receive(GossipAddress from, SwimMessage message)

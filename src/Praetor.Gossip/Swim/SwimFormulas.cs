@@ -1,12 +1,12 @@
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// How SWIM's and Lifeguard's times and counts grow with the pool. Pure; the papers' and memberlist's figures.
+/// Scales timeouts and counts with the size of the pool, as in the SWIM and Lifeguard papers and in memberlist. Pure.
 /// </summary>
 internal static class SwimFormulas
 {
     /// <summary>
-    /// Up to that many nodes the push/pull interval is as configured; each doubling adds it once more.
+    /// Up to this many nodes, the configured push/pull interval applies. Each doubling of the pool adds one interval.
     /// </summary>
     private const int PushPullScaleFrom = 32;
 
@@ -14,10 +14,10 @@ internal static class SwimFormulas
     public static int RetransmitLimit(int multiplier, int nodes) =>
         multiplier * (int)Math.Ceiling(Math.Log10(nodes + 1));
 
-    /// <summary>How long a suspected node has at least.</summary>
+    /// <summary>The minimum time that a suspected node has to refute the suspicion.</summary>
     public static TimeSpan SuspicionTimeout(int multiplier, int nodes, TimeSpan probeInterval)
     {
-        // Thousandths, truncated, as memberlist counts them.
+        // The scale is truncated to thousandths, as in memberlist.
         var scale = (long)(Math.Max(1, Math.Log10(Math.Max(1, nodes))) * 1000);
         return new TimeSpan(multiplier * scale * probeInterval.Ticks / 1000);
     }
@@ -43,7 +43,7 @@ internal static class SwimFormulas
         return length < min ? min : length;
     }
 
-    /// <summary>How often a node exchanges all it knows in a pool of that many.</summary>
+    /// <summary>The interval between push/pulls in a pool with this many nodes.</summary>
     public static TimeSpan PushPullInterval(TimeSpan interval, int nodes)
     {
         if (nodes <= PushPullScaleFrom)

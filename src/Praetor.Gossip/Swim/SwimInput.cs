@@ -5,7 +5,10 @@ namespace Praetor.Gossip.Swim;
 /// <summary>Everything that can happen to a <see cref="SwimCore"/>.</summary>
 internal abstract record SwimInput
 {
-    /// <summary>Time has passed: comes at <see cref="SwimCore.NextDeadline"/>, or before.</summary>
+    /// <summary>
+    /// Lets the core run its timers. The driver sends it at <see cref="SwimCore.NextDeadline"/>, and may send it
+    /// earlier.
+    /// </summary>
     internal sealed record Tick : SwimInput
     {
         public static readonly Tick Instance = new();
@@ -14,8 +17,8 @@ internal abstract record SwimInput
     internal sealed record PacketReceived(GossipAddress From, IReadOnlyList<SwimMessage> Messages) : SwimInput;
 
     /// <summary>
-    /// A message on a stream that another node opened. If it needs an answer, that is in
-    /// <see cref="SwimEffects.Responses"/> of the same step under the ticket; else the stream is closed.
+    /// A message on a stream that another node opened. The same step adds any response to
+    /// <see cref="SwimEffects.Responses"/> with this ticket. If there is no response, the stream is closed.
     /// </summary>
     internal sealed record StreamRequested(long Ticket, SwimMessage Message) : SwimInput;
 
@@ -24,19 +27,21 @@ internal abstract record SwimInput
     /// </summary>
     internal sealed record StreamResponseReceived(long Stream, SwimMessage Message) : SwimInput;
 
-    /// <summary>A stream of <see cref="SwimEffects.Streams"/> ends without an answer.</summary>
+    /// <summary>A stream of <see cref="SwimEffects.Streams"/> failed before a response arrived.</summary>
     internal sealed record StreamFailed(long Stream, string Reason) : SwimInput
     {
         /// <summary>
-        /// Whether the address was vacant or silent; false after a local error. The kernel also accepts a connection
-        /// for a process that is stalled.
+        /// Whether the dial found the address vacant or timed out. It is false after a local error. A stalled process
+        /// does not cause a dial failure, because its kernel still accepts connections.
         /// </summary>
         public bool IsDialFailure { get; init; }
     }
 
-    /// <summary>Exchange everything with the node at an address. Ends in <see cref="SwimEffects.Joins"/>.</summary>
-    /// <param name="Request">The caller's number for it.</param>
-    /// <param name="Address">Where.</param>
+    /// <summary>
+    /// Joins a pool by a push/pull with one of its nodes. The result appears in <see cref="SwimEffects.Joins"/>.
+    /// </summary>
+    /// <param name="Request">The caller's ID for this join.</param>
+    /// <param name="Address">The node's gossip address.</param>
     internal sealed record Join(long Request, GossipAddress Address) : SwimInput
     {
         /// <inheritdoc cref="PacketSend.Node"/>

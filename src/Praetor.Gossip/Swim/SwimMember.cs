@@ -10,10 +10,7 @@ internal sealed record SwimMember(string Name, GossipAddress Address, NodeState 
     public ProtocolVersions Versions { get; init; }
 }
 
-/// <summary>
-/// What the core knows of a node. Another takes its place when that changes, so that tables which know the same share
-/// it.
-/// </summary>
+/// <summary>The core's record of a node. It is immutable, so that several tables can share it.</summary>
 internal sealed record SwimNode(string Name)
 {
     public GossipAddress Address { get; init; }
@@ -26,12 +23,12 @@ internal sealed record SwimNode(string Name)
 
     public NodeState State { get; init; } = NodeState.Dead;
 
-    /// <summary>Since when it is in its state.</summary>
+    /// <summary>When the node entered its current state.</summary>
     public TimeSpan ChangedAt { get; init; }
 
     /// <summary>
-    /// The claim of a successor at another address. It stays after a check that found this node present, so that none
-    /// follows.
+    /// The alive claim of a successor at another address. It is kept even if the old address turns out to be in use, so
+    /// that the check is not repeated.
     /// </summary>
     public SwimMessage.Alive? Move { get; init; }
 
@@ -41,7 +38,9 @@ internal sealed record SwimNode(string Name)
 
     public SwimMessage.Alive ToAlive() => new(Incarnation, Name, Address) { Meta = Meta, Versions = Versions };
 
-    /// <summary>The same node in a state, since now if it was in another.</summary>
+    /// <summary>
+    /// Returns a copy with this state and incarnation. The time of the change is updated only if the state differs.
+    /// </summary>
     public SwimNode In(NodeState state, uint incarnation, TimeSpan now) =>
         this with
         {

@@ -20,9 +20,11 @@ internal sealed record SwimOptions
     /// <summary>Intervals, timeouts and multipliers.</summary>
     public SwimProfile Profile { get; init; } = SwimProfile.Lan;
 
-    /// <summary>What the layers around a packet take; see <see cref="PacketCodec.Overhead"/>.</summary>
+    /// <summary>
+    /// The bytes that the label and encryption add to a packet; see <see cref="PacketCodec.Overhead"/>.
+    /// </summary>
     public int PacketOverhead { get; init; }
 
-    /// <summary>How many nodes the table may have; more are refused. Same limit as for a push/pull.</summary>
+    /// <summary>How many nodes the table may have; more are rejected. Same limit as for a push/pull.</summary>
     public int NodesMax { get; init; } = GossipLimits.PushPullNodesMax;
 }

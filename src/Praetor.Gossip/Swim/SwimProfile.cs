@@ -10,7 +10,7 @@ public sealed record SwimProfile
     /// <summary>How long one exchange over a stream may take.</summary>
     public TimeSpan StreamTimeout { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How many others are asked to ping a node that did not answer.</summary>
+    /// <summary>How many others are asked to ping a node that did not respond.</summary>
     public int IndirectChecks { get; init; } = 3;
 
     /// <summary>Scales how often a broadcast is sent; see <see cref="SwimFormulas.RetransmitLimit"/>.</summary>
@@ -21,16 +21,18 @@ public sealed record SwimProfile
     /// </summary>
     public int SuspicionMultiplier { get; init; } = 4;
 
-    /// <summary>How many times longer a suspicion lasts that no other node confirms. 1 disables that.</summary>
+    /// <summary>
+    /// The factor by which an unconfirmed suspicion lasts longer than the minimum. 1 gives a fixed timeout.
+    /// </summary>
     public int SuspicionMaxTimeoutMultiplier { get; init; } = 6;
 
     /// <summary>The interval of push/pulls with a random node, in a small pool; zero disables them.</summary>
     public TimeSpan PushPullInterval { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How often a node is probed.</summary>
+    /// <summary>The interval between probes. Each probe checks one node.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a direct answer may take.</summary>
+    /// <summary>How long to wait for the ack of a direct ping before probing indirectly.</summary>
     public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>How many times slower a node probes at most when its health score is high. 1 disables that.</summary>
@@ -39,19 +41,21 @@ public sealed record SwimProfile
     /// <summary>How often broadcasts are sent.</summary>
     public TimeSpan GossipInterval { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>To how many nodes.</summary>
+    /// <summary>How many random nodes receive broadcasts in each gossip interval.</summary>
     public int GossipNodes { get; init; } = 3;
 
     /// <summary>How long dead nodes still get gossip, so that they can refute claims about themselves.</summary>
     public TimeSpan GossipToTheDeadTime { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>After what time a dead node's name may be taken over from another address; zero for never.</summary>
+    /// <summary>
+    /// How long a node must be dead before a node at another address may reclaim its name. Zero means never.
+    /// </summary>
     public TimeSpan DeadNodeReclaimTime { get; init; } = TimeSpan.FromSeconds(30);
 
-    /// <summary>How large a packet may be before it is compressed.</summary>
+    /// <summary>The maximum size of a packet before compression, in bytes.</summary>
     public int PacketBytesMax { get; init; } = 1400;
 
-    /// <summary>Whether a node that did not answer a packet is tried over a stream as well.</summary>
+    /// <summary>Whether a node that did not respond to a packet is tried over a stream as well.</summary>
     public bool UsesStreamPings { get; init; } = true;
 
     /// <summary>The times that Consul uses within a datacenter.</summary>
@@ -70,7 +74,7 @@ public sealed record SwimProfile
             GossipToTheDeadTime = TimeSpan.FromSeconds(60),
         };
 
-    /// <summary>Nodes on one machine.</summary>
+    /// <summary>Shorter times for nodes that run on one host.</summary>
     public static SwimProfile Local { get; } =
         new()
         {

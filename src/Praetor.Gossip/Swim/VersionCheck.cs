@@ -3,8 +3,8 @@ using Praetor.Gossip.Wire;
 namespace Praetor.Gossip.Swim;
 
 /// <summary>
-/// Whether pools may merge: every node, of ours and of theirs, must use a version that every other understands, of
-/// memberlist's protocol and of the application's.
+/// Checks whether two pools may merge. Every alive node must use versions of the memberlist protocol and the
+/// application protocol that all other alive nodes support.
 /// </summary>
 internal static class VersionCheck
 {
@@ -42,7 +42,7 @@ internal static class VersionCheck
     {
         foreach (var node in theirs)
         {
-            // Nodes that are dead, or too old to announce their versions, are ignored.
+            // Nodes that are not alive, or too old to announce their versions, are ignored.
             if (node is { State: NodeState.Alive, Versions: { } versions })
             {
                 yield return (node.Name, versions);

@@ -1,14 +1,14 @@
 namespace Praetor.Gossip.Tunnels;
 
 /// <summary>
-/// Reaches members by their names, over connections that the pool's owner provides: for members whose addresses cannot
-/// be reached, and may even be those of other members. The other side hands each connection to its pool. From any
-/// thread.
+/// Reaches members by name, over connections that the pool's owner provides. Tunnels serve members whose addresses are
+/// unreachable or overlap with those of other members. The remote side passes each connection to its pool. Any thread
+/// may call this interface.
 /// </summary>
 public interface IPoolTunnels
 {
     /// <summary>
-    /// Whether all that is sent to the member of this name goes through a tunnel. The name is empty if it is not known.
+    /// Whether all traffic to the member of this name goes through a tunnel. The name is empty if it is not known.
     /// </summary>
     bool LeadsTo(string node);
 
@@ -16,7 +16,7 @@ public interface IPoolTunnels
     /// <exception cref="IOException">The member cannot be reached.</exception>
     ValueTask<Stream> DialForPacketsAsync(string node, CancellationToken cancellationToken);
 
-    /// <summary>Opens a connection for one request and its answer. The caller owns it.</summary>
+    /// <summary>Opens a connection for one request and its response. The caller owns it.</summary>
     /// <exception cref="IOException">The member cannot be reached.</exception>
     ValueTask<Stream> DialForStreamAsync(string node, CancellationToken cancellationToken);
 }

@@ -3,7 +3,9 @@ using Praetor.Gossip.Wire;
 
 namespace Praetor.Gossip.Tunnels;
 
-/// <summary>Packets in a tunnel: each after its length in four bytes, most significant first.</summary>
+/// <summary>
+/// Frames the packets in a tunnel. Each packet is preceded by its length as a 4-byte big-endian integer.
+/// </summary>
 internal static class PacketFrames
 {
     /// <summary>After this time without a packet either side closes the tunnel, as in Consul.</summary>
@@ -42,8 +44,8 @@ internal static class PacketFrames
     }
 
     /// <summary>
-    /// False at the end of the tunnel. The framework's own method would continue on the thread pool, which the
-    /// simulator does not control.
+    /// Fills the buffer, or returns false if the tunnel closes first. The framework's own method would continue on the
+    /// thread pool, which the simulator does not control.
     /// </summary>
     private static async ValueTask<bool> TryFillAsync(
         Stream tunnel,

@@ -6,15 +6,15 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Gossip.Tunnels;
 
 /// <summary>
-/// Sends packets through one tunnel for each member. The first packet opens it; it is closed when it is idle, and
-/// forgotten when it breaks, with the packets that wait for it: the protocol expects packets to be lost.
+/// Sends packets through one tunnel per member. The first packet opens the tunnel, and an idle tunnel is closed. If a
+/// tunnel breaks, its queued packets are dropped, because the protocol tolerates packet loss.
 /// </summary>
 internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, TimeProvider time, ILogger logger)
 {
     // More than the servers of any federation. A ping can name any sender, so packets for further names are dropped.
     private const int TunnelsMax = 1024;
 
-    // Some seconds of gossip, while a tunnel is opened. Further packets are dropped.
+    // Holds a few seconds of gossip while a tunnel is being opened. Further packets are dropped.
     private const int WaitingMax = 64;
 
     private readonly ChildTasks _senders = new(logger);
@@ -27,7 +27,7 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
     /// <summary>Runs the tunnels until stopping.</summary>
     public Task RunAsync(CancellationToken stopping) => _senders.RunAsync(stopping);
 
-    /// <summary>Does not wait. False if the packet is dropped at once.</summary>
+    /// <summary>Queues a packet without waiting. Returns false if the packet was dropped.</summary>
     public bool TrySend(ReadOnlySpan<byte> packet, string node)
     {
         lock (_gate)
@@ -48,8 +48,8 @@ internal sealed partial class PacketTunnels(IPoolTunnels tunnels, string pool, T
     }
 
     /// <summary>
-    /// Makes a later packet open a new tunnel. A gateway that hangs keeps the old one open, and its kernel acknowledges
-    /// each byte.
+    /// Closes a member's tunnel, so that a later packet opens a new one. A tunnel to a hung gateway does not fail by
+    /// itself, because the gateway's kernel still acknowledges the data.
     /// </summary>
     /// <returns>False if the member has no tunnel.</returns>
     public bool TryClose(string node)

@@ -3,7 +3,7 @@ using Praetor.Foundation.Network;
 
 namespace Praetor.Gossip.Tunnels;
 
-/// <summary>A tunnel as one of the pool's streams. Owns the tunnel.</summary>
+/// <summary>Adapts a tunnel to the pool's connection interface, and owns the tunnel.</summary>
 internal sealed class TunnelConnection(Stream tunnel, IPEndPoint remote) : ITransportConnection
 {
     public IPEndPoint RemoteAddress => remote;

@@ -11,7 +11,7 @@ internal static class Compound
     /// <summary>The bytes of a part's length.</summary>
     public const int PartBytes = 2;
 
-    /// <summary>Joins one to 255 messages; one stays as it is.</summary>
+    /// <summary>Combines 1 to 255 messages. A single message is returned without a compound header.</summary>
     public static byte[] Join(IReadOnlyList<ReadOnlyMemory<byte>> parts)
     {
         if (parts.Count == 1)
@@ -34,8 +34,8 @@ internal static class Compound
     }
 
     /// <summary>Decodes the messages that a compound message holds.</summary>
-    /// <param name="packet">With its kind.</param>
-    /// <exception cref="GossipFormatException">The lengths are not those of the bytes.</exception>
+    /// <param name="packet">The compound message, including its type byte.</param>
+    /// <exception cref="GossipFormatException">The compound message is truncated, or a part is invalid.</exception>
     public static List<SwimMessage> Read(ReadOnlySpan<byte> packet)
     {
         var at = packet.Length < HeaderBytes ? int.MaxValue : HeaderBytes + PartBytes * packet[1];

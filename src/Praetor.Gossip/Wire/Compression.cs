@@ -3,7 +3,9 @@ using Praetor.Foundation.Wire;
 
 namespace Praetor.Gossip.Wire;
 
-/// <summary>The compression layer: which algorithm, of which there is one, and its bytes.</summary>
+/// <summary>
+/// The compression layer. A compressed message holds an algorithm ID, which is always LZW, and the compressed bytes.
+/// </summary>
 internal sealed class Compression
 {
     private const int Lzw = 0;
@@ -26,10 +28,12 @@ internal sealed class Compression
         return output.WrittenSpan.ToArray();
     }
 
-    /// <summary>The message in a compressed one.</summary>
-    /// <param name="body">What follows the kind.</param>
+    /// <summary>Returns the decompressed content of a compressed message.</summary>
+    /// <param name="body">The bytes after the type byte.</param>
     /// <param name="bytesMax">The largest decompressed size.</param>
-    /// <exception cref="GossipFormatException">The bytes are malformed, or decompress to more.</exception>
+    /// <exception cref="GossipFormatException">
+    /// The bytes are malformed, or decompress to more than the limit.
+    /// </exception>
     public static byte[] Decompress(ReadOnlySpan<byte> body, int bytesMax)
     {
         long algorithm = Lzw;

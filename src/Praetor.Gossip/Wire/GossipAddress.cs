@@ -9,11 +9,11 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
     /// <inheritdoc/>
     public override string ToString() => new IPEndPoint(Address, Port).ToString();
 
-    /// <summary>Where a packet came from.</summary>
+    /// <summary>Converts an endpoint, such as the source of a packet.</summary>
     public static GossipAddress Of(IPEndPoint address) => new(address.Address, (ushort)address.Port);
 
-    /// <summary>Reads four or sixteen bytes; null for nil or nothing.</summary>
-    /// <exception cref="GossipFormatException">Another length.</exception>
+    /// <summary>Reads an IP address of 4 or 16 bytes. Returns null for nil or an empty value.</summary>
+    /// <exception cref="GossipFormatException">The value has any other length.</exception>
     internal static IPAddress? ReadAddress(ref MsgPackReader reader)
     {
         var bytes = reader.ReadRaw();
@@ -26,7 +26,7 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
     }
 
     /// <summary>Reads a port number, which msgpack holds as an integer of any width.</summary>
-    /// <exception cref="GossipFormatException">Over 16 bits.</exception>
+    /// <exception cref="GossipFormatException">The number exceeds 65,535.</exception>
     internal static ushort ReadPort(ref MsgPackReader reader)
     {
         var port = reader.ReadUInt32();
@@ -49,9 +49,10 @@ public readonly record struct GossipAddress(IPAddress Address, ushort Port)
         writer.WriteRaw(bytes[..length]);
     }
 
-    /// <summary>The same for the network's seam.</summary>
     public IPEndPoint ToEndPoint() => new(Address, Port);
 
-    /// <summary>The same with an IPv4 address in IPv4's form: Go sends some of them in sixteen bytes.</summary>
+    /// <summary>
+    /// Converts an IPv4-mapped IPv6 address to IPv4, because Go sends some IPv4 addresses as 16 bytes.
+    /// </summary>
     public GossipAddress Plain() => Address.IsIPv4MappedToIPv6 ? this with { Address = Address.MapToIPv4() } : this;
 }

@@ -1,15 +1,15 @@
 namespace Praetor.Gossip.Wire;
 
-/// <summary>Why bytes of a peer were refused; each is counted on its own.</summary>
+/// <summary>Why data from a peer was rejected. The metrics count each reason separately.</summary>
 internal enum GossipFault
 {
-    /// <summary>The bytes are no message.</summary>
+    /// <summary>The bytes are not a valid message.</summary>
     Malformed,
 
-    /// <summary>A length, count or size is over its bound.</summary>
+    /// <summary>A length, count or size exceeds its limit.</summary>
     TooLarge,
 
-    /// <summary>The checksum is not that of the bytes.</summary>
+    /// <summary>The checksum does not match the data.</summary>
     Checksum,
 
     /// <summary>The label is not the pool's.</summary>
@@ -18,18 +18,19 @@ internal enum GossipFault
     /// <summary>No key of the keyring can decrypt it.</summary>
     Key,
 
-    /// <summary>It is not encrypted although the pool is, or the other way round.</summary>
+    /// <summary>
+    /// The message is unencrypted although the pool requires encryption, or encrypted although the pool has no keys.
+    /// </summary>
     Encryption,
 }
 
 /// <summary>
-/// Bytes from a peer that are refused. The boundary catches it: a packet is dropped, a stream is closed, and the fault
-/// is counted.
+/// Thrown when data from a peer is rejected. The receiver drops the packet or closes the stream, and counts the fault.
 /// </summary>
-/// <param name="fault">What to count it as.</param>
-/// <param name="message">What is wrong, for people.</param>
+/// <param name="fault">The reason to report in the metrics.</param>
+/// <param name="message">A description for the log.</param>
 internal sealed class GossipFormatException(GossipFault fault, string message) : Exception(message)
 {
-    /// <summary>What to count it as.</summary>
+    /// <summary>The reason to report in the metrics.</summary>
     public GossipFault Fault { get; } = fault;
 }

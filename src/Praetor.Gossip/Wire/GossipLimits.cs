@@ -1,11 +1,9 @@
 namespace Praetor.Gossip.Wire;
 
-/// <summary>
-/// Bounds on what is read from peers; what is over one is refused as <see cref="GossipFault.TooLarge"/>.
-/// </summary>
+/// <summary>Limits on data from peers. Oversized data is rejected as <see cref="GossipFault.TooLarge"/>.</summary>
 internal static class GossipLimits
 {
-    /// <summary>A datagram: the most that UDP carries.</summary>
+    /// <summary>The largest payload of a UDP datagram over IPv4.</summary>
     public const int PacketBytesMax = 65_507;
 
     /// <summary>
@@ -14,22 +12,29 @@ internal static class GossipLimits
     /// </summary>
     public const int PacketInflatedMax = 65_535;
 
-    /// <summary>A stream's frame, encrypted or not: memberlist's own bound on remote state, 20 MiB.</summary>
+    /// <summary>
+    /// The maximum size of an encrypted or compressed stream message. It is memberlist's limit on remote state.
+    /// </summary>
     public const int StreamBytesMax = 20 * 1024 * 1024;
 
     /// <summary>
-    /// The largest decompressed size of a stream's message: a push/pull of 10,000 nodes is some 4 MB, and recent events
-    /// are up to 8.
+    /// The largest decompressed size of a stream's message: a push/pull of 10,000 nodes is about 4 MB, and recent
+    /// events are up to 8 MiB.
     /// </summary>
     public const int StreamInflatedMax = 24 * 1024 * 1024;
 
-    /// <summary>Nodes in a push/pull: five times the largest pools known, and what fits a stream.</summary>
+    /// <summary>
+    /// The maximum number of nodes in a push/pull. It is five times the size of the largest known pools, and fits into
+    /// a stream.
+    /// </summary>
     public const int PushPullNodesMax = 50_000;
 
-    /// <summary>The application's data about a node (Serf's tags).</summary>
+    /// <summary>The maximum size of a node's metadata, which holds Serf's tags.</summary>
     public const int MetaBytesMax = 512;
 
-    /// <summary>A node's name, in characters; Consul's are DNS labels, Serf allows 128.</summary>
+    /// <summary>
+    /// The maximum length of a node name, in characters. Consul's names are DNS labels, and Serf allows 128 characters.
+    /// </summary>
     public const int NameLengthMax = 512;
 
     /// <summary>A label's length, which is one byte on the wire.</summary>

@@ -3,7 +3,7 @@ namespace Praetor.Gossip.Wire;
 /// <summary>The outermost layer: the name of the pool.</summary>
 internal static class Label
 {
-    /// <summary>What a label takes on the wire.</summary>
+    /// <summary>Returns the size of a label on the wire in bytes, including its header.</summary>
     public static int OverheadOf(ReadOnlySpan<byte> label) => label.IsEmpty ? 0 : 2 + label.Length;
 
     /// <summary>Writes the label, and returns what is left of the output.</summary>
@@ -20,10 +20,10 @@ internal static class Label
         return output[(2 + label.Length)..];
     }
 
-    /// <summary>What follows the label.</summary>
+    /// <summary>Verifies the label and returns the bytes after it.</summary>
     /// <param name="bytes">A packet, or the start of a stream that holds all of the label.</param>
-    /// <param name="label">The pool's; empty for none.</param>
-    /// <exception cref="GossipFormatException">The label is another, or missing, or there and not expected.</exception>
+    /// <param name="label">The pool's label, or empty if it has none.</param>
+    /// <exception cref="GossipFormatException">The label is wrong, missing, unexpected or truncated.</exception>
     public static ReadOnlySpan<byte> Strip(ReadOnlySpan<byte> bytes, ReadOnlySpan<byte> label)
     {
         if (bytes.IsEmpty || bytes[0] != (byte)MessageKind.Label)

@@ -18,7 +18,7 @@ public sealed record LayerOptions
     public Keyring? Keyring { get; init; }
 
     /// <summary>
-    /// Whether unencrypted messages are refused. False only while encryption is being enabled in a running pool.
+    /// Whether unencrypted messages are rejected. False only while encryption is being enabled in a running pool.
     /// </summary>
     public bool VerifiesIncoming { get; init; } = true;
 

@@ -1,8 +1,9 @@
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// LZW as memberlist has it (and GIF): codes from the low bit, literals of 8 bits, codes of 9 to 12 bits that grow when
-/// the next one would not fit, 256 to start over, 257 at the end.
+/// Decodes the LZW variant of memberlist and GIF. Codes are packed from the least significant bit, and literals have 8
+/// bits. The code width grows from 9 to 12 bits as the table fills. Code 256 clears the table, and code 257 ends the
+/// stream.
 /// </summary>
 internal static class LzwDecoder
 {
@@ -19,7 +20,7 @@ internal static class LzwDecoder
     /// <param name="source">A whole stream, from its first code to its end code.</param>
     /// <param name="bytesMax">The largest decompressed size. It is measured before memory is allocated.</param>
     /// <exception cref="GossipFormatException">
-    /// The stream is malformed, has no end code, or decompresses to more.
+    /// The stream is malformed, has no end code, or decompresses to more than the limit.
     /// </exception>
     public static byte[] Decode(ReadOnlySpan<byte> source, int bytesMax)
     {
@@ -93,15 +94,17 @@ internal static class LzwDecoder
         return at;
     }
 
-    /// <summary>A code as it is used.</summary>
-    /// <param name="Code">Whose text comes.</param>
+    /// <summary>Describes the output of one code and the table entry that it adds.</summary>
+    /// <param name="Code">The code whose bytes are written to the output.</param>
     /// <param name="IsNew">
-    /// Whether the first byte of that text comes once more behind it: the code was defined by its own use.
+    /// Whether the input used the code that is being defined. The first output byte is then repeated at the end.
     /// </param>
     /// <param name="Defines">
-    /// The code that is defined by it; none for the first after a start, and when all are.
+    /// The code of the new entry. It is -1 for the first code after a reset, and when the table is full.
     /// </param>
-    /// <param name="Prefix">Whose text that begins with; its last byte is the first that comes now.</param>
+    /// <param name="Prefix">
+    /// The previous code. The new entry consists of that code's bytes and the first output byte.
+    /// </param>
     private readonly record struct LzwCode(int Code, bool IsNew, int Defines, int Prefix);
 
     /// <summary>Reads one code after another, to the end code.</summary>

@@ -2,10 +2,14 @@ using System.Buffers;
 
 namespace Praetor.Gossip.Wire;
 
-/// <summary>The other half of <see cref="LzwDecoder"/>. Keeps its table between calls; one caller at a time.</summary>
+/// <summary>
+/// Compresses data for <see cref="LzwDecoder"/>. Keeps its table between calls; one caller at a time.
+/// </summary>
 internal sealed class LzwEncoder
 {
-    /// <summary>Four times the codes there can be, so that probes are short; a power of two.</summary>
+    /// <summary>
+    /// Four times the number of possible codes, which keeps hash probes short. It must be a power of two.
+    /// </summary>
     private const int Slots = 1 << 14;
     private const int CodeMax = (1 << LzwDecoder.WidthMax) - 1;
 
@@ -60,7 +64,7 @@ internal sealed class LzwEncoder
         (_width, _next) = (LzwDecoder.WidthMin, LzwDecoder.EndCode);
     }
 
-    /// <summary>Takes the next code; false if the table was full and everything starts over.</summary>
+    /// <summary>Allocates the next code. Returns false if the table was full and has been cleared.</summary>
     private bool Advance(IBufferWriter<byte> output)
     {
         _next++;

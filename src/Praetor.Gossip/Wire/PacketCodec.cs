@@ -7,9 +7,9 @@ using Praetor.Gossip.Encryption;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The layers around a packet's messages, outermost first: label, encryption, checksum, compression, compound. They
-/// come in this order and each at most once; memberlist's nodes send no other, so a packet cannot decompress without
-/// end.
+/// The layers around a packet's messages, outermost first: label, encryption, checksum, compression, compound. Each
+/// layer is accepted at most once and only in this order, as memberlist sends them. This rules out endlessly nested
+/// compression.
 /// </summary>
 /// <remarks>Keeps buffers between calls: one caller at a time.</remarks>
 internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
@@ -18,7 +18,7 @@ internal sealed class PacketCodec(LayerOptions options, IEntropy entropy)
 
     private readonly Compression _compression = new();
 
-    /// <summary>What label and encryption add to a packet at most.</summary>
+    /// <summary>The maximum number of bytes that the label and encryption add to a packet.</summary>
     public int Overhead =>
         Label.OverheadOf(options.Label)
         + (

@@ -3,8 +3,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The versions that a node supports: of memberlist's protocol and of the application's on top of it, each as a range
-/// and the one in use.
+/// The supported range and the current version of a node's two protocols: memberlist and the application (delegate) on
+/// top of it.
 /// </summary>
 public readonly record struct ProtocolVersions
 {
@@ -21,7 +21,7 @@ public readonly record struct ProtocolVersions
             DelegateCurrent = 4,
         };
 
-    /// <summary>A memberlist with nothing on top.</summary>
+    /// <summary>The versions of a memberlist node without an application protocol.</summary>
     public static ProtocolVersions Bare { get; } = new();
 
     public byte Min { get; init; } = 1;
@@ -36,10 +36,14 @@ public readonly record struct ProtocolVersions
 
     public byte DelegateCurrent { get; init; }
 
-    /// <summary>Whether the ranges make sense.</summary>
+    /// <summary>
+    /// Whether the range of memberlist versions is nonempty and starts above 0. The delegate's range is not checked.
+    /// </summary>
     public bool IsSane => Min > 0 && Max > 0 && Min <= Max;
 
-    /// <summary>Reads the six bytes; null for nil or nothing, which the oldest nodes send.</summary>
+    /// <summary>
+    /// Reads the six version bytes. Returns null for nil or an empty value, which the oldest nodes send.
+    /// </summary>
     internal static ProtocolVersions? Read(ref MsgPackReader reader)
     {
         var bytes = reader.ReadRaw();

@@ -34,7 +34,7 @@ internal static class PushPullCodec
         output.Write(message.UserState);
     }
 
-    /// <summary>Appends the six pairs of an alive message.</summary>
+    /// <summary>Appends the six fields of an alive message.</summary>
     public static void WriteAlive(ref MsgPackWriter writer, SwimMessage.Alive alive)
     {
         WriteStart(ref writer, alive.Address, alive.Incarnation, alive.Meta);
@@ -47,8 +47,10 @@ internal static class PushPullCodec
     }
 
     /// <summary>Reads a body that takes up all of the bytes.</summary>
-    /// <exception cref="GossipFormatException">It does not, or is over a bound.</exception>
-    /// <exception cref="WireFormatException">The value is no map.</exception>
+    /// <exception cref="GossipFormatException">
+    /// The body has the wrong length, is invalid or exceeds a limit.
+    /// </exception>
+    /// <exception cref="WireFormatException">The value is not a map.</exception>
     public static SwimMessage.PushPull Read(ReadOnlySpan<byte> body)
     {
         var reader = new MsgPackReader(body);
@@ -75,9 +77,14 @@ internal static class PushPullCodec
             );
     }
 
-    /// <summary>Reads a node; of an alive message too, which has Node for Name and no state.</summary>
-    /// <exception cref="GossipFormatException">A part is over its bound or makes no sense.</exception>
-    /// <exception cref="WireFormatException">The value is no map.</exception>
+    /// <summary>
+    /// Reads a node of a push/pull, or an alive message. An alive message has the key "Node" instead of "Name", and no
+    /// state.
+    /// </summary>
+    /// <exception cref="GossipFormatException">
+    /// A field is invalid or exceeds its limit, or the address is missing.
+    /// </exception>
+    /// <exception cref="WireFormatException">The value is not a map.</exception>
     public static PushPullNode ReadNode(ref MsgPackReader reader)
     {
         var node = new PushPullNode("", default, 0, NodeState.Alive);
@@ -97,7 +104,7 @@ internal static class PushPullCodec
         switch (field)
         {
             case "Addr":
-                // An absent address stays null until ReadNode refuses it.
+                // An absent address stays null until ReadNode rejects it.
                 return node with { Address = node.Address with { Address = GossipAddress.ReadAddress(ref reader)! } };
             case "Incarnation":
                 return node with { Incarnation = reader.ReadUInt32() };
@@ -148,8 +155,8 @@ internal static class PushPullCodec
 internal readonly record struct PushPullHeader(bool IsJoin, int Nodes, int UserStateBytes)
 {
     /// <summary>Reads the header that precedes the nodes of a push/pull.</summary>
-    /// <exception cref="GossipFormatException">A count is over its bound.</exception>
-    /// <exception cref="WireFormatException">The value is no map.</exception>
+    /// <exception cref="GossipFormatException">A count is negative or exceeds its limit.</exception>
+    /// <exception cref="WireFormatException">The value is not a map.</exception>
     public static PushPullHeader Read(ref MsgPackReader reader)
     {
         var header = default(PushPullHeader);

@@ -19,7 +19,7 @@ internal sealed class StreamCodec(LayerOptions options, IEntropy entropy)
     /// <param name="message">
     /// An encoded message: <see cref="SwimMessageCodec.Encode"/> or <see cref="SwimMessageCodec.EncodeForStream"/>.
     /// </param>
-    /// <param name="isResponse">Whether it answers on a stream that the other opened: those carry no label.</param>
+    /// <param name="isResponse">Whether the message is a response. Responses carry no label.</param>
     public byte[] Seal(ReadOnlySpan<byte> message, bool isResponse)
     {
         var body = options.IsCompressing ? _compression.Compress(message) : message;

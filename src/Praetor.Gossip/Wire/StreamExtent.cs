@@ -4,26 +4,26 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// Measures a stream's message by its start. A stream has no frame of its own, so the reader calls this after
-/// each read. It continues where it stopped: each byte is examined once, however many pieces the message arrives in.
+/// Measures a stream's message by its start. A stream has no frame of its own, so the reader calls this after each
+/// read. It continues where it stopped: each byte is examined once, however many pieces the message arrives in.
 /// </summary>
-/// <param name="isResponse">Whether it answers on a stream that we opened: those carry no label.</param>
+/// <param name="isResponse">Whether the message is a response. Responses carry no label.</param>
 internal sealed class StreamExtent(bool isResponse)
 {
     private const int FrameBytes = 5;
 
-    // Where the value begins that is being measured, after the label.
+    // The offset of the value that is being measured, counted from the end of the label.
     private int _at = 1;
     private MsgPackExtent _value = new();
     private PushPullHeader? _pushPull;
     private int _nodesSeen;
 
     /// <summary>
-    /// How many bytes the message takes from the start of the stream: exactly, if that many are there; else at least
-    /// that many, and more than are there. Call again when they have arrived.
+    /// Returns the length of the message in bytes, including the label. If the message is incomplete, returns a lower
+    /// bound that exceeds the buffered length. Call again when that many bytes have arrived.
     /// </summary>
-    /// <param name="buffered">All that has arrived, what the last call saw at its start.</param>
-    /// <exception cref="GossipFormatException">It will be refused: read no further.</exception>
+    /// <param name="buffered">All bytes received so far, including those passed to earlier calls.</param>
+    /// <exception cref="GossipFormatException">The message is malformed or too large. Stop reading.</exception>
     public int Measure(ReadOnlySpan<byte> buffered)
     {
         var labelBytes = 0;
@@ -78,7 +78,7 @@ internal sealed class StreamExtent(bool isResponse)
             : throw new GossipFormatException(GossipFault.TooLarge, $"an encrypted frame of {length} bytes");
     }
 
-    /// <summary>Where the value under way ends, at least.</summary>
+    /// <summary>Returns the end offset of the current value, or a lower bound if the value is incomplete.</summary>
     private int MeasureValue(ReadOnlySpan<byte> bytes, int bytesMax)
     {
         long length;

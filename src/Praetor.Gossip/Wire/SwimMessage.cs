@@ -10,35 +10,35 @@ internal abstract record SwimMessage
 {
     private SwimMessage() { }
 
-    /// <summary>Checks whether a node answers.</summary>
-    /// <param name="Sequence">Comes back in the answer.</param>
-    /// <param name="Node">The name of the node: another node that took over the address does not answer.</param>
+    /// <summary>Checks whether a node responds.</summary>
+    /// <param name="Sequence">The number that the ack repeats.</param>
+    /// <param name="Node">The name of the node: another node that took over the address does not respond.</param>
     internal sealed record Ping(uint Sequence, string Node) : SwimMessage
     {
         public PingSource Source { get; init; }
     }
 
     /// <summary>Asks a node to ping another.</summary>
-    /// <param name="Sequence">Comes back in the answer.</param>
+    /// <param name="Sequence">The number that the ack or nack repeats.</param>
     /// <param name="Target">Where the other node is.</param>
     /// <param name="Node">The other node's name.</param>
     internal sealed record IndirectPing(uint Sequence, GossipAddress Target, string Node) : SwimMessage
     {
-        /// <summary>Whether to send a nack if the other node does not answer.</summary>
+        /// <summary>Whether to send a nack if the other node does not respond.</summary>
         public bool WantsNack { get; init; }
 
         public PingSource Source { get; init; }
     }
 
-    /// <summary>The answer to a ping, direct or relayed.</summary>
-    /// <param name="Sequence">The ping's.</param>
-    /// <param name="Payload">The application's, at most a packet; null for none.</param>
+    /// <summary>The response to a ping, direct or relayed.</summary>
+    /// <param name="Sequence">The sequence number of the ping.</param>
+    /// <param name="Payload">Application data that fits into a packet, or null.</param>
     internal sealed record Ack(uint Sequence, byte[]? Payload) : SwimMessage;
 
-    /// <summary>Answers an indirect ping: the helper works, the target did not answer.</summary>
+    /// <summary>Tells the sender of an indirect ping that the target did not respond to the helper.</summary>
     internal sealed record Nack(uint Sequence) : SwimMessage;
 
-    /// <summary>Claims that a node does not answer.</summary>
+    /// <summary>Claims that a node does not respond.</summary>
     internal sealed record Suspect(uint Incarnation, string Node, string From) : SwimMessage;
 
     /// <summary>Claims that a node is alive, with its address, meta and versions.</summary>
@@ -58,11 +58,13 @@ internal abstract record SwimMessage
     /// <summary>The full state of a node.</summary>
     internal sealed record PushPull(bool IsJoin, IReadOnlyList<PushPullNode> Nodes, byte[] UserState) : SwimMessage;
 
-    /// <summary>Why a stream's request was refused.</summary>
+    /// <summary>Why a stream's request was rejected.</summary>
     internal sealed record Error(string Text) : SwimMessage;
 }
 
-/// <summary>Where the answer to a ping goes; absent parts are those of the packet that brought it.</summary>
+/// <summary>
+/// Where to send the ack for a ping. If the address or the port is missing, the ack goes to the packet's source.
+/// </summary>
 internal readonly record struct PingSource(IPAddress? Address, ushort Port, string? Node);
 
 /// <summary>A node in a push/pull.</summary>

@@ -4,12 +4,14 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// Messages to bytes and back, without the layers around them: a kind, then a msgpack map, then for push/pull and a
-/// stream's user message bytes whose length is in the map.
+/// Encodes and decodes messages without their outer layers. Most messages are a type byte and a msgpack map. In a
+/// push/pull and in a user message on a stream, the map gives the size of the data that follows it.
 /// </summary>
 internal static class SwimMessageCodec
 {
-    /// <summary>The form of a packet's message. A <see cref="SwimMessage.User"/> is its kind and payload.</summary>
+    /// <summary>
+    /// Encodes a message. A <see cref="SwimMessage.User"/> gets its packet encoding: the type byte and the payload.
+    /// </summary>
     public static byte[] Encode(SwimMessage message)
     {
         var output = new ArrayBufferWriter<byte>(SizeHint(message));
@@ -43,7 +45,7 @@ internal static class SwimMessageCodec
             : Usual;
     }
 
-    /// <summary>The form of a user message on a stream: a header with its length precedes it.</summary>
+    /// <summary>Encodes a user message for a stream, with a header that gives its length.</summary>
     public static byte[] EncodeForStream(SwimMessage.User message)
     {
         var output = new ArrayBufferWriter<byte>(message.Payload.Length + 24);
@@ -57,11 +59,11 @@ internal static class SwimMessageCodec
     }
 
     /// <summary>Reads a packet's message.</summary>
-    /// <exception cref="GossipFormatException">It is none.</exception>
+    /// <exception cref="GossipFormatException">The message is malformed or exceeds a limit.</exception>
     public static SwimMessage Decode(ReadOnlySpan<byte> bytes) => Guarded(bytes, isStream: false);
 
     /// <summary>Reads a stream's message.</summary>
-    /// <exception cref="GossipFormatException">It is none.</exception>
+    /// <exception cref="GossipFormatException">The message is malformed or exceeds a limit.</exception>
     public static SwimMessage DecodeFromStream(ReadOnlySpan<byte> bytes) => Guarded(bytes, isStream: true);
 
     private static SwimMessage Guarded(ReadOnlySpan<byte> bytes, bool isStream)
@@ -77,7 +79,7 @@ internal static class SwimMessageCodec
         }
         catch (WireFormatException malformed)
         {
-            // Callers treat both in the same way, so only one type of exception leaves this layer.
+            // Callers treat all format errors alike, so this layer throws only one type of exception.
             throw new GossipFormatException(GossipFault.Malformed, malformed.Message);
         }
     }

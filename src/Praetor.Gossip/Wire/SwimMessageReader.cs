@@ -4,8 +4,8 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The reading half of <see cref="SwimMessageCodec"/>, which turns its <see cref="WireFormatException"/>s into
-/// refusals.
+/// Reads messages for <see cref="SwimMessageCodec"/>, which reports a <see cref="WireFormatException"/> as a malformed
+/// message.
 /// </summary>
 internal static class SwimMessageReader
 {
@@ -15,7 +15,7 @@ internal static class SwimMessageReader
         return new SwimMessage.Ping(fields.Sequence, fields.Node) { Source = fields.Source };
     }
 
-    /// <summary>Reads a ping by way of another.</summary>
+    /// <summary>Reads a request to ping another node.</summary>
     /// <exception cref="GossipFormatException">It has no target.</exception>
     public static SwimMessage.IndirectPing ReadIndirectPing(ref MsgPackReader reader)
     {
@@ -70,7 +70,6 @@ internal static class SwimMessageReader
         return it;
     }
 
-    /// <summary>Reads an answer to a ping.</summary>
     public static SwimMessage.Ack ReadAck(ref MsgPackReader reader)
     {
         uint sequence = 0;
@@ -95,7 +94,6 @@ internal static class SwimMessageReader
         return new SwimMessage.Ack(sequence, payload);
     }
 
-    /// <summary>Reads an alive message.</summary>
     public static SwimMessage.Alive ReadAlive(ref MsgPackReader reader)
     {
         var node = PushPullCodec.ReadNode(ref reader);
@@ -106,8 +104,8 @@ internal static class SwimMessageReader
         };
     }
 
-    /// <summary>The length in the header before a stream's user message.</summary>
-    /// <exception cref="WireFormatException">It is no map.</exception>
+    /// <summary>Reads the payload length from the header of a user message on a stream.</summary>
+    /// <exception cref="WireFormatException">The header is not a map.</exception>
     public static int ReadUserLength(ref MsgPackReader reader) => ReadClaim(ref reader).UserLength;
 
     /// <summary>Reads the map of any of the small messages.</summary>
@@ -151,7 +149,7 @@ internal static class SwimMessageReader
         return it;
     }
 
-    /// <summary>Reads a node's name, within its bound.</summary>
+    /// <summary>Reads a node name and checks its length.</summary>
     /// <exception cref="GossipFormatException">It is too long.</exception>
     public static string ReadName(ref MsgPackReader reader) =>
         reader.ReadString() is var name && name.Length <= GossipLimits.NameLengthMax

@@ -5,7 +5,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Gossip.Wire;
 
 /// <summary>
-/// The writing half of <see cref="SwimMessageCodec"/>. Keys stand in byte order, as Go's encoder has them.
+/// The writing half of <see cref="SwimMessageCodec"/>. Map keys are written in byte order, as Go's encoder writes them.
 /// </summary>
 internal static class SwimMessageWriter
 {
@@ -73,7 +73,7 @@ internal static class SwimMessageWriter
         writer.WriteMapHeader(fields);
     }
 
-    // Go's omitempty: absent parts of the source are not there at all.
+    // Empty fields of the source are omitted, as with Go's omitempty.
     private static int CountOf(PingSource source) =>
         (source.Address is null ? 0 : 1) + (string.IsNullOrEmpty(source.Node) ? 0 : 1) + (source.Port == 0 ? 0 : 1);
 
