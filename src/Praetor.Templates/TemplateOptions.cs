@@ -16,8 +16,9 @@ public sealed record TemplateOptions
     public MissingKey MissingKey { get; init; }
 
     /// <summary>
-    /// How many pipelines and bodies an execution may run, each repetition counted; more are an error. It bounds the
-    /// run time for a caller that has no clock, with the same outcome on every machine. By default there is no limit.
+    /// The maximum number of pipelines and bodies that an execution may run before it fails. Each loop iteration
+    /// counts. This limits the run time without a clock, so the outcome is the same on every host. By default there is
+    /// no limit.
     /// </summary>
     public long StepsMax { get; init; } = long.MaxValue;
 }
@@ -25,7 +26,9 @@ public sealed record TemplateOptions
 /// <summary>The values of Go's option <c>missingkey</c>.</summary>
 public enum MissingKey
 {
-    /// <summary>No value, which prints as <c>&lt;no value&gt;</c>; a field of it is no value either.</summary>
+    /// <summary>
+    /// The result is a missing value, which prints as <c>&lt;no value&gt;</c>. Its fields are missing values too.
+    /// </summary>
     NoValue,
 
     /// <summary>The zero value of the map's elements.</summary>

@@ -38,12 +38,13 @@ internal static class Builtins
         Comparisons.IsLess(left, right) || Comparisons.AreEqual(left, right);
 
     /// <summary>
-    /// The arguments of an escaping function as one text. Nil counts as no string when spaces are put between them.
+    /// Joins the arguments of an escaping function as <c>print</c> does, after replacing nil with the string
+    /// <c>&lt;no value&gt;</c>.
     /// </summary>
     private static string Joined(object?[] values) =>
         GoFormat.Sprint([.. values.Select(static value => value ?? GoFormat.NoValue)]);
 
-    /// <summary>No value that Praetor gives to templates is a function.</summary>
+    /// <summary>Always fails, because Praetor never passes a function to a template as a value.</summary>
     private static object? Call(object? function, object?[] arguments) =>
         throw new TemplateException(
             function is null ? "call of nil" : $"non-function of type {GoValues.TypeOf(function)}"

@@ -10,7 +10,7 @@ namespace Praetor.Templates.Functions;
 /// </summary>
 internal static class Comparisons
 {
-    /// <summary>Stops at the first equal value, so a later one of another type is no error.</summary>
+    /// <summary>Stops at the first equal value, so a later value of an incompatible type causes no error.</summary>
     public static bool EqualsAny(object? left, object?[] others) =>
         others.Length == 0
             ? throw new TemplateException("missing argument for comparison")
@@ -47,7 +47,7 @@ internal static class Comparisons
             );
 
     /// <summary>
-    /// Pointers are equal if they are the same; structs if their fields are. Lists and maps equal only nil.
+    /// Compares pointers by identity and structs by their fields. A list or map can be compared only with nil.
     /// </summary>
     private static bool AreEqual(GoObject left, GoObject right)
     {

@@ -44,7 +44,10 @@ internal static class Escapes
 
     public static string UrlQuery(string text) => Percent(text, alsoPlain: " ").Replace(' ', '+');
 
-    /// <summary>Each byte as <c>%XX</c>, but for the unreserved characters of RFC 3986 and the given ones.</summary>
+    /// <summary>
+    /// Encodes each byte as <c>%XX</c>, except for the unreserved characters of RFC 3986 and the characters in
+    /// <paramref name="alsoPlain"/>.
+    /// </summary>
     public static string Percent(string text, string alsoPlain)
     {
         var escaped = new StringBuilder();

@@ -27,7 +27,7 @@ internal static class Indexing
             : indexes.Aggregate<object?, object?>(value, ItemOf);
 
     /// <summary>
-    /// With no, one, two or three indexes, as <c>x[:]</c>, <c>x[a:]</c>, <c>x[a:b]</c> and <c>x[a:b:c]</c>.
+    /// Evaluates <c>x[:]</c>, <c>x[a:]</c>, <c>x[a:b]</c> or <c>x[a:b:c]</c>, depending on the number of indexes.
     /// </summary>
     public static object Slice(object? value, object?[] indexes)
     {
@@ -97,7 +97,7 @@ internal static class Indexing
         throw new TemplateException($"value has type {GoValues.TypeOf(index)}; should be {key}");
     }
 
-    /// <summary>Go has another text for the index just behind the last item.</summary>
+    /// <summary>Validates an index. Go has a separate error message for an index that equals the length.</summary>
     private static int ItemPositionOf(object? index, int length, string kind) =>
         PositionOf(index, length) is var position && position < length
             ? position

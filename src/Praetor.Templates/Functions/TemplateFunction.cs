@@ -9,8 +9,8 @@ namespace Praetor.Templates.Functions;
 /// <param name="Name">Its name in templates and errors.</param>
 /// <param name="Parameters">The type of each argument. A method's receiver is not among them.</param>
 /// <param name="Body">
-/// Gets the arguments, after the receiver if it is a method, and returns a value (<see cref="GoValues"/>). It reports a
-/// failure by a <see cref="TemplateException"/>.
+/// Receives the arguments and returns a value (see <see cref="GoValues"/>). For a method, the receiver comes before the
+/// arguments. The body reports a failure by throwing a <see cref="TemplateException"/>.
 /// </param>
 public sealed record TemplateFunction(
     string Name,
@@ -18,11 +18,12 @@ public sealed record TemplateFunction(
     Func<TemplateRun, object?[], object?> Body
 )
 {
-    /// <summary>Whether the last parameter is the type of any number of arguments, none included.</summary>
+    /// <summary>Whether the last parameter accepts zero or more arguments.</summary>
     public bool IsVariadic { get; init; }
 
     /// <summary>
-    /// For <c>and</c> and <c>or</c>: the truth of the argument that becomes the result, after which none is evaluated.
+    /// Short-circuits <c>and</c> (false) and <c>or</c> (true). The first argument with this truth value is the result,
+    /// and later arguments are not evaluated.
     /// </summary>
     internal bool? StopsAt { get; init; }
 }

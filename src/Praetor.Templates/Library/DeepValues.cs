@@ -5,7 +5,7 @@ namespace Praetor.Templates.Library;
 /// <summary>Copies and compares values with all that they contain.</summary>
 internal static class DeepValues
 {
-    /// <summary>A value that shares no map with the original.</summary>
+    /// <summary>Returns a deep copy, so that a change to one of its maps does not affect the original.</summary>
     public static object? Copy(object? value, ValueWalk walk)
     {
         using var level = walk.Enter();

@@ -5,17 +5,18 @@ using Praetor.Templates.Printing;
 namespace Praetor.Templates.Library;
 
 /// <summary>
-/// A number as it is written in decimal, so that 0.1 and 0.2 add up to 0.3. .NET's <c>decimal</c> ends at 29 digits.
+/// An arbitrary-precision decimal number, so that 0.1 and 0.2 add up to 0.3. .NET's <c>decimal</c> is limited to 29
+/// digits.
 /// </summary>
 /// <param name="Digits">The number without its point.</param>
-/// <param name="Scale">How many digits stand behind the point; not negative.</param>
+/// <param name="Scale">The number of decimal places. It is never negative.</param>
 internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)
 {
-    // What Sprig keeps of a quotient.
+    // The number of decimal places that Sprig keeps in a quotient.
     private const int QuotientScale = 16;
 
     /// <summary>The shortest decimal that reads back as the value.</summary>
-    /// <exception cref="TemplateException">The value is infinite or no number.</exception>
+    /// <exception cref="TemplateException">The value is infinite or NaN.</exception>
     public static ExactDecimal Of(double value)
     {
         if (!double.IsFinite(value))
@@ -44,7 +45,7 @@ internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)
 
     public ExactDecimal Times(ExactDecimal other) => new(Digits * other.Digits, Scale + other.Scale);
 
-    /// <summary>Rounds a half away from zero.</summary>
+    /// <summary>Divides to 16 decimal places, and rounds a tie away from zero.</summary>
     public ExactDecimal Over(ExactDecimal other)
     {
         if (other.Digits.IsZero)
@@ -58,7 +59,7 @@ internal readonly record struct ExactDecimal(BigInteger Digits, int Scale)
 
     public double ToDouble() => double.Parse(WithPoint(), CultureInfo.InvariantCulture);
 
-    /// <summary>Without an exponent, and with at least one digit on each side of the point.</summary>
+    /// <summary>Formats the number without an exponent, with at least one digit on each side of the point.</summary>
     public string WithPoint()
     {
         var digits = BigInteger.Abs(Digits).ToString(CultureInfo.InvariantCulture).PadLeft(Scale + 1, '0');

@@ -6,7 +6,7 @@ namespace Praetor.Templates.Library;
 /// <summary>The functions of Go's strings package whose rules differ from .NET's: https://pkg.go.dev/strings.</summary>
 internal static class GoStrings
 {
-    /// <summary>Each code point, and each byte that is no UTF-8, as a string.</summary>
+    /// <summary>Returns one string for each code point, and one for each byte that is not valid UTF-8.</summary>
     public static IEnumerable<string> Characters(string text)
     {
         for (var at = 0; at < text.Length; at += WidthAt(text, at))
@@ -16,7 +16,8 @@ internal static class GoStrings
     }
 
     /// <summary>
-    /// At most <paramref name="count"/> parts, all if it is negative. An empty separator splits into characters.
+    /// Splits the text into at most <paramref name="count"/> parts. A negative count means no limit. An empty separator
+    /// splits the text into characters.
     /// </summary>
     public static string[] Split(string text, string separator, long count = -1)
     {
@@ -44,7 +45,9 @@ internal static class GoStrings
         return joined.ToString();
     }
 
-    /// <summary>An empty <paramref name="old"/> is found before and behind each character.</summary>
+    /// <summary>
+    /// Replaces all occurrences. An empty <paramref name="old"/> matches at the start and after each character.
+    /// </summary>
     public static string Replace(string text, string old, string replacement)
     {
         if (old.Length == 0)
@@ -96,7 +99,7 @@ internal static class GoStrings
     public static string TrimSuffix(string suffix, string text) =>
         text.EndsWith(suffix, StringComparison.Ordinal) ? text[..^suffix.Length] : text;
 
-    /// <summary>Converts each code point in turn. A byte that is no UTF-8 is U+FFFD.</summary>
+    /// <summary>Converts each code point in order. A byte that is not valid UTF-8 is treated as U+FFFD.</summary>
     public static string Map(string text, Func<Rune, Rune> convert)
     {
         var converted = new StringBuilder(text.Length);
@@ -122,7 +125,8 @@ internal static class GoStrings
     public static Rune Lower(Rune rune) => rune.Value == 'İ' ? new Rune('i') : Rune.ToLowerInvariant(rune);
 
     /// <summary>
-    /// Upper case, but for the digraphs that have a title case of their own, and Georgian, which has none.
+    /// Converts to title case. This equals upper case, except that some digraphs have their own title case and Georgian
+    /// letters stay unchanged.
     /// </summary>
     public static Rune Title(Rune rune) =>
         rune.Value switch
@@ -133,7 +137,7 @@ internal static class GoStrings
             _ => Upper(rune),
         };
 
-    /// <summary>Appends unless the result would be longer than <see cref="GoValues.LengthMax"/>.</summary>
+    /// <summary>Appends the text, or throws if the result would exceed <see cref="GoValues.LengthMax"/>.</summary>
     public static StringBuilder AppendBounded(this StringBuilder output, ReadOnlySpan<char> text)
     {
         GoValues.CheckLength((long)output.Length + text.Length);

@@ -41,7 +41,7 @@ public static class JsonValues
     /// </summary>
     /// <param name="json">One value, in UTF-8.</param>
     /// <param name="keepsNumbers">Whether numbers are of <see cref="NumberType"/> instead.</param>
-    /// <exception cref="TemplateException">The text is no JSON; the message is Go's.</exception>
+    /// <exception cref="TemplateException">The text is not valid JSON. The message is the same as in Go.</exception>
     public static object? Parse(ReadOnlySpan<byte> json, bool keepsNumbers = false)
     {
         try
@@ -64,7 +64,7 @@ public static class JsonValues
     /// </param>
     /// <param name="isPretty">Whether each member has a line, indented by two spaces for each level.</param>
     /// <param name="escapesHtml">Whether <c>&lt;</c>, <c>&gt;</c> and <c>&amp;</c> are escaped.</param>
-    /// <exception cref="TemplateException">JSON cannot say the value, or it is too large.</exception>
+    /// <exception cref="TemplateException">JSON cannot represent the value, or the value is too large.</exception>
     public static string Write(object? value, bool isPretty = false, bool escapesHtml = true) =>
         new JsonPrinter(isPretty, escapesHtml).TextOf(value);
 

@@ -7,11 +7,12 @@ namespace Praetor.Templates.Library;
 public static class NestedMaps
 {
     /// <summary>
-    /// Maps in maps from paths that are cut at <c>/</c>. A path that ends in a slash makes only its maps.
+    /// Builds nested maps by splitting each path at <c>/</c>. A path that ends in a slash creates its maps but stores
+    /// no value.
     /// </summary>
     /// <param name="entries">Paths with their values; a later value replaces an earlier one.</param>
-    /// <param name="function">The name with which an error begins.</param>
-    /// <exception cref="TemplateException">A value stands where a map is needed.</exception>
+    /// <param name="function">The function name that prefixes error messages.</param>
+    /// <exception cref="TemplateException">A path leads through a value that is not a map.</exception>
     public static GoMap Explode(IEnumerable<(string Path, object? Value)> entries, string function)
     {
         var root = new GoMap(GoType.AnyMap, []);
@@ -46,8 +47,8 @@ public static class NestedMaps
     }
 
     /// <summary>
-    /// Merges into <paramref name="target"/>, and returns it. Unless it overrides, it fills only what is missing or
-    /// empty.
+    /// Merges the source into <paramref name="target"/>, and returns the target. If <paramref name="overrides"/> is
+    /// false, only missing or empty entries are set.
     /// </summary>
     internal static GoMap Merge(GoMap target, GoMap source, bool overrides)
     {

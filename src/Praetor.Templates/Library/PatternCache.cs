@@ -3,13 +3,14 @@ using Praetor.Foundation.Text;
 namespace Praetor.Templates.Library;
 
 /// <summary>
-/// Keeps compiled regular expressions, because a template calls the same few for each instance in each pass. For any
-/// thread.
+/// Caches compiled regular expressions, because a template uses the same few expressions for each service instance in
+/// each render. It is thread-safe.
 /// </summary>
 internal sealed class PatternCache
 {
-    // In units of GoPattern.Work, about 4 MiB: thousands of usual expressions, or a few of the largest. Expressions can
-    // come from data, so a full cache is emptied; those that are still used return at their next call.
+    // The capacity in units of GoPattern.Work. It is about 4 MiB, enough for thousands of typical expressions or a few
+    // of the largest. Expressions can come from data, so a full cache is cleared. Expressions that are still in use are
+    // then compiled again.
     private const int WeightMax = 400_000;
     private const int WeightOfEntry = 50;
 
@@ -18,7 +19,7 @@ internal sealed class PatternCache
     private readonly Dictionary<string, GoPattern> _patterns = new(StringComparer.Ordinal);
     private int _weight;
 
-    /// <exception cref="TemplateException">The text is no expression.</exception>
+    /// <exception cref="TemplateException">The regular expression is invalid.</exception>
     public GoPattern Read(string expression)
     {
         lock (_gate)

@@ -11,7 +11,7 @@ internal static class Patterns
 {
     private static readonly PatternCache Cache = new();
 
-    /// <exception cref="TemplateException">The text is no expression.</exception>
+    /// <exception cref="TemplateException">The regular expression is invalid.</exception>
     public static GoPattern Read(string expression) => Cache.Read(expression);
 
     public static bool IsFound(GoPattern pattern, string text, CancellationToken cancellationToken) =>
@@ -21,8 +21,8 @@ internal static class Patterns
         pattern.Matches(text, cancellationToken).Select(match => text[WholeOf(match)]);
 
     /// <summary>
-    /// In the replacement, <c>$name</c> and <c>${name}</c> stand for a group by number or name, and <c>$$</c> for the
-    /// sign.
+    /// Replaces all matches. In the replacement, <c>$name</c> and <c>${name}</c> refer to a group by number or name,
+    /// and <c>$$</c> is a literal dollar sign.
     /// </summary>
     public static string Replace(
         GoPattern pattern,
@@ -43,7 +43,9 @@ internal static class Patterns
         return output.Append(text.AsSpan(at)).ToString();
     }
 
-    /// <summary>The parts between the matches: at most <paramref name="count"/>, all if it is negative.</summary>
+    /// <summary>
+    /// Returns the parts between the matches. A positive <paramref name="count"/> limits the number of parts.
+    /// </summary>
     public static List<string> Split(GoPattern pattern, string text, long count, CancellationToken cancellationToken)
     {
         List<string> parts = [];

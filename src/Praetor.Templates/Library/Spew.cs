@@ -22,7 +22,9 @@ public sealed class Spew
 
     private Spew() { }
 
-    /// <summary>Each value with its types and lengths, an element to a line, and a line feed behind it.</summary>
+    /// <summary>
+    /// Prints each value with its types and lengths, one element per line. A line feed follows each value.
+    /// </summary>
     public static string Dump(object?[] values)
     {
         var spew = new Spew();
@@ -54,7 +56,7 @@ public sealed class Spew
                 var spew = new Spew();
                 spew.Inline(values[next], isTyped: true, flags);
 
-                // A width or precision has no effect; minus signs in their place have none either.
+                // Width and precision must be ignored, so overwrite them with minus flags, which have no effect.
                 plain.AsSpan(at - length, length).Fill('-');
                 (plain[at], arguments[next]) = ('s', spew._output.ToString());
             }
@@ -71,7 +73,7 @@ public sealed class Spew
     private static string TextOf(object? value) =>
         value is GoObject { IsNil: true } ? "<nil>" : GoFormat.Sprint([value]);
 
-    /// <summary>Each has a key in a map and a field in a struct.</summary>
+    /// <summary>Lists the members of a value. Key is set only for a map, and Field only for a struct.</summary>
     private static IEnumerable<(object? Key, GoField? Field, object? Value)> MembersOf(GoObject value) =>
         value switch
         {

@@ -6,18 +6,17 @@ using Praetor.Templates.Library.Sprig;
 
 namespace Praetor.Templates.Library;
 
-/// <summary>What the functions of the library may know of the world.</summary>
+/// <summary>The clock, time zone and source of randomness that the library's functions use.</summary>
 /// <param name="Now">Gives the current time, for <c>sprig_ago</c> and the validity of certificates.</param>
-/// <param name="LocalZone">The zone of parsed times that name none.</param>
+/// <param name="LocalZone">The time zone for parsed times that do not specify a zone.</param>
 /// <param name="Entropy">For keys, salts and random numbers.</param>
 public sealed record LibraryInputs(Func<DateTimeOffset> Now, TimeZoneInfo LocalZone, IEntropy Entropy);
 
-/// <summary>The functions of consul-template that ask no server and touch no file, with those of Sprig.</summary>
+/// <summary>The functions of consul-template that need no server and no file, including those of Sprig.</summary>
 public static class TemplateLibrary
 {
     /// <summary>
-    /// Adds all functions of the library, and returns the set. They can be called from several threads if the inputs
-    /// can.
+    /// Adds all functions of the library, and returns the set. The functions are thread-safe if the inputs are.
     /// </summary>
     public static FunctionSet AddTo(FunctionSet functions, LibraryInputs inputs)
     {

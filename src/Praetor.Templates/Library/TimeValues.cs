@@ -36,7 +36,7 @@ public static class TimeValues
     /// <summary>The first moment of the year 1, which means "never".</summary>
     public static readonly GoNamed Zero = Of(Moment.Zero);
 
-    // The methods name their own types, so they are added when those exist.
+    // The methods refer to the types above, so they are added after those types are initialized.
     static TimeValues()
     {
         AddParts();
@@ -44,7 +44,7 @@ public static class TimeValues
         AddDurationMethods();
     }
 
-    /// <summary>A <c>time.Time</c> with the moment's offset; UTC if that is zero.</summary>
+    /// <summary>Creates a <c>time.Time</c> with the same UTC offset. If the offset is zero, the zone is UTC.</summary>
     /// <param name="moment">Its date, time and offset.</param>
     /// <param name="localZone">What the method <c>Local</c> converts to; null for UTC.</param>
     public static GoNamed Of(DateTimeOffset moment, TimeZoneInfo? localZone = null) =>
@@ -61,16 +61,19 @@ public static class TimeValues
     public static GoNamed OfUnixNanoseconds(long nanoseconds, TimeZoneInfo localZone) =>
         Of(new Moment(0, 0, Zone.Local(localZone), localZone).Add(nanoseconds));
 
-    /// <summary>A <c>time.Duration</c> of so many nanoseconds.</summary>
+    /// <summary>Creates a <c>time.Duration</c> from a number of nanoseconds.</summary>
     public static GoNamed DurationOf(long nanoseconds) => new(DurationType, nanoseconds);
 
-    /// <summary>The moment as a Go layout such as <c>2006-01-02</c> shows it.</summary>
+    /// <summary>Formats a time with a Go layout such as <c>2006-01-02</c>.</summary>
     public static string Format(DateTimeOffset moment, string layout) =>
         TimeLayout.Format(MomentOf(Of(moment)), layout);
 
     internal static GoNamed Of(Moment moment) => new(TimeType, moment);
 
-    /// <summary>The moment in a value of <see cref="TimeType"/>, whose <see cref="GoType.Zero"/> holds none.</summary>
+    /// <summary>
+    /// Unwraps a value of <see cref="TimeType"/>. Returns the zero time for the type's <see cref="GoType.Zero"/>, which
+    /// wraps nothing.
+    /// </summary>
     internal static Moment MomentOf(object? time) => (time as GoNamed)?.Value as Moment ?? Moment.Zero;
 
     private static GoType WithText(GoType type, Func<object, string> text) =>
@@ -182,7 +185,8 @@ public static class TimeValues
         unit <= 0 ? time : time.Add(half - Moment.Floor(time.Instant - Moment.Zero.Instant + half, unit).Remainder);
 
     /// <summary>
-    /// The multiple of the unit towards zero, after <paramref name="half"/> was added to the size of the duration.
+    /// Adds <paramref name="half"/> to the magnitude of the duration, and then truncates towards zero to a multiple of
+    /// the unit.
     /// </summary>
     internal static long Rounded(long duration, long unit, long half) =>
         unit <= 0 ? duration : long.CreateSaturating((Int128.Abs(duration) + half) / unit * unit * Math.Sign(duration));

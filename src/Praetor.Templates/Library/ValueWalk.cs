@@ -1,13 +1,14 @@
 namespace Praetor.Templates.Library;
 
 /// <summary>
-/// Bounds one walk through a nested value. A map can contain itself, and a list that contains another twice, sixty
-/// levels deep, has more elements than any walk can visit.
+/// Limits the depth and size of one traversal of a nested value. A map can contain itself, and lists that each contain
+/// the next list twice double the number of elements at every level.
 /// </summary>
 internal sealed class ValueWalk
 {
     /// <summary>
-    /// 10,000 instances with their checks are half a million values. A copy of this many takes some hundred megabytes.
+    /// The maximum number of values in one traversal. 10,000 service instances with their checks are half a million
+    /// values. A copy at the limit takes a few hundred megabytes.
     /// </summary>
     public const int ValuesMax = 2_000_000;
 
@@ -19,7 +20,7 @@ internal sealed class ValueWalk
 
     public static TemplateException TooLarge() => new($"exceeded maximum size of a value ({ValuesMax})");
 
-    /// <summary>Counts a value, and one level until the result is disposed.</summary>
+    /// <summary>Counts a value, and increases the depth by one until the result is disposed.</summary>
     /// <exception cref="TemplateException">The value is too deep or too large.</exception>
     public Level Enter() =>
         ++_depth > DepthMax ? throw new TemplateException($"exceeded maximum depth of a value ({DepthMax})")

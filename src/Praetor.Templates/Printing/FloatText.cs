@@ -10,7 +10,7 @@ internal static class FloatText
 {
     private const int PrecisionDefault = 6;
 
-    /// <summary>Null if the verb is none of those.</summary>
+    /// <summary>Returns null if the verb is not supported for floats.</summary>
     public static string? Format(double value, Directive directive)
     {
         if (directive.Verb.Value is not ('e' or 'E' or 'f' or 'F' or 'g' or 'G' or 'v'))
@@ -62,16 +62,16 @@ internal static class FloatText
     /// </summary>
     private readonly record struct Digits(string Text, int Point)
     {
-        /// <summary>The fewest digits from which the float is read again.</summary>
+        /// <summary>Returns the fewest digits that parse back to the same float.</summary>
         public static Digits Shortest(double value) => Read(value.ToString("R", CultureInfo.InvariantCulture));
 
         /// <summary>
-        /// No float has more than 767 digits. .NET would round a tie away from zero, and Go rounds it to the even
-        /// digit.
+        /// Returns all significant digits, of which a float has at most 767. Rounding is a separate step, because .NET
+        /// would round a tie away from zero and Go rounds it to the even digit.
         /// </summary>
         public static Digits Exact(double value) => Read(value.ToString("E767", CultureInfo.InvariantCulture));
 
-        /// <summary>The nearest number with at most so many digits.</summary>
+        /// <summary>Rounds to at most <paramref name="count"/> significant digits, with ties to even.</summary>
         public Digits Round(int count)
         {
             if (count >= Text.Length)

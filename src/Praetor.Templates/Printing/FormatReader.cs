@@ -18,7 +18,7 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
     private int _argument;
     private bool _hasBadIndex;
 
-    // After an index such as [2], arguments that were not used are no error.
+    // If the format has an index such as [2], unused arguments are not an error.
     private bool _hasIndex;
 
     private char Next => _at < format.Length ? format[_at] : '\0';
@@ -96,7 +96,8 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
     }
 
     /// <summary>
-    /// Digits, or for a star the next argument. Only a star may have an index before it, and uses it up.
+    /// Reads a number from the format, or takes it from the next argument if the format has <c>*</c>. An argument index
+    /// may precede only <c>*</c>, which consumes the index.
     /// </summary>
     private int? ReadNumber(string failure, ref bool isIndexed)
     {
@@ -121,7 +122,9 @@ internal sealed class FormatReader(string format, IReadOnlyList<object?> values)
         return null;
     }
 
-    /// <summary>A number above the bound ends the format, as in Go.</summary>
+    /// <summary>
+    /// Reads a decimal number. As in Go, the rest of the format is skipped if the number is too large.
+    /// </summary>
     private int? ReadDigits()
     {
         var digits = ReadWhile("0123456789");

@@ -13,7 +13,8 @@ public static class GoFormat
     public const string NoValue = "<no value>";
 
     /// <summary>
-    /// What the action <c>{{.}}</c> prints: as <c>%v</c>, but a pointer as the struct that it points to.
+    /// Formats a value as the action <c>{{.}}</c> does. This is like <c>%v</c>, but a pointer is printed as the struct
+    /// that it points to.
     /// </summary>
     public static string TextOf(object? value) =>
         value switch
@@ -25,7 +26,9 @@ public static class GoFormat
             _ => Sprint([value]),
         };
 
-    /// <summary>Each value as <c>%v</c>, with a space between two of which neither is a string.</summary>
+    /// <summary>
+    /// Formats each value with <c>%v</c>, and puts a space between two values if neither is a string.
+    /// </summary>
     public static string Sprint(IReadOnlyList<object?> values)
     {
         var output = new StringBuilder();
@@ -54,7 +57,8 @@ public static class GoFormat
     }
 
     /// <summary>
-    /// The format with each directive replaced. A wrong one is no error, and prints as <c>%!d(string=a)</c>.
+    /// Formats the values as <c>printf</c> does. An invalid directive does not throw, but prints a marker such as
+    /// <c>%!d(string=a)</c>.
     /// </summary>
     public static string Sprintf(string format, IReadOnlyList<object?> values) =>
         new FormatReader(format, values).Print();

@@ -7,7 +7,7 @@ namespace Praetor.Templates.Printing;
 /// <summary>The verbs of <c>printf</c> for integers.</summary>
 internal static class IntegerText
 {
-    /// <summary>Null if the verb is not one for integers.</summary>
+    /// <summary>Returns null if the verb does not apply to integers.</summary>
     public static string? Format(Int128 value, bool isUnsigned, Directive directive)
     {
         var magnitude = (ulong)Int128.Abs(value);
@@ -35,7 +35,10 @@ internal static class IntegerText
     private static string Digits(ulong magnitude, string format) =>
         magnitude.ToString(format, CultureInfo.InvariantCulture);
 
-    /// <summary>Zeros fill the precision, or else the width; the prefix does not count for it.</summary>
+    /// <summary>
+    /// Pads the digits with zeros to the precision or, with the <c>0</c> flag and no precision, to the width. The
+    /// prefix is not counted when zeros are added.
+    /// </summary>
     private static string Number(Int128 value, string prefix, string digits, Directive directive)
     {
         if (value == 0 && directive.Precision == 0)

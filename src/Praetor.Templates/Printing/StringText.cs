@@ -5,7 +5,7 @@ namespace Praetor.Templates.Printing;
 /// <summary>The verbs of <c>printf</c> for strings.</summary>
 internal static class StringText
 {
-    /// <summary>Null if the verb is not one for strings.</summary>
+    /// <summary>Returns null if the verb does not apply to strings.</summary>
     public static string? Format(string text, Directive directive) =>
         directive.Verb.Value switch
         {
@@ -30,7 +30,7 @@ internal static class StringText
         System.Text.Unicode.Utf8.IsValid(GoString.ToBytes(text))
         && !text.Any(static it => it is (< ' ' and not '\t') or '`' or '\x7f' or '\uFEFF');
 
-    /// <summary>The flag <c>#</c> asks for the prefix <c>0x</c>, and a space for spaces between the bytes.</summary>
+    /// <summary>The <c>#</c> flag adds the prefix <c>0x</c>. The space flag puts spaces between the bytes.</summary>
     private static string Hexadecimal(IEnumerable<byte> bytes, Directive directive)
     {
         var isSpaced = directive.Has(' ');

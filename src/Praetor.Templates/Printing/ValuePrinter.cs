@@ -8,7 +8,7 @@ namespace Praetor.Templates.Printing;
 /// </summary>
 internal sealed class ValuePrinter(StringBuilder output, Directive directive)
 {
-    // Deeper than JSON and YAML that people write. A map that contains itself ends here.
+    // This limit is deeper than handwritten JSON or YAML. It stops the recursion for a map that contains itself.
     private const int DepthMax = 200;
 
     // Go prints the address of a pointer inside another value. A constant one keeps the output of a template the same
@@ -53,7 +53,8 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
         );
 
     /// <summary>
-    /// What the value's method <c>String</c> returns; null if it has none, or the verb is not one for strings.
+    /// Calls the value's <c>String</c> method. Returns null if there is no such method, or if the verb does not apply
+    /// to strings.
     /// </summary>
     private string? OwnTextOf(object value) =>
         value is GoObject { Type.Methods: { } methods } and not GoStruct { IsNil: true }
@@ -61,7 +62,7 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
             ? methods.Find("String")?.Body(null!, [value]) as string // Such a method executes no template.
             : null;
 
-    /// <summary>Null if the verb is not one for this value.</summary>
+    /// <summary>Returns null if the verb does not apply to this value.</summary>
     private string? ScalarText(object? value) =>
         value switch
         {
@@ -73,7 +74,7 @@ internal sealed class ValuePrinter(StringBuilder output, Directive directive)
 
     private string WrongVerb(object value)
     {
-        // The flags keep the meaning that they have for other verbs than v.
+        // Use the type's own verb, because the flags have a different meaning with %v.
         var verb = GoValues.TypeOf(value).Kind switch
         {
             GoKind.String => 's',

@@ -7,10 +7,10 @@ namespace Praetor.Templates.Running;
 // Calls of functions and methods, with the checks of their arguments.
 public sealed partial class TemplateRun
 {
-    /// <param name="function">What is called.</param>
-    /// <param name="receiver">The value whose method it is; null for a function.</param>
-    /// <param name="dot">For the evaluation of the arguments.</param>
-    /// <param name="arguments">Are evaluated from left to right.</param>
+    /// <param name="function">The function or method to call.</param>
+    /// <param name="receiver">The receiver of a method, or null for a function.</param>
+    /// <param name="dot">The value of <c>.</c> in the arguments.</param>
+    /// <param name="arguments">The arguments, which are evaluated from left to right.</param>
     private object? Call(TemplateFunction function, object? receiver, object? dot, Arguments arguments)
     {
         CheckCount(function, arguments);
@@ -53,7 +53,7 @@ public sealed partial class TemplateRun
         }
         catch (TemplateException failure) when (failure.Place is null && ReferenceEquals(name, _name))
         {
-            // A failure inside a template that the function has rendered keeps its own place.
+            // The filter excludes failures in a template that the function rendered, so they keep their own location.
             throw _template.Source.RunError(at, name, $"error calling {function.Name}: {failure.Message}");
         }
     }
@@ -87,7 +87,7 @@ public sealed partial class TemplateRun
         : type.Accepts(GoValues.TypeOf(value)) ? value
         : throw new TemplateException($"wrong type for value; expected {type}; got {GoValues.TypeOf(value)}");
 
-    /// <summary>Only literals adapt to the type of their parameter.</summary>
+    /// <summary>Converts a literal to the parameter's type. Other arguments are not converted.</summary>
     private object ValueOf(Operand.Literal literal, GoType type) =>
         (type.Kind, literal.Value) switch
         {

@@ -51,7 +51,7 @@ public sealed partial class TemplateRun
         };
     }
 
-    /// <summary>Only the last name gets the arguments.</summary>
+    /// <summary>Evaluates a chain such as <c>.A.B.C</c>. Only the last name receives the arguments.</summary>
     private object? Select(Operand.Selection selection, object? dot, Arguments arguments)
     {
         var value = selection.Receiver switch
@@ -60,7 +60,7 @@ public sealed partial class TemplateRun
             Operand.Variable variable => _variables[IndexOf(variable.Name)].Value,
             var other => Evaluate(other, dot, Arguments.None(other.At)),
         };
-        // The nil that a function returns is still inside its interface; parentheses take it out.
+        // As in Go, a nil that a function returns has the type interface {}, unless the call is in parentheses.
         var isOfAnyType = value is null && selection.Receiver is Operand.Function;
         for (var at = 0; at < selection.Names.Length; at++)
         {
@@ -94,8 +94,7 @@ public sealed partial class TemplateRun
     }
 
     /// <summary>
-    /// The field of a struct or the entry of a map, and whether it is declared as <c>interface {}</c>, which errors
-    /// show.
+    /// Returns a struct field or map entry, and whether error messages show its type as <c>interface {}</c>.
     /// </summary>
     private (object? Value, bool IsOfAnyType) MemberOf(
         object receiver,
@@ -130,10 +129,10 @@ public sealed partial class TemplateRun
     }
 
     /// <summary>The arguments of a command, not yet evaluated.</summary>
-    /// <param name="Written">Those that follow the function.</param>
-    /// <param name="IsPiped">Whether a command stands before this one.</param>
+    /// <param name="Written">The arguments that are written after the function.</param>
+    /// <param name="IsPiped">Whether another command precedes this one in the pipeline.</param>
     /// <param name="Piped">That command's value, which is the last argument.</param>
-    /// <param name="At">What an error of the function names.</param>
+    /// <param name="At">The source range that is reported if the function fails.</param>
     private readonly record struct Arguments(Operand[] Written, bool IsPiped, object? Piped, Extent At)
     {
         public int Count => Written.Length + (IsPiped ? 1 : 0);

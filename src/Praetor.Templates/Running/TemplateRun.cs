@@ -7,13 +7,14 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Running;
 
 /// <summary>
-/// One execution of a template: its output and its variables. Functions get it, to execute other templates and to end
-/// in time.
+/// One execution of a template, with its output and variables. Functions receive it so that they can execute other
+/// templates and observe cancellation.
 /// </summary>
 public sealed partial class TemplateRun
 {
-    // Of bodies, parentheses and called templates together: several hundred levels of a template that calls itself. Go
-    // allows 100,000 calls, because its stacks grow; this fits the 1.5 MB that a thread has on musl.
+    // The maximum combined nesting of bodies, parentheses and template calls. It allows a template to recurse several
+    // hundred levels. Go allows 100,000 calls because its stacks grow. This limit fits the 1.5 MB stack of a thread on
+    // musl.
     private const int DepthMax = 1000;
 
     private readonly Template _template;
@@ -23,7 +24,7 @@ public sealed partial class TemplateRun
     private int _depth;
     private long _steps;
 
-    // The expression that was begun last. An error names it, as in Go.
+    // The expression whose evaluation started most recently. Error messages quote it, as in Go.
     private Extent _at;
 
     internal TemplateRun(Template template, CancellationToken cancellationToken) =>
@@ -36,14 +37,14 @@ public sealed partial class TemplateRun
         Continue,
     }
 
-    /// <summary>Ends the execution. A function that can take long looks at it.</summary>
+    /// <summary>Cancels the execution. A function that can run for a long time must check this token.</summary>
     public CancellationToken Cancellation { get; }
 
     /// <summary>
-    /// The output of a defined template, which is not written to this execution's output; null if there is no such
-    /// template.
+    /// Executes a defined template and returns its output, without adding it to this execution's output. Returns null
+    /// if there is no such template.
     /// </summary>
-    /// <exception cref="TemplateException">An action has failed, or a bound was reached.</exception>
+    /// <exception cref="TemplateException">An action failed, or a limit was exceeded.</exception>
     public string? Render(string name, object? dot)
     {
         if (!_template.Definitions.TryGetValue(name, out var body))

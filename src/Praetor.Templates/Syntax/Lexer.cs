@@ -5,10 +5,10 @@ using Praetor.Templates.Printing;
 
 namespace Praetor.Templates.Syntax;
 
-/// <summary>Cuts a template into tokens. Comments and trim markers leave none.</summary>
+/// <summary>Splits a template into tokens. Comments and trim markers produce no tokens.</summary>
 internal sealed partial class Lexer(string text, TemplateOptions options)
 {
-    // All that separates words, and all that a trim marker removes.
+    // The white space that separates tokens and that a trim marker removes.
     private const string Spaces = " \t\r\n";
 
     private readonly List<Token> _tokens = [];
@@ -267,7 +267,7 @@ internal sealed partial class Lexer(string text, TemplateOptions options)
 
     private void Fail(string cause) => _tokens.Add(new Token(TokenKind.Error, cause, _at, FollowsSpace: false));
 
-    // All that may belong to a number. NumberLiteral decides whether it is one.
+    // Matches everything that could be part of a number. NumberLiteral validates the match.
     [GeneratedRegex(
         @"\G[+-]?(?:0[xX][0-9a-fA-F_]*(?:\.[0-9a-fA-F_]*)?(?:[pP][+-]?[0-9_]*)?|0[oO][0-7_]*|0[bB][01_]*|[0-9_]*(?:\.[0-9_]*)?(?:[eE][+-]?[0-9_]*)?)"
     )]

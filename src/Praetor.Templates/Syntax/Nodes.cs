@@ -13,13 +13,14 @@ internal abstract record Node
     public sealed record Action(Pipeline Pipeline) : Node;
 
     /// <summary>
-    /// <c>if</c> or <c>with</c>, and each <c>else if</c> or <c>else with</c> after it; the first true one runs.
+    /// An <c>if</c> or <c>with</c> action with its <c>else if</c> or <c>else with</c> branches. The first branch whose
+    /// condition is true runs.
     /// </summary>
     public sealed record Choice(bool SetsDot, (Pipeline Condition, Node[] Body)[] Branches, Node[] Otherwise) : Node;
 
     public sealed record Range(Pipeline Pipeline, Node[] Body, Node[] Otherwise) : Node;
 
-    /// <summary><c>template</c>, and the place of a <c>block</c>.</summary>
+    /// <summary>A call of a named template by a <c>template</c> or <c>block</c> action.</summary>
     public sealed record Invocation(string Name, Pipeline? Dot, Extent At) : Node;
 
     /// <summary><c>break</c> or <c>continue</c>.</summary>
@@ -27,7 +28,7 @@ internal abstract record Node
 }
 
 /// <summary>Commands, each of which gets the value of the one before it as its last argument.</summary>
-/// <param name="Variables">Get the value. Only a <c>range</c> can have two.</param>
+/// <param name="Variables">The variables that receive the value. Only a <c>range</c> can have two.</param>
 /// <param name="Assigns">True for <c>=</c>, false for <c>:=</c>.</param>
 /// <param name="Commands">At least one.</param>
 internal sealed record Pipeline(string[] Variables, bool Assigns, Command[] Commands);
@@ -35,7 +36,7 @@ internal sealed record Pipeline(string[] Variables, bool Assigns, Command[] Comm
 /// <summary>An operand with the arguments that follow it.</summary>
 internal sealed record Command(Operand First, Operand[] Arguments, Extent At);
 
-/// <summary>A word of a command, with the fields that follow it.</summary>
+/// <summary>A term of a command, including any field accesses that follow it.</summary>
 internal abstract record Operand(Extent At)
 {
     /// <summary>A string, a truth value or a <see cref="NumberLiteral"/>.</summary>
@@ -51,6 +52,6 @@ internal abstract record Operand(Extent At)
 
     public sealed record Parenthesized(Pipeline Pipeline, Extent At) : Operand(At);
 
-    /// <summary>Fields, keys or methods, each of the value before it; at least one.</summary>
+    /// <summary>A chain of one or more field, key or method names, such as <c>$a.B.C</c>.</summary>
     public sealed record Selection(Operand Receiver, string[] Names, Extent At) : Operand(At);
 }

@@ -5,17 +5,17 @@ using Praetor.Foundation.Text;
 namespace Praetor.Templates.Syntax;
 
 /// <summary>
-/// A number or character in a template. As Go's untyped constants it becomes the type that its function expects, if
-/// that can hold it:
-/// https://go.dev/ref/spec#Integer_literals. Imaginary numbers are not read: no function takes one.
+/// A number or character literal: https://go.dev/ref/spec#Integer_literals. Like an untyped constant in Go, it is
+/// converted to the type of the parameter that receives it. Imaginary numbers are not supported, because no function
+/// accepts them.
 /// </summary>
 /// <param name="Whole">Its value if that is a whole number of at most 64 bits.</param>
-/// <param name="Float">Its value, or the nearest one.</param>
-/// <param name="IsWrittenAsFloat">Whether it is a float where any type would do.</param>
+/// <param name="Float">The nearest floating-point value.</param>
+/// <param name="IsWrittenAsFloat">Whether the literal becomes a float when any type is accepted.</param>
 internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool IsWrittenAsFloat)
 {
-    /// <summary>The number; null if the text is none.</summary>
-    /// <param name="text">What the lexer took for a number.</param>
+    /// <summary>Parses a number literal. Returns null if the literal is invalid.</summary>
+    /// <param name="text">The text of a number token.</param>
     /// <param name="cause">Go's error if the result is null.</param>
     public static NumberLiteral? OfNumber(string text, out string cause)
     {
@@ -52,7 +52,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
     }
 
     /// <summary>
-    /// The code point of a literal such as <c>'a'</c> or <c>'\n'</c>; null if it has not exactly one.
+    /// Parses a literal such as <c>'a'</c> or <c>'\n'</c>. Returns null unless it contains exactly one character.
     /// </summary>
     public static NumberLiteral? OfCharacter(string text)
     {
@@ -107,7 +107,7 @@ internal sealed partial record NumberLiteral(Int128? Whole, double Float, bool I
     [GeneratedRegex(@"^[+-]?0[xX](?<whole>[0-9a-fA-F]*)\.?(?<fraction>[0-9a-fA-F]*)[pP](?<exponent>[+-]?[0-9]{1,4})$")]
     private static partial Regex HexFloat();
 
-    // An underscore stands between two digits, or between the prefix of a base and a digit.
+    // An underscore is valid only between two digits, or between a base prefix and a digit.
     [GeneratedRegex(@"(?:^|[-+._pP])_|_(?:$|[-+._pP])|^[^xX]*(?:_[eE]|[eE]_)")]
     private static partial Regex MisplacedUnderscore();
 }

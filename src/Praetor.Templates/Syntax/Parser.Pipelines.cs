@@ -3,7 +3,7 @@ using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Syntax;
 
-// What stands inside one action.
+// Parses the pipeline inside one action.
 internal sealed partial class Parser
 {
     private bool IsAtOperand =>

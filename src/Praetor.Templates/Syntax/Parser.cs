@@ -8,8 +8,8 @@ namespace Praetor.Templates.Syntax;
 /// </summary>
 internal sealed partial class Parser(SourceText source, FunctionSet functions, TemplateOptions options)
 {
-    // Of bodies and parentheses together. People write fewer than twenty; the bound keeps the recursion off the end of
-    // the stack.
+    // The maximum combined nesting of bodies and parentheses, which prevents a stack overflow. Handwritten templates
+    // have fewer than twenty levels.
     private const int DepthMax = 200;
 
     private readonly List<Token> _tokens = new Lexer(source.Text, options).Read();
@@ -22,7 +22,7 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
     private Token Next => _tokens[_next];
 
     /// <summary>The body of each template by its name.</summary>
-    /// <exception cref="TemplateException">The text is no template.</exception>
+    /// <exception cref="TemplateException">The text is not a valid template.</exception>
     public Dictionary<string, Node[]> Parse()
     {
         var body = ReadBody();
@@ -131,8 +131,8 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
     }
 
     /// <summary>
-    /// Reads the body after an <c>else</c> and the <c>end</c>, where the variables after the first
-    /// <paramref name="declared"/> end.
+    /// Reads the <c>else</c> body, if any, and the <c>end</c>. Afterwards only the first <paramref name="declared"/>
+    /// variables remain in scope.
     /// </summary>
     private Node[] ReadOtherwise(bool hasElse, int declared)
     {
@@ -190,7 +190,10 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
         Define(name, body);
     }
 
-    /// <summary>A body of white space alone neither replaces another one nor stands in its way.</summary>
+    /// <summary>
+    /// Defines a template. A body of only white space never replaces a non-blank definition, and may itself be
+    /// redefined.
+    /// </summary>
     private void Define(string name, Node[] body)
     {
         if (!_definitions.TryGetValue(name, out var earlier) || IsBlank(earlier))
@@ -248,7 +251,8 @@ internal sealed partial class Parser(SourceText source, FunctionSet functions, T
     }
 
     /// <summary>
-    /// Never passes the last token: an action ends before the text does, or the last token is an error.
+    /// Consumes a token, and throws if it is an error token. No bounds check is needed, because the lexer ends every
+    /// action with a delimiter or an error token.
     /// </summary>
     private Token Take() =>
         Next.Kind == TokenKind.Error ? throw source.ParseError(Next.Start, Next.Text) : _tokens[_next++];

@@ -2,17 +2,17 @@ using Praetor.Foundation.Text;
 
 namespace Praetor.Templates.Syntax;
 
-/// <summary>The text of a template, which turns offsets into the places of errors.</summary>
+/// <summary>Holds the text of a template, and converts offsets to lines and columns for error messages.</summary>
 internal sealed record SourceText(string Name, string Text)
 {
-    /// <summary>The error of parsing at an offset, in characters.</summary>
+    /// <summary>Creates a parse error at a character offset.</summary>
     public TemplateException ParseError(int offset, string cause)
     {
         var place = PlaceOf(offset);
         return new TemplateException($"template: {Name}:{place.Line}: {cause}", place);
     }
 
-    /// <summary>The error of executing an expression of the named template.</summary>
+    /// <summary>Creates an execution error for an expression in the named template.</summary>
     public TemplateException RunError(Extent at, string template, string cause)
     {
         var place = PlaceOf(at.Position);
@@ -37,8 +37,10 @@ internal sealed record SourceText(string Name, string Text)
     }
 }
 
-/// <summary>The characters of an expression, and the offset that an error about it names.</summary>
+/// <summary>The source range of an expression, and the offset at which its errors are reported.</summary>
 /// <param name="Start">The offset of its first character.</param>
 /// <param name="End">The offset after its last character.</param>
-/// <param name="Position">Usually its start. For <c>$a.B</c> and <c>.A.B</c> Go names the place of <c>.B</c>.</param>
+/// <param name="Position">
+/// The offset for errors, usually the start. For <c>$a.B</c> and <c>.A.B</c>, Go reports the offset of <c>.B</c>.
+/// </param>
 internal readonly record struct Extent(int Start, int End, int Position);

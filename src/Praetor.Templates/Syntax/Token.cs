@@ -4,7 +4,7 @@ namespace Praetor.Templates.Syntax;
 
 internal enum TokenKind
 {
-    /// <summary>What stands between actions, already trimmed.</summary>
+    /// <summary>The text between actions, after trim markers have been applied.</summary>
     Text,
     LeftDelimiter,
     RightDelimiter,
@@ -22,16 +22,16 @@ internal enum TokenKind
     /// <summary>One of <c>| , = :=</c>, or a character that has no meaning.</summary>
     Symbol,
 
-    /// <summary>The last token of a text that cannot be read further; its text is the cause.</summary>
+    /// <summary>A lexical error. It is always the last token, and its text is the error message.</summary>
     Error,
     End,
 }
 
-/// <summary>A word of a template.</summary>
-/// <param name="Kind">What the word is.</param>
-/// <param name="Text">As it is written, with quotes.</param>
+/// <summary>A lexical token of a template.</summary>
+/// <param name="Kind">The category of the token.</param>
+/// <param name="Text">The source text, including any quotes.</param>
 /// <param name="Start">Its offset in the template, in characters.</param>
-/// <param name="FollowsSpace">Whether white space stands before it inside an action.</param>
+/// <param name="FollowsSpace">Whether white space precedes the token inside an action.</param>
 internal readonly record struct Token(TokenKind Kind, string Text, int Start, bool FollowsSpace)
 {
     // Longer tokens are cut in errors, as in Go.

@@ -28,7 +28,7 @@ public sealed class GoMap : GoObject
     private readonly bool _isNil;
 
     /// <param name="type">A map type.</param>
-    /// <param name="entries">Of two with equal keys the last counts; null for nil.</param>
+    /// <param name="entries">The entries, or null for a nil map. If keys repeat, the last entry wins.</param>
     public GoMap(GoType type, IEnumerable<(object Key, object? Value)>? entries)
         : base(type)
     {
@@ -39,7 +39,7 @@ public sealed class GoMap : GoObject
         }
     }
 
-    /// <summary>In the order of the keys, in which <c>range</c> and printing take them.</summary>
+    /// <summary>The entries sorted by key. Printing and <c>range</c> use this order.</summary>
     public SortedDictionary<object, object?> Entries { get; } = new(GoValues.KeyOrder);
 
     /// <inheritdoc/>
@@ -57,7 +57,7 @@ public sealed class GoStruct(GoType type, IReadOnlyList<object?>? values) : GoOb
     /// <inheritdoc/>
     public override bool IsNil => values is null;
 
-    /// <summary>The value of a field; false if the type has none of that name, or the pointer is nil.</summary>
+    /// <summary>Gets a field's value. Returns false if there is no such field or the pointer is nil.</summary>
     public bool TryGet(string field, out object? value)
     {
         for (var at = 0; at < Values.Count; at++)
@@ -86,7 +86,9 @@ public sealed class GoNamed(GoType type, object value) : GoObject(type)
     public object Value { get; } = value;
 }
 
-/// <summary>A channel: each item is received once, also by several <c>range</c>s.</summary>
+/// <summary>
+/// A channel. Each item is received only once, even if several <c>range</c> actions read the channel.
+/// </summary>
 /// <param name="type">From <see cref="GoType.ChannelOf"/>.</param>
 /// <param name="receive">Gives the next item, or null at the end.</param>
 public sealed class GoChannel(GoType type, Func<object?> receive) : GoObject(type)

@@ -21,7 +21,9 @@ internal static class Arithmetic
         }
     }
 
-    /// <summary>Go's operations on <c>int64</c>: they wrap, also where .NET's division would fail.</summary>
+    /// <summary>
+    /// Computes as Go does for <c>int64</c>. An overflow wraps around, even in a division, where .NET would throw.
+    /// </summary>
     public static long Compute(string name, long left, long right) =>
         unchecked((long)Compute<Int128>(name, left, right));
 

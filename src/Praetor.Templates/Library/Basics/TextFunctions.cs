@@ -51,7 +51,7 @@ internal static class TextFunctions
 
     public static long ParseInt(string text) => Parsed("Int", text, GoNumber.ParseDecimal(text, out var value), value);
 
-    // A key that has not been answered yet is empty, so the empty string is no error.
+    // A KV entry that has not been fetched yet is empty, so the empty string is not an error.
     private static T Parsed<T>(string type, string text, GoNumberFault fault, T value) =>
         fault == GoNumberFault.None || text.Length == 0
             ? value
@@ -79,8 +79,8 @@ internal static class TextFunctions
     }
 
     /// <summary>
-    /// Words as in Unicode's UAX 29: digits, marks, underscores and a single apostrophe, period or colon do not end
-    /// one.
+    /// Capitalizes each word. As in Unicode's UAX 29, a word continues across digits, marks, underscores and a single
+    /// apostrophe, period or colon.
     /// </summary>
     private static string Title(string text)
     {

@@ -9,8 +9,8 @@ internal static class Base32
 
     public static string Encode(string text) => string.Concat(GoString.ToBytes(text).Chunk(5).Select(EncodeGroup));
 
-    /// <summary>Line breaks are skipped, and so is what follows the padding.</summary>
-    /// <exception cref="TemplateException">The text is no base 32.</exception>
+    /// <summary>Decodes the text. Line breaks and characters after the padding are skipped.</summary>
+    /// <exception cref="TemplateException">The text is not valid base32.</exception>
     public static string Decode(string text)
     {
         var digits = string.Concat(text.Where(static it => it is not ('\r' or '\n')));
@@ -43,7 +43,10 @@ internal static class Base32
         return string.Concat(digits).PadRight(8, '=');
     }
 
-    /// <summary>The position that Go names for what is wrong behind the last digit; null if nothing is.</summary>
+    /// <summary>
+    /// Validates the text after the last digit. Returns the error position that Go reports, or null if the text is
+    /// valid.
+    /// </summary>
     private static int? FaultOf(string digits, int end)
     {
         var (given, padding) = (end % 8, digits[end..]);

@@ -3,12 +3,12 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Formats;
 
-/// <summary>What YAML and TOML have in common in how they see a value.</summary>
+/// <summary>The conversion of values that the YAML and TOML printers share.</summary>
 internal static class DocumentValues
 {
     /// <summary>
-    /// A named value as the number, string or <see cref="Times.Moment"/> that is written for it; any other value as it
-    /// is.
+    /// Converts a value of a named type to the scalar or <see cref="Times.Moment"/> to write, and a nil pointer to
+    /// null. Returns any other value unchanged.
     /// </summary>
     public static object? PlainOf(object? value) =>
         value switch

@@ -59,7 +59,7 @@ internal static class FormatFunctions
 
     public static string ToBase64(string text) => Convert.ToBase64String(GoString.ToBytes(text));
 
-    /// <exception cref="TemplateException">The text is no base64.</exception>
+    /// <exception cref="TemplateException">The text is not valid base64.</exception>
     public static string FromBase64(string text)
     {
         try
@@ -72,7 +72,7 @@ internal static class FormatFunctions
         }
     }
 
-    // In both directions, so that a character of the wrong alphabet stays an error at its position.
+    // Swaps in both directions, so that a character of the wrong alphabet still causes an error at its position.
     private static string SwapAlphabets(string text) =>
         string.Concat(
             text.Select(static it =>

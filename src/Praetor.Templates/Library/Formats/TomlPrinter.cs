@@ -15,9 +15,9 @@ internal sealed class TomlPrinter
     private readonly ValueWalk _walk = new();
 
     /// <summary>
-    /// The document of a map or struct, without white space at its ends. Members that are nil are left out.
+    /// Formats a map or struct as a document without leading or trailing white space. Nil members are omitted.
     /// </summary>
-    /// <exception cref="TemplateException">TOML cannot say the value, or it is too large.</exception>
+    /// <exception cref="TemplateException">TOML cannot represent the value, or the value is too large.</exception>
     public static string TextOf(object? value)
     {
         var printer = new TomlPrinter();

@@ -35,7 +35,7 @@ internal static class YamlKeyOrder
             return (char.IsLetter(left[at]), left[at]).CompareTo((char.IsLetter(right[at]), right[at]));
         }
 
-        // Zeros behind another digit are no leading zeros.
+        // Zeros that follow a nonzero digit are not leading zeros.
         var isInNumber =
             left.AsSpan(0, at).TrimEnd('0') is [.., >= '1' and <= '9'] && (left[at] == '0' || right[at] == '0');
         return RankOf(left, at, isInNumber).CompareTo(RankOf(right, at, isInNumber));

@@ -22,8 +22,8 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
 
     private readonly ValueWalk _walk = new();
 
-    /// <summary>One document, without white space at its ends.</summary>
-    /// <exception cref="TemplateException">YAML cannot say the value, or it is too large.</exception>
+    /// <summary>Formats the value as one document without leading or trailing white space.</summary>
+    /// <exception cref="TemplateException">YAML cannot represent the value, or the value is too large.</exception>
     public static string TextOf(object? value)
     {
         var output = new StringBuilder();
@@ -36,8 +36,8 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         new YamlPrinter(emitter, output).Print(value);
         emitter.Emit(new DocumentEnd(isImplicit: true));
 
-        // The emitter leaves a tab in double quotes as it is, and marks the beginning of a document that is an empty
-        // string.
+        // Correct two differences from Go: the emitter does not escape a tab inside double quotes, and it writes a
+        // document start marker before an empty string.
         return value is "" ? "\"\"" : output.Replace("\t", @"\t").ToString().Trim();
     }
 
@@ -85,15 +85,15 @@ internal sealed class YamlPrinter(IEmitter emitter, StringBuilder output)
         return ScalarStyle.Plain;
     }
 
-    // The emitter would write these in a literal block too, where Go does not. Its block for a single line feed is an
-    // empty string.
+    // The emitter would write these strings as literal blocks, but Go quotes them. A single line feed is quoted because
+    // the emitter's block for it reads back as an empty string.
     private static bool NeedsEscapes(string text) =>
         text.Any(static it => (char.IsControl(it) && it != '\n') || char.IsSurrogate(it) || it == '\ufeff')
         || text == "\n"
         || text.Contains(" \n", StringComparison.Ordinal)
         || (text.EndsWith(' ') && text.Contains('\n'));
 
-    // The emitter finds these too, but then prefers double quotes for a text with an apostrophe.
+    // The emitter also detects YAML indicators, but it chooses double quotes if the text contains an apostrophe.
     private static bool HasIndicator(string text) =>
         "#,[]{}&*!|>'\"%@` ".Contains(text[0])
         || text is ['-' or '?', ' ', ..] or ['-', '-', '-', ..] or ['.', '.', '.', ..] or [.., ' ' or ':']

@@ -5,23 +5,23 @@ using YamlDotNet.Core.Events;
 
 namespace Praetor.Templates.Library.Formats;
 
-/// <summary>Makes values of the events of YamlDotNet's parser, with the types that Go's yaml.v2 gives them.</summary>
+/// <summary>Builds values from the events of YamlDotNet's parser, with the types that Go's yaml.v2 uses.</summary>
 internal sealed class YamlReader(IParser parser, CancellationToken cancellationToken)
 {
     public const string TagPrefix = "tag:yaml.org,2002:";
 
     private static readonly GoType MapType = GoType.MapOf(GoType.Any, GoType.Any);
 
-    // What an anchor stands for until its value has ended.
+    // The placeholder for an anchor whose value is still being read. It detects a value that contains itself.
     private static readonly object Unfinished = new();
 
     private readonly Dictionary<AnchorName, object?> _anchors = [];
 
-    // The copies that aliases make count too, so that a short text cannot fill the memory.
+    // Values that aliases copy count towards the size limit, so that a short text cannot exhaust the memory.
     private readonly ValueWalk _walk = new();
 
     /// <summary>The value of the first document; null if there is none.</summary>
-    /// <exception cref="TemplateException">The text is no YAML, or the value is too large.</exception>
+    /// <exception cref="TemplateException">The text is not valid YAML, or the value is too large.</exception>
     public static object? Read(string text, CancellationToken cancellationToken)
     {
         try
@@ -41,7 +41,7 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
         }
         catch (Exception failure) when (failure is InvalidOperationException or ArgumentException)
         {
-            // The scanner reports some unclosed brackets and invalid tags by these.
+            // The scanner throws these exceptions for some unclosed brackets and invalid tags.
             throw new TemplateException("yaml: the text is not well-formed");
         }
     }
@@ -78,7 +78,7 @@ internal sealed class YamlReader(IParser parser, CancellationToken cancellationT
 
     private static void MergeInto(GoMap map, object? merged)
     {
-        // Of several maps the first has precedence.
+        // If several maps are merged, the first takes precedence.
         foreach (var source in (merged as GoList)?.Items.Reverse() ?? [merged])
         {
             var entries =

@@ -17,7 +17,7 @@ internal static partial class YamlScalars
         "2006-1-2",
     ];
 
-    /// <summary>Nil, a truth value or a number; otherwise the text itself.</summary>
+    /// <summary>Returns the nil, boolean or number that the text represents, or otherwise the text itself.</summary>
     public static object? Resolve(string text) =>
         text switch
         {
@@ -33,7 +33,7 @@ internal static partial class YamlScalars
             _ => text,
         };
 
-    /// <summary>Whether some reader would take the text for another type than string, if it had no quotes.</summary>
+    /// <summary>Whether a YAML parser could read the unquoted text as something other than a string.</summary>
     public static bool NeedsQuotes(string text) =>
         Resolve(text) is not string || Base60().IsMatch(text) || IsTime(text);
 

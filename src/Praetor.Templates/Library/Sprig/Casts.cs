@@ -4,12 +4,12 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's conversions of arguments. They never fail: what is no number is 0.</summary>
+/// <summary>Sprig's conversions of arguments. A value that cannot be converted to a number becomes 0.</summary>
 internal static class Casts
 {
     public static string Text(object? value) => value as string ?? GoFormat.Sprint([value]);
 
-    /// <summary>The elements of a list that are not nil, or the value alone, as strings.</summary>
+    /// <summary>Converts the elements of a list, or a single value, to strings. Nil values are skipped.</summary>
     public static IEnumerable<string> Texts(object? value) =>
         ((value as GoList)?.Items ?? [value]).OfType<object>().Select(Text);
 
@@ -48,7 +48,7 @@ internal static class Casts
     private static object? PlainOf(object? value) =>
         value is GoNamed named && named.Type == TimeValues.DurationType ? null : GoValues.ScalarOf(value);
 
-    /// <summary>An integer as Go's source writes it, which may be followed by a point and zeros.</summary>
+    /// <summary>Parses a Go integer literal, which may end in a point and zeros. Returns 0 for invalid text.</summary>
     private static long IntegerOf(string text)
     {
         var groups = (text.EndsWith('0') && text.TrimEnd('0') is [.. var whole, '.'] ? whole : text).Split('_');

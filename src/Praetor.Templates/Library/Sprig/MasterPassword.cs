@@ -14,7 +14,7 @@ internal static class MasterPassword
 
     private static ReadOnlySpan<byte> Scope => "com.lyndir.masterpassword"u8;
 
-    /// <summary>As in Sprig, the result for an unknown type is a sentence that says so.</summary>
+    /// <summary>Derives the password. As in Sprig, an unknown type returns an error message as the result.</summary>
     public static string Derive(uint counter, string type, (string Password, string User, string Site) login)
     {
         if (FormsOf(type)?.Split(' ') is not { } forms)

@@ -14,8 +14,8 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
 {
     private const string Pkcs8Label = "PRIVATE KEY";
 
-    // What stands before the seed of an Ed25519 key in PKCS #8 (RFC 8410, section 7). Its bytes 5 to 11 name the
-    // algorithm.
+    // The bytes before the seed of an Ed25519 key in PKCS #8 (RFC 8410, section 7). Bytes 5 to 11 are the algorithm
+    // identifier.
     private static readonly byte[] Ed25519Prefix = Convert.FromHexString("302e020100300506032b657004220420");
 
     public string Pem => pem + "\n";
@@ -23,7 +23,8 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
     public X509SignatureGenerator Signer => signer;
 
     /// <summary>
-    /// The PEM of a new key. .NET makes all but Ed25519 keys from the system's entropy, and takes no other.
+    /// Generates a key and returns its PEM. Only Ed25519 keys use <paramref name="entropy"/>, because .NET generates
+    /// the other keys and always uses the system's entropy.
     /// </summary>
     public static string Generate(string type, IEntropy entropy)
     {
@@ -96,7 +97,7 @@ internal sealed class PrivateKey(string pem, X509SignatureGenerator signer, Asym
         }
     }
 
-    /// <summary>In OpenSSL's traditional form, which .NET does not write.</summary>
+    /// <summary>Generates a DSA key in OpenSSL's traditional format, which .NET cannot export.</summary>
     private static string GenerateDsa()
     {
 #pragma warning disable CA5384 // The template asks for this algorithm by name.

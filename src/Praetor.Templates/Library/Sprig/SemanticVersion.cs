@@ -19,7 +19,7 @@ internal sealed partial record SemanticVersion(
 
     private ulong[] Numbers => [Major, Minor, Patch];
 
-    /// <exception cref="TemplateException">The text is no version.</exception>
+    /// <exception cref="TemplateException">The text is not a valid version.</exception>
     public static SemanticVersion Read(string text)
     {
         if (Form().Match(text) is not { Success: true, Groups: var parts })
@@ -41,7 +41,7 @@ internal sealed partial record SemanticVersion(
             };
     }
 
-    /// <summary>-1, 0 or 1 by precedence, in which the metadata have no part.</summary>
+    /// <summary>Compares by precedence, and returns -1, 0 or 1. Build metadata is ignored.</summary>
     public int Compare(SemanticVersion other)
     {
         if (CompareNumbers(other, 3) is not 0 and var order)
@@ -62,7 +62,7 @@ internal sealed partial record SemanticVersion(
         );
     }
 
-    /// <summary>-1, 0 or 1 by the first one, two or three numbers.</summary>
+    /// <summary>Compares the first <paramref name="count"/> of major, minor and patch. Returns -1, 0 or 1.</summary>
     public int CompareNumbers(SemanticVersion other, int count) =>
         Math.Sign(Numbers.AsSpan(0, count).SequenceCompareTo(other.Numbers.AsSpan(0, count)));
 

@@ -8,8 +8,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Library.Sprig;
 
 /// <summary>
-/// Sprig's keys and certificates: https://masterminds.github.io/sprig/crypto.html. Each certificate serves servers and
-/// clients.
+/// Sprig's keys and certificates: https://masterminds.github.io/sprig/crypto.html. Each generated certificate is valid
+/// for both server and client authentication.
 /// </summary>
 internal static class SprigCertificates
 {
@@ -66,7 +66,7 @@ internal static class SprigCertificates
             it as string ?? throw new TemplateException($"{error}: {Casts.Text(it)} is not a string")
         );
 
-    // .NET also takes "1" and "1.2" for addresses.
+    // .NET also accepts "1" and "1.2" as addresses, so an IPv4 address must be in its canonical form.
     private static IPAddress AddressOf(string text) =>
         IPAddress.TryParse(text, out var address) && (text.Contains(':') || address.ToString() == text)
             ? address
@@ -163,7 +163,7 @@ internal static class SprigCertificates
 
         public string[] HostNames { get; init; } = [];
 
-        /// <summary>The certificate and key that sign; null for a certificate that signs itself.</summary>
+        /// <summary>The signing certificate and its key, or null for a self-signed certificate.</summary>
         public GoStruct? Issuer { get; init; }
     }
 }

@@ -41,7 +41,7 @@ internal static class SprigFormats
         }
     }
 
-    /// <summary>RFC 1950, section 8.2, in decimal.</summary>
+    /// <summary>Returns the Adler-32 checksum (RFC 1950, section 8.2) in decimal.</summary>
     private static string Adler32(string text)
     {
         const uint Modulus = 65_521;

@@ -71,7 +71,7 @@ internal static class SprigLists
 
     private static GoList Unique(IReadOnlyList<object?> items, CancellationToken cancellationToken)
     {
-        // Strings, of which there may be thousands, are found by their hashes.
+        // A list may contain thousands of strings, so duplicate strings are detected with a hash set.
         HashSet<string> strings = [];
         List<object?> kept = [];
         foreach (var item in items)

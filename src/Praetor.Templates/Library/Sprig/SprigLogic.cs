@@ -5,8 +5,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Library.Sprig;
 
 /// <summary>
-/// Sprig's defaults and reflection: https://masterminds.github.io/sprig/defaults.html. Empty is what <c>if</c> takes
-/// for false.
+/// Sprig's defaults and reflection: https://masterminds.github.io/sprig/defaults.html. A value is empty if <c>if</c>
+/// treats it as false.
 /// </summary>
 internal static class SprigLogic
 {

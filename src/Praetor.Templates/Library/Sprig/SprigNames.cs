@@ -3,20 +3,18 @@ using Praetor.Templates.Functions;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>
-/// Sprig has many functions under several names. These methods add the further names of a function that the set has.
-/// </summary>
+/// <summary>Adds aliases for functions that are already in a set. Many Sprig functions have several names.</summary>
 internal static class SprigNames
 {
     public static FunctionSet Alias(this FunctionSet sprig, string name, string other) =>
         sprig.Add(Get(sprig, name) with { Name = other });
 
-    /// <summary>Adds <c>mustName</c> for functions that fail in both forms.</summary>
+    /// <summary>Adds the alias <c>mustName</c> for functions that report errors under both names.</summary>
     public static FunctionSet AlsoAsMust(this FunctionSet sprig, params string[] names) =>
         names.Aggregate(sprig, static (all, name) => all.Alias(name, MustNameOf(name)));
 
     /// <summary>
-    /// Moves the function to <c>mustName</c>; under its own name it gives the fallback where it would fail.
+    /// Registers the function as <c>mustName</c>, and makes the original name return the fallback instead of failing.
     /// </summary>
     public static FunctionSet FailingOnlyAsMust(this FunctionSet sprig, string name, object? fallback)
     {

@@ -99,8 +99,8 @@ internal static class SprigNumbers
     ) => others.Prepend(first).Select(Casts.Real).Select(ExactDecimal.Of).Aggregate(operation).ToDouble();
 
     /// <summary>
-    /// The value, its decimals, and the fraction from which it is rounded up. As in Sprig, a negative value is always
-    /// rounded down.
+    /// Rounds a number. The arguments are the value, the number of decimal places, and optionally the threshold for
+    /// rounding up (default 0.5). As in Sprig, a negative value is rounded down for any positive threshold.
     /// </summary>
     private static double Round(double[] arguments)
     {

@@ -3,8 +3,8 @@ using Praetor.Templates.Functions;
 namespace Praetor.Templates.Library.Sprig;
 
 /// <summary>
-/// Paths with slashes, as https://pkg.go.dev/path has them. The forms that begin with <c>os</c> are the same on every
-/// system.
+/// Functions for slash-separated paths, as in https://pkg.go.dev/path. The functions whose names begin with <c>os</c>
+/// also use slashes on every operating system.
 /// </summary>
 internal static class SprigPaths
 {

@@ -27,6 +27,6 @@ internal static class SprigRandom
         return bytes;
     }
 
-    // So many bits that the remainder by any int is uniform for all purposes.
+    // With 128 bits, the modulo bias is negligible for any 64-bit range.
     private static UInt128 NextNumber(this IEntropy entropy) => BitConverter.ToUInt128(entropy.NextBytes(16));
 }

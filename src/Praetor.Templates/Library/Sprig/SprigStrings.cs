@@ -100,7 +100,7 @@ internal static class SprigStrings
                     )
             );
 
-    /// <summary>One character for each byte.</summary>
+    /// <summary>Returns a string with one character for each UTF-8 byte, so that indexes count bytes.</summary>
     private static string BytesOf(string text) => Encoding.Latin1.GetString(GoString.ToBytes(text));
 
     private static string OnBytes(string text, Func<string, string> change) =>

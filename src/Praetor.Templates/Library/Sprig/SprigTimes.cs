@@ -68,7 +68,7 @@ internal static class SprigTimes
         return new GoDuration(TimeValues.Rounded(now.Since(then), Moment.Second, Moment.Second / 2)).ToString();
     }
 
-    // As in Sprig, an int is no count of seconds: only an int64 or a string is.
+    // As in Sprig, only an int64 or a string is read as a number of seconds. An int is treated as 0.
     private static string Duration(object? value)
     {
         var seconds =

@@ -7,8 +7,8 @@ using Praetor.Templates.Values;
 namespace Praetor.Templates.Library.Sprig;
 
 /// <summary>
-/// Takes URLs apart and joins them as https://pkg.go.dev/net/url does. .NET's <c>Uri</c> changes paths and hosts as it
-/// reads.
+/// Parses and joins URLs as https://pkg.go.dev/net/url does. .NET's <c>Uri</c> is not used because it normalizes paths
+/// and hosts.
 /// </summary>
 internal static partial class SprigUrls
 {
@@ -87,7 +87,7 @@ internal static partial class SprigUrls
         return null;
     }
 
-    /// <summary>With its colon; empty if there is none.</summary>
+    /// <summary>Returns the port with its leading colon, or an empty string if the host has no port.</summary>
     private static string PortOf(string host) =>
         host.StartsWith('[') ? host[(host.LastIndexOf(']') + 1)..]
         : host.Contains(':') ? host[host.LastIndexOf(':')..]
@@ -165,11 +165,11 @@ internal static partial class SprigUrls
     private static string Around(string before, string part, string behind) =>
         part.Length == 0 ? "" : before + part + behind;
 
-    // A host may escape only what is not ASCII, and the sign before the zone of an IPv6 address.
+    // In a host, only non-ASCII bytes and the percent sign before an IPv6 zone may be escaped.
     [GeneratedRegex("%(?!25)[0-7].")]
     private static partial Regex EscapedAscii();
 
-    // After RFC 3986, appendix B. It matches every text.
+    // Based on RFC 3986, appendix B. The expression matches any text.
     [GeneratedRegex(
         @"^((?<scheme>[A-Za-z][A-Za-z0-9+.-]*):)?(//((?<user>[^/?#]*)@)?(?<host>[^/?#]*))?(?<path>[^?#]*)(\?(?<query>[^#]*))?(#(?<fragment>.*))?",
         RegexOptions.ExplicitCapture | RegexOptions.Singleline

@@ -16,7 +16,7 @@ internal static class SprigVersions
     };
     private static readonly GoType PointerType = StructType with { Name = "*semver.Version", Kind = GoKind.Pointer };
 
-    // The methods name their own types, so they are added when those exist.
+    // The methods refer to the types above, so they are added after those types are initialized.
     static SprigVersions()
     {
         Add("String", static it => it.ToString());

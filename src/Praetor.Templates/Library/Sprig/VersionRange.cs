@@ -62,13 +62,13 @@ internal static partial class VersionRange
     private static partial Regex Bounds();
 
     /// <param name="Sign">The operator; empty for equality.</param>
-    /// <param name="Limit">With zeros for the numbers that are not given.</param>
-    /// <param name="Given">How many numbers stand before a wildcard or the end.</param>
+    /// <param name="Limit">The version to compare with. Omitted numbers are zero.</param>
+    /// <param name="Given">How many of major, minor and patch are specified before any wildcard.</param>
     private sealed record Bound(string Sign, SemanticVersion Limit, int Given)
     {
         public bool Admits(SemanticVersion version)
         {
-            // Only a bound that names a prerelease admits prereleases.
+            // A prerelease satisfies only a bound that names a prerelease, or "!=" with a complete version.
             if (version.Prerelease.Length > 0 && Limit.Prerelease.Length == 0 && (Sign, Given) != ("!=", 3))
             {
                 return false;
@@ -89,8 +89,8 @@ internal static partial class VersionRange
         }
 
         /// <summary>
-        /// How many numbers must stay as they are: with a caret up to the first that is not zero, otherwise up to the
-        /// minor one.
+        /// Returns how many leading numbers must equal those of the limit. A caret fixes the numbers up to the first
+        /// nonzero one. Other operators fix at most major and minor.
         /// </summary>
         private int FixedNumbers()
         {

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Praetor.Templates.Library.Sprig;
 
-/// <summary>Sprig's changes of case. Each has its own idea of a word.</summary>
+/// <summary>Sprig's case conversions. They have different rules for word boundaries.</summary>
 internal static class WordCase
 {
     private enum Kind
@@ -44,8 +44,8 @@ internal static class WordCase
         );
 
     /// <summary>
-    /// Drops the last connector between two words and raises each first letter. Capitals that follow a first capital
-    /// are lowered.
+    /// Capitalizes each word and removes the last hyphen, underscore or space between two words. Capitals that directly
+    /// follow an initial capital become lower case. For example, <c>HTTP_server</c> becomes <c>HttpServer</c>.
     /// </summary>
     public static string Camel(string text)
     {
@@ -76,8 +76,8 @@ internal static class WordCase
     }
 
     /// <summary>
-    /// Lower case with a connector between words. A number joins the small letters behind it, or else the word before
-    /// it.
+    /// Converts to lower case and puts the connector between words. A number starts a word if lower-case letters follow
+    /// it, and otherwise belongs to the previous word.
     /// </summary>
     public static string Separated(string text, char connector)
     {
@@ -87,7 +87,7 @@ internal static class WordCase
         var isInNumberedWord = false;
         for (var at = 0; at < runes.Length; at++)
         {
-            // Hyphens and underscores behind other punctuation belong to it.
+            // A hyphen or underscore that follows other punctuation counts as punctuation.
             if (at > 0 && kinds[at - 1] == Kind.Punctuation && Rune.IsPunctuation(runes[at]))
             {
                 kinds[at] = Kind.Punctuation;
@@ -148,7 +148,10 @@ internal static class WordCase
         return Kind.Other;
     }
 
-    /// <summary>Converts each code point with regard to the one before it, which is a space at the beginning.</summary>
+    /// <summary>
+    /// Calls the converter with the previous and the current code point. At the start of the text, the previous code
+    /// point is a space.
+    /// </summary>
     private static string MapAfter(string text, Func<Rune, Rune, Rune> convert)
     {
         var before = new Rune(' ');

@@ -9,7 +9,10 @@ internal sealed record Zone(string Name, int Offset = 0, TimeZoneInfo? Rules = n
 
     public static Zone Local(TimeZoneInfo rules) => new("Local", Rules: rules);
 
-    /// <summary>The abbreviation, empty if none is known, and the offset at a time in seconds since 1970.</summary>
+    /// <summary>
+    /// Returns the zone's abbreviation and UTC offset at a Unix time. The time and the offset are in seconds. The
+    /// abbreviation is empty if it is unknown.
+    /// </summary>
     public (string Name, int Offset) At(long seconds)
     {
         if (Rules is null)
@@ -33,9 +36,9 @@ internal sealed record Zone(string Name, int Offset = 0, TimeZoneInfo? Rules = n
 /// <summary>
 /// Go's <c>time.Time</c>. .NET's times have no nanoseconds and no year 0, which is the year of a parsed time of day.
 /// </summary>
-/// <param name="Seconds">Since 1970 in UTC.</param>
+/// <param name="Seconds">The Unix time in seconds.</param>
 /// <param name="Nanoseconds">0 to 999,999,999.</param>
-/// <param name="Zone">In which it is shown.</param>
+/// <param name="Zone">The time zone in which the time is displayed.</param>
 /// <param name="LocalZone">What the method <c>Local</c> converts to.</param>
 internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZoneInfo LocalZone)
 {
@@ -43,8 +46,8 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
 
     private const int SecondsPerDay = 86_400;
 
-    // The calendar repeats every 400 years, weekdays included, so .NET's calendar serves for the years from 2000 to
-    // 2399.
+    // The calendar repeats every 400 years, including weekdays. Every date is therefore mapped to the years 2000 to
+    // 2399, which .NET's calendar supports.
     private const long SecondsPerCycle = 146_097L * SecondsPerDay;
     private const long SecondsTo2000 = 946_684_800;
 
@@ -55,7 +58,8 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
     public Int128 Instant => ((Int128)Seconds * Second) + Nanoseconds;
 
     /// <summary>
-    /// The year in its zone, and the rest of the date and time of day in a year that has the same calendar.
+    /// The date and time in this moment's zone. Year is the real year. Clock has the other components, in a year
+    /// between 2000 and 2399 that has the same calendar.
     /// </summary>
     public (long Year, DateTime Clock) Civil
     {
@@ -94,7 +98,9 @@ internal sealed record Moment(long Seconds, int Nanoseconds, Zone Zone, TimeZone
         return this with { Seconds = seconds, Nanoseconds = (int)rest };
     }
 
-    /// <summary>In nanoseconds; the nearest <c>int64</c> if the times are more than 292 years apart.</summary>
+    /// <summary>
+    /// Returns the difference in nanoseconds, clamped to the range of <c>int64</c> (about 292 years).
+    /// </summary>
     public long Since(Moment earlier) => long.CreateSaturating(Instant - earlier.Instant);
 
     /// <summary>The quotient rounded down, and the remainder, which is never negative.</summary>

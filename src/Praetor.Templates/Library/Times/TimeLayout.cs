@@ -10,13 +10,15 @@ internal static class TimeLayout
 {
     public const string Rfc3339 = "2006-01-02T15:04:05.999999999Z07:00";
 
-    // Of two that begin alike, the longer comes first.
+    // If one element is a prefix of another, the longer element comes first.
     private static readonly string[] Elements =
         "January Jan Monday Mon MST 01 02 03 04 05 06 002 15 1 2006 2 __2 _2 3 4 5 PM pm -070000 -07:00:00 -0700 -07:00 -07 Z070000 Z07:00:00 Z0700 Z07:00 Z07".Split(
             ' '
         );
 
-    /// <summary>The elements of a layout, each with the plain text before it. The last has only text.</summary>
+    /// <summary>
+    /// Splits a layout into elements, each with the literal text before it. The last pair has an empty element.
+    /// </summary>
     public static IEnumerable<(string Text, string Element)> Read(string layout)
     {
         var begin = 0;

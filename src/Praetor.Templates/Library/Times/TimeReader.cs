@@ -25,7 +25,10 @@ internal sealed class TimeReader(string text)
 
     private ReadOnlySpan<char> Rest => text.AsSpan(_at);
 
-    /// <summary>The time, in the local zone unless the text names another; or null, with Go's error text.</summary>
+    /// <summary>
+    /// Parses a time, in the local zone unless the text specifies a zone. On failure, returns null and Go's error
+    /// message.
+    /// </summary>
     public static Moment? Read(string layout, string text, TimeZoneInfo localZone, out string error)
     {
         var reader = new TimeReader(text);
@@ -63,7 +66,7 @@ internal sealed class TimeReader(string text)
     private string Mismatch(string layout, int at, string element) =>
         $" as {GoQuote.Quote(layout)}: cannot parse {GoQuote.Quote(text[at..])} as {GoQuote.Quote(element)}";
 
-    /// <summary>A run of spaces in the layout stands for any run in the text.</summary>
+    /// <summary>Consumes the layout's literal text. A run of spaces matches a run of spaces of any length.</summary>
     private bool Skip(ReadOnlySpan<char> plain)
     {
         while (!plain.IsEmpty)
@@ -88,7 +91,7 @@ internal sealed class TimeReader(string text)
 
     private bool Take(string element)
     {
-        // Each underscore stands for a space that may be there.
+        // Each underscore matches one optional space.
         _at += Rest.CommonPrefixLength("  ".AsSpan(0, element.Count('_')));
         var least = element is ['0', ..] ? element.Length : 1;
         return element switch
@@ -197,7 +200,7 @@ internal sealed class TimeReader(string text)
             )
         );
 
-    /// <summary>Negative if too few digits stand here.</summary>
+    /// <summary>Reads a decimal number. Returns -1 if it has too few digits.</summary>
     private int Number(int least, int most)
     {
         var digits = Digits(_at, most);
@@ -264,7 +267,7 @@ internal sealed class TimeReader(string text)
             return In(_zoneName.Length == 0 ? local : Zone.Utc);
         }
 
-        // Go reads such a time as UTC, and shows it with the offset.
+        // Go parses a time with a zone such as GMT+3 as UTC, and displays it with the offset.
         if (
             _offset is null
             && _zoneName is ['G', 'M', 'T', .. var shift]
@@ -274,7 +277,7 @@ internal sealed class TimeReader(string text)
             return In(Zone.Utc) with { Zone = new Zone(_zoneName, (int)hours * 3600) };
         }
 
-        // An abbreviation has an offset only if the local zone uses it, in this season or in the other.
+        // The offset of an abbreviation is known only if the local zone uses it for standard or daylight saving time.
         const int HalfYear = 183 * 86_400;
         var near = In(Zone.Utc).Seconds;
         var named = new[] { local.At(near), local.At(near + HalfYear) }.FirstOrDefault(it => it.Name == _zoneName);
