@@ -2,10 +2,10 @@ using System.Net;
 
 namespace Praetor.Dns;
 
-/// <summary>How questions are answered; filled from the agent's configuration by the executable.</summary>
+/// <summary>The settings of the DNS server, taken from the agent's configuration.</summary>
 public sealed record DnsSettings
 {
-    /// <summary>The zone answered for, with or without the last dot.</summary>
+    /// <summary>The domain to serve, with or without a trailing dot.</summary>
     public required string Domain { get; init; }
 
     /// <summary>A second zone with the same content; empty for none.</summary>
@@ -14,7 +14,7 @@ public sealed record DnsSettings
     /// <summary>Where names without a datacenter are looked up.</summary>
     public required string Datacenter { get; init; }
 
-    /// <summary>The agent's node: prepared queries sort by the distance from it if they say so.</summary>
+    /// <summary>The agent's node name. Prepared queries can sort by the distance from this node.</summary>
     public string NodeName { get; init; } = "";
 
     /// <summary>
@@ -23,46 +23,48 @@ public sealed record DnsSettings
     /// </summary>
     public bool TranslateWanAddresses { get; init; }
 
-    /// <summary>The secret with which servers are asked; empty for anonymous.</summary>
+    /// <summary>The secret of the ACL token for lookups. Empty selects the anonymous token.</summary>
     public string Token { get; init; } = "";
 
     /// <summary>Whether any server may answer, not only the leader.</summary>
     public bool AllowStale { get; init; } = true;
 
-    /// <summary>A stale answer older than this is asked for again from the leader.</summary>
+    /// <summary>If a server's data is older than this, the lookup is repeated on the leader.</summary>
     public TimeSpan StaleMax { get; init; } = TimeSpan.FromHours(87600);
 
     /// <summary>Whether instances with a warning are left out, as those that are critical always are.</summary>
     public bool OnlyPassing { get; init; }
 
-    /// <summary>TTL of nodes, seconds.</summary>
+    /// <summary>The TTL of node records, in seconds.</summary>
     public uint NodeTtl { get; init; }
 
-    /// <summary>TTL of services, seconds, by name, <c>prefix*</c> or <c>*</c>; 0 for those not named.</summary>
+    /// <summary>TTLs in seconds, by service name, <c>prefix*</c> or <c>*</c>. Other services have a TTL of 0.</summary>
     public IReadOnlyDictionary<string, uint> ServiceTtl { get; init; } = new SortedList<string, uint>();
 
-    /// <summary>Whether an answer from which something was left out says so.</summary>
+    /// <summary>Whether the TC flag is set when records are omitted from a response.</summary>
     public bool EnableTruncate { get; init; }
 
     /// <summary>Whether names are written in full.</summary>
     public bool DisableCompression { get; init; }
 
-    /// <summary>Most records in an answer of 512 bytes over UDP, from 1; more than 8 is taken for 8.</summary>
+    /// <summary>The maximum number of answer records in a 512-byte UDP response. It is clamped to 1 to 8.</summary>
     public int UdpAnswerLimit { get; init; } = 3;
 
-    /// <summary>Most addresses in an answer; 0 for no limit.</summary>
+    /// <summary>The maximum number of A and AAAA answer records for a service, or 0 for no limit.</summary>
     public int ARecordLimit { get; init; }
 
     /// <summary>Whether a node's meta data goes with its address, as TXT records.</summary>
     public bool NodeMetaTxt { get; init; } = true;
 
-    /// <summary>The DNS servers that are asked for names outside of the zones; none: such names are refused.</summary>
+    /// <summary>
+    /// The upstream DNS servers for names outside our zones. If there are none, such queries get REFUSED.
+    /// </summary>
     public IReadOnlyList<EndPoint> Recursors { get; init; } = [];
 
-    /// <summary>Whether each question begins with another of them, instead of the first.</summary>
+    /// <summary>Whether each query tries the recursors in random order instead of the configured order.</summary>
     public bool ShuffleRecursors { get; init; }
 
-    /// <summary>How long each of them may take.</summary>
+    /// <summary>How long to wait for each recursor.</summary>
     public TimeSpan RecursorTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
     /// <summary>The refresh field of the SOA record, in seconds.</summary>
@@ -74,6 +76,6 @@ public sealed record DnsSettings
     /// <summary>The expire field of the SOA record, in seconds.</summary>
     public uint SoaExpire { get; init; } = 86400;
 
-    /// <summary>SOA minimum, seconds: its own TTL, and how long a missing name is remembered.</summary>
+    /// <summary>The minimum field and TTL of the SOA record, in seconds. It limits negative caching.</summary>
     public uint SoaMinTtl { get; init; }
 }

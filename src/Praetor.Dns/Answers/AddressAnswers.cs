@@ -5,8 +5,9 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// The A records of the most frequent answer, which differ only in their address. Planning and writing a
-/// <see cref="Record"/> for each took half the instructions of an answer with 50. Used again for the next answer.
+/// Holds the A records of the most common response, which differ only in their address. In a response with 50
+/// addresses, a separate <see cref="Record"/> for each would take half of the instructions. The object is reused for
+/// the next response.
 /// </summary>
 internal sealed class AddressAnswers
 {
@@ -15,7 +16,7 @@ internal sealed class AddressAnswers
 
     public int Count => _addresses.Count;
 
-    /// <summary>The same as single records, for an answer that follows an alias.</summary>
+    /// <summary>The addresses as separate records, for a response that follows a CNAME.</summary>
     public IEnumerable<Record> Records => _addresses.Select(RecordOf);
 
     public void Clear() => _addresses.Clear();

@@ -5,40 +5,39 @@ using Praetor.Dns.Recursion;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// Finds the records of host names that stand in the catalog where an address should: those in our own zones here,
-/// others by way of the recursors. A resolver that gets only the alias does not come back for them: it takes the answer
-/// as complete. Serves one answer.
+/// Resolves the host names that the catalog holds in place of IP addresses. Names outside our zones go to the
+/// recursors. A bare CNAME is not enough, because resolvers treat the response as complete. Each response needs its own
+/// instance.
 /// </summary>
 /// <param name="zones">Our zones.</param>
-/// <param name="finder">Asks servers for what is in them.</param>
-/// <param name="recursors">Ask for everything else.</param>
-/// <param name="hasEdns">Whether the client takes more than 512 bytes.</param>
-/// <param name="seed">For the order of addresses.</param>
+/// <param name="finder">Looks up names in our zones.</param>
+/// <param name="recursors">Resolve all other names.</param>
+/// <param name="hasEdns">Whether the query uses EDNS.</param>
+/// <param name="seed">Seeds the random order of addresses.</param>
 internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursors, bool hasEdns, int seed)
 {
-    // An alias of an alias of an alias, as in Consul.
+    // The longest CNAME chain that is followed, as in Consul.
     private const int DepthMax = 3;
 
-    // Each is a lookup. An instance with a host of its own beyond these is answered with the name alone.
+    // Each host costs a lookup. Further hosts appear in the response without their addresses.
     private const int HostsMax = 16;
 
-    // Aliases that lead to further aliases, for the whole answer. Without this, sixteen instances that name each other
-    // cost 4,000 lookups.
+    // Limits the lookups of nested aliases for the whole response. Without a limit, sixteen instances that name each
+    // other would cost 4,000 lookups.
     private const int NestedHostsMax = 16;
 
-    // More addresses of one host are in no answer over UDP, and few clients try so many. Without EDNS Consul gives
-    // five.
+    // Limits the records for each host. Few clients try more than 64. Without EDNS, Consul returns five.
     private readonly int _addressesMax = hasEdns ? 64 : 5;
 
-    // The lookups of one answer run beside each other.
+    // Updated atomically, because the lookups of one response run concurrently.
     private int _nestedHosts;
 
-    /// <summary>Waits for what was found, and finds the hosts in it.</summary>
-    /// <param name="finding">What servers know about the name asked for.</param>
+    /// <summary>Awaits a lookup, and resolves the host names in its result.</summary>
+    /// <param name="finding">The lookup of the queried name.</param>
     /// <param name="question">What that name refers to.</param>
     /// <param name="name">The name itself, in lower case.</param>
     /// <param name="type">The type asked for.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="cancellationToken">Cancels the lookups.</param>
     public async ValueTask<Found> FindAsync(
         ValueTask<Found> finding,
         Question question,
@@ -47,9 +46,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     ) => await AddHostsAsync(await finding, question.Zone, type, [name], cancellationToken);
 
-    /// <param name="path">
-    /// The names that led here, in lower case: a host among them would lead round in a circle.
-    /// </param>
+    /// <param name="path">The names followed so far, in lower case. They are used to detect CNAME loops.</param>
     private async ValueTask<Found> AddHostsAsync(
         Found found,
         Zone zone,
@@ -58,7 +55,7 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
         CancellationToken cancellationToken
     )
     {
-        // All at once: each may take as long as the recursors do.
+        // Resolve the hosts concurrently, because each lookup may wait for a slow recursor.
         var finding = new Dictionary<string, Task<IReadOnlyList<Record>>>(StringComparer.OrdinalIgnoreCase);
         foreach (var address in AddressesOf(found, zone, type))
         {
@@ -135,8 +132,8 @@ internal sealed class AliasFinder(Zones zones, Finder finder, Recursors recursor
     }
 
     /// <summary>
-    /// Asks for IPv4 addresses, whatever the client asks for, as Consul does. For ANY all records of the answer are
-    /// kept.
+    /// Queries the recursors for A records, whatever type the client requested, as Consul does. Keeps only address and
+    /// CNAME records, unless the client requested ANY.
     /// </summary>
     private async ValueTask<IReadOnlyList<Record>> RecordsElsewhereAsync(
         byte[] host,

@@ -4,12 +4,13 @@ using Praetor.Model.Rpc;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// The link by which the aliases of one answer are looked up. It makes one call at a time, and none after the replies
-/// have become long: any service can name others as its addresses, and each lookup fetches a whole list of instances.
+/// Limits the cost of resolving the aliases of one response. It makes one RPC at a time, and rejects further calls once
+/// the replies reach a total size. Any service can name other services as its addresses, and each lookup fetches a
+/// whole list of instances.
 /// </summary>
 internal sealed class AliasLink(IServerLink link) : IServerLink
 {
-    // Some 250 usual instances: more addresses than an answer has room for. The reply that exceeds it is still used.
+    // About 250 typical instances, in bytes. The reply that exceeds the limit is still used.
     private const long RepliesLengthMax = 256 * 1024;
 
     private static readonly RpcError TooLong = RpcError.Invalid(

@@ -2,14 +2,14 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Makes messages of plans, and leaves out what does not fit. For one thread at a time.</summary>
+/// <summary>Serializes a planned response, and omits the records that do not fit. Not thread-safe.</summary>
 /// <remarks>
-/// 1. No more answers than the limit.
-/// 2. If that is too long: without the extras that belong to no record.
-/// 3. Else as many answers, from the first, as fit with their extras.
-/// 4. If none fits, without the authority.
-/// Where step 1 has cut an answer for 512 bytes, two or more records must also fit without compression, as in Consul:
-/// some forwarders write the names in full and keep the limit.
+/// 1. Limit the number of answer records.
+/// 2. If the message is too long, drop the additional records that belong to no answer record.
+/// 3. If it is still too long, keep as many answer records as fit with their additional records.
+/// 4. If the message is too long even without answer records, drop the authority section.
+/// If step 1 has cut a 512-byte response, two or more records must also fit without compression, as in Consul. Some
+/// forwarders expand the names and still apply the size limit.
 /// </remarks>
 internal sealed class AnswerAssembly(DnsSettings settings)
 {
@@ -24,16 +24,16 @@ internal sealed class AnswerAssembly(DnsSettings settings)
 
     private readonly NameTable _names = new();
 
-    /// <summary>Writes the answer; gives its length.</summary>
-    /// <param name="query">What was asked.</param>
-    /// <param name="plan">What should be in it.</param>
-    /// <param name="limits">How much may be.</param>
-    /// <param name="buffer">Where it goes.</param>
+    /// <summary>Writes the response and returns its length in bytes.</summary>
+    /// <param name="query">The client's query.</param>
+    /// <param name="plan">The records before truncation.</param>
+    /// <param name="limits">The maximum record count and size.</param>
+    /// <param name="buffer">Receives the response.</param>
     public int Write(in QueryMessage query, AnswerPlan plan, AnswerLimits limits, Span<byte> buffer)
     {
         buffer = buffer[..Math.Min(buffer.Length, limits.SizeMax)];
 
-        // 1.
+        // 1. Limit the number of answer records.
         var count = Math.Min(plan.AnswerCount, limits.AnswersMax);
         var part = new Part(count, count < plan.AnswerCount, HasFreeExtras: true, HasAuthority: true)
         {
@@ -44,7 +44,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
             return length;
         }
 
-        // 2.
+        // 2. Drop the additional records that belong to no answer record.
         part = part with
         {
             IsCut = true,
@@ -55,7 +55,7 @@ internal sealed class AnswerAssembly(DnsSettings settings)
             return length;
         }
 
-        // 3. The most that fit are from fits to fails - 1.
+        // 3. Find the largest count that fits by binary search. It lies between fits and fails - 1.
         var (fits, fails) = (0, count);
         while (fails - fits > 1)
         {
@@ -76,12 +76,12 @@ internal sealed class AnswerAssembly(DnsSettings settings)
             return length;
         }
 
-        // 4. A question and a header fit into the smallest limit there is.
+        // 4. Drop the authority section. The header and the question always fit.
         TryWrite(query, plan, part with { HasAuthority = false }, buffer, out length);
         return length;
     }
 
-    /// <summary>Writes a header without anything: what could not be read is answered so.</summary>
+    /// <summary>Writes a header-only response to a malformed or unsupported query, and returns its length.</summary>
     public static int WriteRefusal(in QueryMessage query, ResponseCode code, Span<byte> buffer)
     {
         var writer = new MessageWriter(buffer, null);
@@ -172,7 +172,10 @@ internal sealed class AnswerAssembly(DnsSettings settings)
         return count;
     }
 
-    /// <summary>Once something is left out, only what the answers that are left name is worth its bytes.</summary>
+    /// <summary>
+    /// Whether to write an additional record. A truncated response keeps only those for the targets of its remaining
+    /// answer records.
+    /// </summary>
     private static bool IsWanted(in (Record Record, int Answer) extra, AnswerPlan plan, in Part part)
     {
         if (extra.Answer == AnswerPlan.AllAnswers)
@@ -196,8 +199,8 @@ internal sealed class AnswerAssembly(DnsSettings settings)
             return;
         }
 
-        // Family and source prefix are the client's. The scope says for whom the answer is good: 0 is everybody (RFC
-        // 7871 section 7.2.1).
+        // Echo the client's family and source prefix. A scope of 0 means that the response is valid for all clients
+        // (RFC 7871 section 7.2.1).
         writer.UInt16((ushort)(4 + query.ClientSubnet.Length));
         writer.UInt16(ClientSubnetOption);
         writer.UInt16((ushort)query.ClientSubnet.Length);

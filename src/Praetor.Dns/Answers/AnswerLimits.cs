@@ -2,15 +2,16 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>How much fits into an answer.</summary>
-/// <param name="AnswersMax">Most records in its first section.</param>
-/// <param name="SizeMax">Most bytes.</param>
+/// <summary>The size limits of a DNS response.</summary>
+/// <param name="AnswersMax">The maximum number of records in the answer section.</param>
+/// <param name="SizeMax">The maximum length in bytes.</param>
 internal readonly record struct AnswerLimits(int AnswersMax, int SizeMax)
 {
     /// <summary>The longest message over UDP without EDNS (RFC 1035 section 2.3.4).</summary>
     private const int UdpSizeDefault = 512;
 
-    // Consul's figures, which clients see. The largest datagram less what its DNS library reserves.
+    // These limits match Consul's, because clients can observe them. UdpSizeMax is the largest datagram minus what
+    // Consul's DNS library reserves.
     private const int UdpSizeMax = 65467;
     private const int UdpReserve = 8;
     private const int UdpAnswersMax = 8;
@@ -21,7 +22,7 @@ internal readonly record struct AnswerLimits(int AnswersMax, int SizeMax)
     /// <summary>Whether it is the size of UDP without EDNS.</summary>
     public bool IsDefaultSize => SizeMax == UdpSizeDefault - UdpReserve;
 
-    /// <summary>What a client takes.</summary>
+    /// <summary>Returns the limits for the query's transport and EDNS payload size.</summary>
     public static AnswerLimits For(in QueryMessage query, Transport transport, DnsSettings settings)
     {
         if (transport == Transport.Tcp)

@@ -4,12 +4,11 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// What an answer would hold if there were room for all of it. Used again for the next answer, so that one costs no
-/// allocation.
+/// The records and flags of a response before size limits apply. The plan is reused to avoid allocations.
 /// </summary>
 internal sealed class AnswerPlan
 {
-    /// <summary>Stands for the answer as a whole, where an extra goes with no record of it.</summary>
+    /// <summary>The answer index of an additional record that belongs to no particular answer record.</summary>
     public const int AllAnswers = -1;
 
     private readonly List<Record> _answers = [];
@@ -18,19 +17,19 @@ internal sealed class AnswerPlan
 
     public ResponseCode Code { get; set; }
 
-    /// <summary>Whether it comes from a zone of ours.</summary>
+    /// <summary>The AA flag: the response comes from one of our zones.</summary>
     public bool IsAuthoritative { get; set; }
 
-    /// <summary>Whether it says that names elsewhere could be asked for.</summary>
+    /// <summary>The RA flag: recursion is available.</summary>
     public bool IsRecursive { get; set; }
 
-    /// <summary>Whether EDNS is answered by EDNS.</summary>
+    /// <summary>Whether the response includes an OPT record if the query has one.</summary>
     public bool HasEdns { get; set; }
 
-    /// <summary>Whether clients elsewhere may get another answer.</summary>
+    /// <summary>Whether clients in other subnets may get a different response.</summary>
     public bool DependsOnClient { get; set; }
 
-    /// <summary>The records asked for.</summary>
+    /// <summary>The records of the answer section, except those in <see cref="Addresses"/>.</summary>
     public ReadOnlySpan<Record> Answers => CollectionsMarshal.AsSpan(_answers);
 
     /// <summary>Further records asked for, which follow <see cref="Answers"/>.</summary>
@@ -39,16 +38,15 @@ internal sealed class AnswerPlan
     /// <summary>The number of records in the answer section, addresses included.</summary>
     public int AnswerCount => _answers.Count + Addresses.Count;
 
-    /// <summary>Who is in charge.</summary>
+    /// <summary>The records of the authority section.</summary>
     public ReadOnlySpan<Record> Authority => CollectionsMarshal.AsSpan(_authority);
 
     /// <summary>
-    /// What the client will ask for next, in the order of the answers it belongs to: those without the answer are
-    /// useless.
+    /// The records of the additional section, each with the index of the answer record that it belongs to.
     /// </summary>
     public ReadOnlySpan<(Record Record, int Answer)> Extras => CollectionsMarshal.AsSpan(_extras);
 
-    /// <summary>Whether any of them goes with the answer as a whole.</summary>
+    /// <summary>Whether any additional record belongs to the response as a whole.</summary>
     public bool HasFreeExtras { get; private set; }
 
     /// <summary>Whether it names a host whose records have not been looked up yet.</summary>
@@ -70,14 +68,14 @@ internal sealed class AnswerPlan
         _extras.Clear();
     }
 
-    /// <summary>Adds a record that was asked for.</summary>
+    /// <summary>Adds a record to the answer section.</summary>
     public void Add(in Record answer) => _answers.Add(answer);
 
-    /// <summary>Adds an alias, and the records of the host that it leads to.</summary>
-    /// <param name="host">The host.</param>
-    /// <param name="ttl">How long the alias is good for, seconds.</param>
-    /// <param name="found">Has the records.</param>
-    /// <param name="keepsTtls">Whether the records keep their own time; else they have that of the alias.</param>
+    /// <summary>Adds a CNAME record and the records of its target.</summary>
+    /// <param name="host">The target.</param>
+    /// <param name="ttl">The TTL of the CNAME record, in seconds.</param>
+    /// <param name="found">Holds the target's records.</param>
+    /// <param name="keepsTtls">True keeps the TTLs of the target's records. False gives them the CNAME's TTL.</param>
     public void AddAlias(CatalogAddress host, uint ttl, in Found found, bool keepsTtls)
     {
         Add(new Record(RecordType.Cname, ttl, null, Name: host.HostName));
@@ -87,7 +85,7 @@ internal sealed class AnswerPlan
         }
     }
 
-    /// <summary>Adds the records of a host that the latest answer names.</summary>
+    /// <summary>Adds a host's records as additional records of the last answer record.</summary>
     public void AddHostExtras(CatalogAddress host, uint ttl, in Found found)
     {
         foreach (var record in RecordsOf(host, found))
@@ -96,13 +94,12 @@ internal sealed class AnswerPlan
         }
     }
 
-    /// <summary>Adds a record about who is in charge.</summary>
     public void AddAuthority(in Record record) => _authority.Add(record);
 
-    /// <summary>Adds a record that goes with the latest answer.</summary>
+    /// <summary>Adds an additional record that belongs to the last answer record.</summary>
     public void AddExtra(in Record extra) => _extras.Add((extra, _answers.Count - 1));
 
-    /// <summary>Adds a record that goes with whatever is answered.</summary>
+    /// <summary>Adds an additional record that belongs to the response as a whole.</summary>
     public void AddFreeExtra(in Record extra)
     {
         _extras.Add((extra, AllAnswers));

@@ -4,7 +4,7 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>An address as it stands in the catalog: an IP, the name of a host, or neither.</summary>
+/// <summary>An address from the catalog: an IP address, a host name, or neither.</summary>
 internal sealed class CatalogAddress
 {
     /// <summary>Parses an address of the catalog, which may also be a host name.</summary>
@@ -27,23 +27,23 @@ internal sealed class CatalogAddress
     /// <summary>The address as it was registered.</summary>
     public string Text { get; }
 
-    /// <summary>The bytes of the IP; null if it is none.</summary>
+    /// <summary>The bytes of the IP address, or null if the text is not an IP address.</summary>
     public byte[]? Data { get; }
 
-    /// <summary>The record an IP goes into.</summary>
+    /// <summary>A or AAAA. It is set only for an IP address.</summary>
     public RecordType Type { get; }
 
-    /// <summary>The host's name on the wire; null if it is none.</summary>
+    /// <summary>The host name in wire format, or null if the text is not a host name.</summary>
     public byte[]? HostName { get; }
 }
 
-/// <summary>The addresses of a node or an instance, of which the question's type chooses one.</summary>
-/// <param name="Default">What is registered.</param>
-/// <param name="V4">What is given for A; another where one is tagged for it.</param>
-/// <param name="V6">What is given for AAAA.</param>
+/// <summary>The addresses of a node or an instance. The query type selects one of them.</summary>
+/// <param name="Default">The address for query types other than A and AAAA.</param>
+/// <param name="V4">The tagged IPv4 address, or else the default.</param>
+/// <param name="V6">The tagged IPv6 address, or else the default.</param>
 internal sealed record Addresses(CatalogAddress Default, CatalogAddress V4, CatalogAddress V6)
 {
-    /// <summary>Reads what is registered: a tagged address goes before the default one.</summary>
+    /// <summary>Parses the addresses. A tagged address takes precedence over the default address.</summary>
     public static Addresses Of(string address, string? tagged4, string? tagged6)
     {
         var standard = new CatalogAddress(address);
@@ -54,7 +54,6 @@ internal sealed record Addresses(CatalogAddress Default, CatalogAddress V4, Cata
         );
     }
 
-    /// <summary>The one for a question.</summary>
     public CatalogAddress For(RecordType type) =>
         type switch
         {

@@ -3,20 +3,18 @@ using Praetor.Dns.Questions;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>
-/// Plans the records of a name that stands for a service, a node or an address. For one thread at a time.
-/// </summary>
+/// <summary>Plans the records for a service, node or address lookup. Not thread-safe.</summary>
 internal sealed class CatalogAnswers(DnsSettings settings, Random random)
 {
     private readonly ServiceAnswers _services = new(settings, random);
 
-    /// <summary>Adds the records; none where the catalog has nothing of that type.</summary>
-    /// <param name="plan">Where they go.</param>
+    /// <summary>Adds the records for a lookup result to the plan.</summary>
+    /// <param name="plan">Receives the records.</param>
     /// <param name="question">What the name refers to.</param>
-    /// <param name="name">The name, in its form on the wire.</param>
+    /// <param name="name">The queried name in wire format.</param>
     /// <param name="type">The type asked for.</param>
-    /// <param name="found">What servers know about it.</param>
-    /// <param name="answersMax">One more than these is enough to show that some are left out.</param>
+    /// <param name="found">The lookup result.</param>
+    /// <param name="answersMax">The record limit. One further record may be added to signal truncation.</param>
     public void Add(
         AnswerPlan plan,
         Question question,
@@ -41,7 +39,7 @@ internal sealed class CatalogAnswers(DnsSettings settings, Random random)
                 AddAddress(plan, type, new CatalogAddress(address.ToString()));
                 break;
             case Lookup.Virtual when found.Address is { Data: { } data } address:
-                // Whatever is asked for, as in Consul.
+                // The query type is ignored, as in Consul.
                 plan.Add(new Record(address.Type, settings.NodeTtl, null, data));
                 break;
             default:

@@ -4,7 +4,7 @@ using Praetor.Dns.Questions;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Measures answers to DNS queries, until they are written. From any thread.</summary>
+/// <summary>Records the number and duration of DNS queries. Thread-safe.</summary>
 internal sealed class DnsMetrics : IDisposable
 {
     private readonly Meter _meter;
@@ -49,7 +49,7 @@ internal sealed class DnsMetrics : IDisposable
         _queries.Add(1, _node, KeyValuePair.Create<string, object?>("type", type.Text()));
     }
 
-    /// <summary>An answer uses what a server knew some time ago.</summary>
+    /// <summary>Counts a lookup that used stale data.</summary>
     public void UsedStale() => _stale.Add(1);
 
     public void Dispose() => _meter.Dispose();

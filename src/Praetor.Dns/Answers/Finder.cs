@@ -9,20 +9,18 @@ using Praetor.Model.Rpc;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Asks servers what a name refers to.</summary>
+/// <summary>Sends the RPCs that resolve a parsed DNS name.</summary>
 internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
 {
-    // Consul's limit, from which on it counts an answer as stale.
+    // Data older than this counts as stale in the metrics, as in Consul.
     private static readonly TimeSpan StaleMin = TimeSpan.FromSeconds(5);
 
     private readonly DnsSettings _settings = zones.Settings;
 
-    /// <summary>Looks it up. Where the server is in the process, this is complete when it returns.</summary>
+    /// <summary>Runs the lookup. It normally completes synchronously if the server is in this process.</summary>
     /// <param name="lookup">What the name refers to.</param>
-    /// <param name="client">
-    /// The address of the client, for prepared queries; empty if no query of this name can use it.
-    /// </param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="client">The client's address, which only prepared queries use. It may be empty.</param>
+    /// <param name="cancellationToken">Cancels the RPCs.</param>
     public ValueTask<Found> FindAsync(Lookup lookup, string client, CancellationToken cancellationToken) =>
         lookup switch
         {
@@ -146,7 +144,8 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     }
 
     /// <summary>
-    /// The same where the server is one of Consul's: all nodes are looked through, as its own agents do.
+    /// Finds the owner of an address when the AddressOwner RPC fails, as it does on a Consul server. Like a Consul
+    /// agent, it searches all nodes and then the services.
     /// </summary>
     private async ValueTask<Found> SearchOwnerAsync(AddressOwnerRequest request, CancellationToken cancellationToken)
     {
@@ -190,7 +189,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             : new Found(ResponseCode.NameError);
     }
 
-    /// <summary>Calls any server, and the leader if that one's answer is too old.</summary>
+    /// <summary>Calls a server, and repeats the call on the leader if the reply is too stale.</summary>
     private ValueTask<RpcResult<TReply>> CallAsync<TRequest, TReply>(
         RpcMethod<TRequest, TReply> method,
         TRequest request,
@@ -205,7 +204,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
             return CallAgainAsync(answer, method, request, cancellationToken);
         }
 
-        // Nearly all answers are there at once and new enough: they cost no state machine.
+        // Nearly all replies are synchronous and fresh. This path avoids an async state machine for them.
         var result = answer.Result;
         return IsTooOld(request, result)
             ? CallAgainAsync(ValueTask.FromResult(result), method, request, cancellationToken)
@@ -223,7 +222,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
     {
         var result = await answer;
         return IsTooOld(request, result)
-            // The copy of a record has its type.
+            // The cast is safe, because a copy of a record keeps its runtime type.
             ? await link.CallAsync(method, (TRequest)(request with { AllowStale = false }), cancellationToken)
             : result;
     }
@@ -246,9 +245,7 @@ internal sealed class Finder(IServerLink link, Zones zones, DnsMetrics metrics)
         return isTooOld;
     }
 
-    /// <summary>
-    /// A datacenter or a thing that is not there is a name that is not there; anything else is our failure.
-    /// </summary>
+    /// <summary>Maps a missing object or an unknown datacenter to NXDOMAIN, and any other error to SERVFAIL.</summary>
     private static ResponseCode CodeOf(RpcError error) =>
         error.Code is RpcErrorCode.NotFound or RpcErrorCode.UnknownDatacenter
             ? ResponseCode.NameError

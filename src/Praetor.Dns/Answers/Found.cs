@@ -3,19 +3,17 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>What servers said about a name.</summary>
-/// <param name="Code">Anything but <see cref="ResponseCode.NoError"/>: nothing was found, and why.</param>
+/// <summary>The result of looking up a DNS name.</summary>
+/// <param name="Code">The DNS response code.</param>
 /// <param name="Instances">The instances of a service.</param>
 /// <param name="Node">A node.</param>
-/// <param name="ServiceName">The service that has an address.</param>
+/// <param name="ServiceName">The service that a reverse lookup found.</param>
 /// <param name="Address">The virtual address of a service.</param>
-/// <param name="Ttl">
-/// How long the instances that a prepared query found are good for, seconds; null for those of a service.
-/// </param>
-/// <param name="Reply">The whole answer of a recursor, which is passed on.</param>
+/// <param name="Ttl">The TTL of a prepared query's result, in seconds. Null for other lookups.</param>
+/// <param name="Reply">A recursor's whole response, which is forwarded to the client.</param>
 /// <param name="Hosts">
-/// The records of the hosts that nodes and instances have for an address, by name; empty for hosts that are not known.
-/// Null before anybody looked for them.
+/// The records of each host name that a node or an instance uses as its address. The list is empty for an unknown host.
+/// Null until the hosts have been looked up.
 /// </param>
 internal readonly record struct Found(
     ResponseCode Code,

@@ -5,7 +5,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>What an instance of a service contributes to the answers of a zone, encoded.</summary>
+/// <summary>The encoded record data of a service instance in one zone.</summary>
 internal sealed class InstanceRecords
 {
     private const ushort Priority = 1;
@@ -43,18 +43,18 @@ internal sealed class InstanceRecords
     /// <summary>Priority, weight and port.</summary>
     public byte[] SrvHead { get; }
 
-    /// <summary>Whom its SRV record names; null where that is no name.</summary>
+    /// <summary>The target of the SRV record, or null if no valid DNS name can be built for it.</summary>
     public byte[]? Target { get; }
 
     /// <summary>The address of <see cref="Target"/>: the instance's own, or else that of its node.</summary>
     public CatalogAddress SrvAddress { get; }
 
-    /// <summary>Instances that are the same in this are one in an answer.</summary>
+    /// <summary>The key for removing duplicate SRV records: node name, address and port.</summary>
     public string Identity { get; }
 
     private Addresses? OwnAddresses { get; }
 
-    /// <summary>Where it is reached, for a question of a type: its own address, or else its node's.</summary>
+    /// <summary>Returns the instance's address for a query type, or its node's address if it has none.</summary>
     public CatalogAddress AddressFor(RecordType type) =>
         OwnAddresses?.For(type) is { Text.Length: > 0 } own ? own : Node.Addresses.For(type);
 

@@ -4,7 +4,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Plans the answer about a node: its address and its meta data.</summary>
+/// <summary>Plans the response to a node lookup: the node's address and metadata.</summary>
 internal static class NodeAnswers
 {
     public static void Add(

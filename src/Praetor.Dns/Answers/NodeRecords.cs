@@ -5,7 +5,7 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>What a node contributes to the answers of a zone, encoded.</summary>
+/// <summary>The encoded record data of a node in one zone.</summary>
 internal sealed class NodeRecords
 {
     // A character string of a TXT record has one byte for its length (RFC 1035 section 3.3.14).
@@ -27,21 +27,22 @@ internal sealed class NodeRecords
         Texts = [.. (node.Meta ?? new SortedList<string, string>()).Select(pair => Encode(pair.Key, pair.Value))];
     }
 
-    /// <summary>Its full name on the wire; null where its name fits into no DNS name.</summary>
+    /// <summary>The node's full DNS name in wire format, or null if that name would be invalid.</summary>
     public byte[]? Name { get; }
 
     public Addresses Addresses { get; }
 
     /// <summary>
-    /// Whether <see cref="Addresses"/> has another default than the registered one, which <see cref="Name"/> stands
-    /// for.
+    /// Whether WAN translation has replaced the registered address, which <see cref="Name"/> stands for.
     /// </summary>
     public bool IsTranslated { get; }
 
     /// <summary>Its meta data, each as the data of a TXT record.</summary>
     public IReadOnlyList<byte[]> Texts { get; }
 
-    /// <summary>As RFC 1464 writes attributes, except keys that say they do not want it.</summary>
+    /// <summary>
+    /// Encodes a pair as an RFC 1464 attribute. If the key starts with <c>rfc1035-</c>, encodes only the value.
+    /// </summary>
     private static byte[] Encode(string key, string value)
     {
         var text = key.StartsWith(PlainPrefix, StringComparison.OrdinalIgnoreCase) ? value : $"{Escape(key)}={value}";

@@ -3,8 +3,7 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// The numbers below a count in random order: the shuffle of Fisher and Yates, as far as it is needed. For one thread
-/// at a time.
+/// Yields the numbers below a count in random order, with an incremental Fisher-Yates shuffle. Not thread-safe.
 /// </summary>
 /// <remarks>
 /// It has a linear congruential generator of its own (Knuth's MMIX), since a seeded <see cref="Random"/> costs as much
@@ -42,7 +41,7 @@ internal sealed class RandomOrder(Random seeds)
         return drawn;
     }
 
-    /// <summary>Fills a span with different ones of the values, in random order.</summary>
+    /// <summary>Fills a span with a random sample of the values, without replacement.</summary>
     public void Draw(ReadOnlySpan<uint> values, Span<uint> drawn)
     {
         Begin(values.Length);

@@ -7,16 +7,14 @@ using Praetor.Links;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// Answers packets, without sockets. It keeps what it needs for one answer and uses it again for the next, so each
-/// answering thread and connection has its own.
+/// Builds the responses to DNS packets, independently of sockets. It reuses its buffers, so each listener thread and
+/// each connection needs its own instance.
 /// </summary>
 /// <remarks>
-/// 1. <see cref="Begin"/> reads the packet and asks the server. In process the server answers at once, and so does
-///    this. An
-/// answer that names a host in our own zones is written a second time, with the records of that host.
-/// 2. Otherwise <see cref="Finish"/> makes the answer when the server's is there, from the same packet.
-/// 3. Names outside of our zones, and addresses that nothing here has, are for the recursors, whose answer is passed
-///    on.
+/// 1. <see cref="Begin"/> parses the packet and starts the lookup. If the lookup completes synchronously, it also
+/// writes the response. A response that names a host is written again once that host is resolved.
+/// 2. Otherwise the caller awaits the lookup, and passes its result and the same packet to <see cref="Finish"/>.
+/// 3. Names outside our zones and reverse lookups of unknown addresses are forwarded to the recursors.
 /// </remarks>
 internal sealed class Responder(
     Zones zones,
@@ -36,18 +34,17 @@ internal sealed class Responder(
     private readonly CatalogAnswers _catalogAnswers = new(zones.Settings, random);
     private readonly ZoneAnswers _zoneAnswers = new(zones.Settings, time, random);
 
-    /// <summary>What the last answer was about; null if it was none of ours.</summary>
+    /// <summary>The lookup of the last response, or null if that response did not come from our zones.</summary>
     public Lookup? LastLookup { get; private set; }
 
-    /// <summary>What the last answer was asked for.</summary>
+    /// <summary>The query type that belongs to <see cref="LastLookup"/>.</summary>
     public RecordType LastType { get; private set; }
 
-    /// <summary>The zones it answers for, and how.</summary>
     public Zones Zones => zones;
 
     /// <summary>
-    /// <see cref="Begin"/> and <see cref="Finish"/> in one, for a caller that can wait. Returns the answer's length; 0
-    /// where none is given.
+    /// Combines <see cref="Begin"/> and <see cref="Finish"/>. Returns the length of the response, or 0 if the packet is
+    /// ignored.
     /// </summary>
     public async ValueTask<int> AnswerAsync(
         ReadOnlyMemory<byte> packet,
@@ -67,12 +64,12 @@ internal sealed class Responder(
         return Finish(packet.Span, transport, found, answer.Span);
     }
 
-    /// <summary>Answers a packet, or begins to.</summary>
-    /// <param name="packet">Anything that came.</param>
-    /// <param name="transport">How it came.</param>
-    /// <param name="client">Who sent it; not kept.</param>
-    /// <param name="answer">Where the answer goes; 64 KiB are enough for any.</param>
-    /// <param name="cancellationToken">Gives up waiting for a server.</param>
+    /// <summary>Writes the response to a packet, or returns the pending lookup.</summary>
+    /// <param name="packet">The received bytes, which may be malformed.</param>
+    /// <param name="transport">The protocol on which the packet arrived.</param>
+    /// <param name="client">The sender's address. The caller may reuse the object afterwards.</param>
+    /// <param name="answer">Receives the response. 64 KiB are always enough.</param>
+    /// <param name="cancellationToken">Cancels the lookup.</param>
     public Beginning Begin(
         ReadOnlySpan<byte> packet,
         Transport transport,
@@ -101,7 +98,7 @@ internal sealed class Responder(
                 : Beginning.Pending(RecurseAsync(packet.ToArray(), transport, cancellationToken));
         }
 
-        // Only prepared queries depend on the client; others cost no text.
+        // Only prepared queries use the client's address, so other lookups skip formatting it.
         var source = question.Lookup is Lookup.Query ? ClientAddress.Of(query.ClientSubnet, client) : "";
         var finding = _finder.FindAsync(question.Lookup, source, cancellationToken);
         if (question.Lookup is Lookup.Reverse && _settings.Recursors.Count > 0)
@@ -167,7 +164,9 @@ internal sealed class Responder(
             ? new Found(ResponseCode.NoError, Reply: reply)
             : new Found(ResponseCode.NameError);
 
-    /// <summary>Makes the answer to a packet that <see cref="Begin"/> was given.</summary>
+    /// <summary>
+    /// Writes the response to a packet that <see cref="Begin"/> left pending, and returns its length.
+    /// </summary>
     public int Finish(ReadOnlySpan<byte> packet, Transport transport, in Found found, Span<byte> answer)
     {
         if (QueryMessage.Read(packet, out var query) != QueryOutcome.Question)
@@ -213,7 +212,7 @@ internal sealed class Responder(
         }
         else if (question.Lookup is Lookup.NameServers)
         {
-            // Who is in charge is known also where the servers are not.
+            // SOA and NS queries succeed even if the lookup of the servers has failed.
             _plan.Code = ResponseCode.NoError;
             _zoneAnswers.AddServers(_plan, question, query.Type, found.Instances ?? []);
         }
@@ -231,7 +230,7 @@ internal sealed class Responder(
         }
         else
         {
-            // A transfer is refused without a word more; a failure says nothing about the name.
+            // Errors get no SOA record. A rejected zone transfer also gets no OPT record.
             _plan.HasEdns = found.Code != ResponseCode.NotImplemented;
         }
 
@@ -239,10 +238,12 @@ internal sealed class Responder(
     }
 
     /// <summary>
-    /// What has an address. Where nothing has, the name does not exist, unless recursors were asked and had no answer.
+    /// Adds the PTR record of a reverse lookup. An unknown address gets NXDOMAIN, or SERVFAIL if the recursors were
+    /// queried and failed.
     /// </summary>
     /// <remarks>
-    /// A part of an address fails: for NXDOMAIN a resolver would not ask for the whole addresses below it (RFC 8020).
+    /// A partial address gets SERVFAIL. After NXDOMAIN, a resolver would not query the complete addresses below it (RFC
+    /// 8020).
     /// </remarks>
     private void AddOwner(Question question, in Found found)
     {
@@ -284,7 +285,7 @@ internal sealed class Responder(
     }
 }
 
-/// <summary>How far an answer came at once.</summary>
+/// <summary>The immediate result of handling a packet: a written response or a pending lookup.</summary>
 internal readonly struct Beginning
 {
     private Beginning(int length, ValueTask<Found> finding, bool isAnswered)
@@ -294,15 +295,13 @@ internal readonly struct Beginning
         IsAnswered = isAnswered;
     }
 
-    /// <summary>Whether it is made.</summary>
+    /// <summary>Whether the packet has been handled without waiting.</summary>
     public bool IsAnswered { get; }
 
-    /// <summary>Its length; 0 where none is given.</summary>
+    /// <summary>The length of the response in bytes, or 0 if there is nothing to send.</summary>
     public int Length { get; }
 
-    /// <summary>
-    /// What is waited for, if it is not made. It is awaited once, by the caller that started the look-up.
-    /// </summary>
+    /// <summary>The pending lookup, if <see cref="IsAnswered"/> is false. Await it only once.</summary>
     public ValueTask<Found> Finding { get; }
 
     public static Beginning Answered(int length) => new(length, default, isAnswered: true);

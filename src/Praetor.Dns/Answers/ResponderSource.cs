@@ -4,7 +4,7 @@ using Praetor.Links;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>Creates responders with the current settings. From any thread.</summary>
+/// <summary>Creates responders with the current settings. Thread-safe.</summary>
 internal sealed class ResponderSource(
     DnsSettings settings,
     IServerLink link,
@@ -32,13 +32,13 @@ internal sealed class ResponderSource(
         return new Responder(_zones, link, recursors, metrics, time, new Random(seed));
     }
 
-    /// <summary>The responder, or another if the settings have changed since it was made.</summary>
+    /// <summary>Returns the same responder, or a new one if the settings have changed since it was created.</summary>
     public Responder Renew(Responder responder) => responder.Zones == _zones ? responder : Create();
 
     /// <summary>The time, for <see cref="Answered"/>.</summary>
     public long Now => time.GetTimestamp();
 
-    /// <summary>Measures an answer that the responder has just made.</summary>
+    /// <summary>Records the metrics of the response that the responder has just written.</summary>
     /// <param name="responder">The responder.</param>
     /// <param name="began">When its packet arrived.</param>
     public void Answered(Responder responder, long began)
@@ -49,6 +49,6 @@ internal sealed class ResponderSource(
         }
     }
 
-    /// <summary>Makes the next answers use other settings.</summary>
+    /// <summary>Replaces the settings for future queries.</summary>
     public void Apply(DnsSettings changed) => _zones = new Zones(changed);
 }

@@ -5,8 +5,8 @@ using Praetor.Dns.Questions;
 namespace Praetor.Dns.Answers;
 
 /// <summary>
-/// Plans the answer about a service: its instances in random order, or in that of a prepared query, each once. No more
-/// are looked at than can be in the answer, and one that shows that there were more. For one thread at a time.
+/// Plans the response to a service lookup, without duplicates. Instances are shuffled, unless a prepared query has
+/// ordered them. Planning stops one record past the limit, so that truncation can be detected. Not thread-safe.
 /// </summary>
 internal sealed class ServiceAnswers(DnsSettings settings, Random random)
 {
@@ -25,7 +25,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         for (var i = 0; i < instances.Length && plan.Answers.Length <= answersMax; i++)
         {
             var records = instances[isOrdered ? i : _order.Next()];
-            // A target that is the name asked for would lead nowhere.
+            // If the target is the queried name itself, use the node instead to avoid a loop.
             var isItself = records.SrvAddress.HostName is { } host && DnsName.AreSame(name, host);
             var (target, address) = isItself
                 ? (records.Node.Name, records.Node.Addresses.Default)
@@ -55,7 +55,9 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
         }
     }
 
-    /// <summary>Adds addresses, or else the name of a host that is one of the instances.</summary>
+    /// <summary>
+    /// Adds the instances' IP addresses. If there are none, adds a CNAME for one instance's host name.
+    /// </summary>
     public void AddAddresses(
         AnswerPlan plan,
         Question question,
@@ -103,7 +105,7 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
             }
         }
 
-        // A name with an alias has nothing else (RFC 1034 section 3.6.2), so there is one and only without addresses.
+        // A CNAME must be the only record of its name (RFC 1034 section 3.6.2).
         if (plan.Answers.Length == 0 && host is not null)
         {
             plan.AddAlias(host, ttl, found, keepsTtls: false);
@@ -111,12 +113,14 @@ internal sealed class ServiceAnswers(DnsSettings settings, Random random)
     }
 
     /// <summary>
-    /// Whether a question is answered by an address of that type. Consul gives any of them for TXT as well.
+    /// Whether an address record matches the query type. Consul also returns addresses for TXT queries.
     /// </summary>
     public static bool IsAddressFor(RecordType asked, RecordType type) =>
         asked == type || asked is RecordType.Any or RecordType.Txt;
 
-    /// <summary>Different for different addresses: an IPv6 address that begins with zeros is no host's.</summary>
+    /// <summary>
+    /// Returns a key for removing duplicates. An IPv4 key can collide only with an address in <c>::/96</c>.
+    /// </summary>
     private static UInt128 KeyOf(byte[] address) =>
         address.Length == 4
             ? BinaryPrimitives.ReadUInt32BigEndian(address)

@@ -3,17 +3,14 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>
-/// What one version of a service's instances contributes to the answers of a zone. Shared by all threads.
-/// </summary>
+/// <summary>The encoded record data of one version of a service's instance list. All threads share it.</summary>
 internal sealed class ServiceRecords(InstanceRecords[] instances)
 {
     /// <summary>The caller must not change the array.</summary>
     public InstanceRecords[] Instances => instances;
 
     /// <summary>
-    /// The addresses for a question of type A in the usual case, where each instance has one of its own and an answer
-    /// needs no checks. Empty otherwise.
+    /// The IPv4 addresses for the fast path of A queries. Empty unless every instance has a distinct IPv4 address.
     /// </summary>
     public uint[] DistinctAddresses => field ??= Collect();
 

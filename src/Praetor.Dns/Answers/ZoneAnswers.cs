@@ -5,19 +5,19 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Answers;
 
-/// <summary>
-/// Plans answers about a zone itself: who is in charge, and for how long a missing name stays missing.
-/// </summary>
+/// <summary>Plans the SOA and NS records of a zone.</summary>
 internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Random random)
 {
-    // As many as Consul names.
+    // Consul also returns at most three NS records.
     private const int ServersMax = 3;
 
-    // The bytes change once a second, so they are kept that long.
+    // Caches the numeric fields of the SOA record, which change once a second.
     private byte[] _soaTail = [];
     private long _soaSerial = -1;
 
-    /// <summary>The zone's SOA record. Its serial number is the time: what we answer changes all the time.</summary>
+    /// <summary>
+    /// Returns the SOA record. Its serial number is the Unix time, because the zone changes constantly.
+    /// </summary>
     public Record Soa(Zone zone)
     {
         var serial = time.GetUtcNow().ToUnixTimeSeconds();
@@ -42,7 +42,10 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
         );
     }
 
-    /// <summary>Adds some of the servers: to the answer for NS, beside it for SOA.</summary>
+    /// <summary>
+    /// Adds NS records for up to three random servers. For an SOA query, the SOA record is the answer and the NS
+    /// records go into the authority section.
+    /// </summary>
     public void AddServers(AnswerPlan plan, Question question, RecordType type, IReadOnlyList<CheckServiceNode> servers)
     {
         if (type == RecordType.Soa)
@@ -89,9 +92,7 @@ internal sealed class ZoneAnswers(DnsSettings settings, TimeProvider time, Rando
         }
     }
 
-    /// <summary>
-    /// Whether a name can be that of a host (RFC 1123 section 2.1); servers with other names cannot be reached.
-    /// </summary>
+    /// <summary>Whether a node name has the length and characters of a host label (RFC 1123 section 2.1).</summary>
     private static bool IsHostLabel(string name) =>
         name.Length is > 0 and <= DnsName.LabelLengthMax
         && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter == '-');

@@ -10,8 +10,8 @@ using Praetor.Links;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// The DNS interface: a UDP socket and a thread a core for each address, and a TCP listener. The executable makes it,
-/// starts it once and stops it.
+/// The agent's DNS server. Each address has a TCP listener and, on Linux, one UDP socket and thread per core, up to 16.
+/// Start the server only once.
 /// </summary>
 public sealed class DnsServer : IAsyncDisposable
 {
@@ -26,8 +26,8 @@ public sealed class DnsServer : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly List<Task> _threads = [];
 
-    /// <param name="addresses">Where to listen; port 0 is one that is free.</param>
-    /// <param name="settings">How to answer.</param>
+    /// <param name="addresses">The addresses to listen on. Port 0 selects a free port.</param>
+    /// <param name="settings">The initial settings.</param>
     /// <param name="link">The server that has the catalog.</param>
     /// <param name="seams">Clock, randomness and threads.</param>
     public DnsServer(IReadOnlyList<IPEndPoint> addresses, DnsSettings settings, IServerLink link, DnsSeams seams)
@@ -40,12 +40,12 @@ public sealed class DnsServer : IAsyncDisposable
         _later = new LaterAnswers(seams.Loggers.CreateLogger<LaterAnswers>());
     }
 
-    /// <summary>Where it listens, with the ports that were found free.</summary>
+    /// <summary>The listening addresses, with port 0 replaced by the actual port.</summary>
     public IReadOnlyList<IPEndPoint> BoundAddresses => _bound;
 
-    /// <summary>Binds the addresses and begins to answer.</summary>
+    /// <summary>Binds the addresses and starts serving queries.</summary>
     /// <param name="background">Where its loops run.</param>
-    /// <exception cref="IOException">An address is taken or not ours.</exception>
+    /// <exception cref="IOException">An address cannot be bound, for example because it is in use.</exception>
     public void Start(Background background)
     {
         foreach (var address in _addresses)
@@ -61,9 +61,9 @@ public sealed class DnsServer : IAsyncDisposable
         }
     }
 
-    /// <summary>Answers a message that did not arrive at its sockets. From any thread.</summary>
+    /// <summary>Responds to a DNS message that arrived over another protocol, such as gRPC. Thread-safe.</summary>
     /// <returns>
-    /// The answer; empty if the message is no question; null if the client has too many questions open.
+    /// The response. It is empty if the message is not a query, and null if too many queries are pending.
     /// </returns>
     public ValueTask<byte[]?> AnswerAsync(
         ReadOnlyMemory<byte> message,
@@ -72,7 +72,7 @@ public sealed class DnsServer : IAsyncDisposable
         CancellationToken cancellationToken
     ) => _relayed.AnswerAsync(message, isTcp ? Transport.Tcp : Transport.Udp, client, cancellationToken);
 
-    /// <summary>Makes the next answers use other settings. The listening addresses stay. From any thread.</summary>
+    /// <summary>Replaces the settings for future queries, but not the listening addresses. Thread-safe.</summary>
     public void Apply(DnsSettings settings) => _responders.Apply(settings);
 
     /// <summary>
@@ -84,7 +84,7 @@ public sealed class DnsServer : IAsyncDisposable
         _sockets.ForEach(static sockets => sockets.CloseUdp());
         await Task.WhenAll(_threads);
         await _later.StoppedAsync();
-        // A TCP listener ends by its token; if its socket were closed before, its end would look like a fault.
+        // Close the TCP sockets last. A listener would report an error if its socket were closed while it runs.
         _sockets.ForEach(static sockets => sockets.Dispose());
     }
 

@@ -4,9 +4,7 @@ using Praetor.Sockets;
 
 namespace Praetor.Dns.Listeners;
 
-/// <summary>
-/// The sockets of one address: one for TCP, and on the same port one for UDP for each answering thread.
-/// </summary>
+/// <summary>The sockets of one address and port: one TCP socket, and one UDP socket for each listener thread.</summary>
 internal sealed class DnsSockets : IDisposable
 {
     // SOL_SOCKET and SO_REUSEPORT of Linux, which .NET has no names for: many sockets share a port, and the kernel
@@ -15,7 +13,7 @@ internal sealed class DnsSockets : IDisposable
     private const int ReusePort = 15;
     private const int ReceiveBufferSize = 1024 * 1024;
 
-    // More threads than this answer more than any network brings.
+    // This many threads can handle more queries than a network delivers.
     private const int ThreadsMax = 16;
     private const int BacklogMax = 512;
 
@@ -33,9 +31,9 @@ internal sealed class DnsSockets : IDisposable
     /// <summary>The address with the port that was bound.</summary>
     public IPEndPoint Address => (IPEndPoint)Tcp.LocalEndPoint!; // A bound socket has one.
 
-    /// <param name="address">Port 0 is one that is free for both protocols.</param>
+    /// <param name="address">Port 0 selects a port that is free for both TCP and UDP.</param>
     /// <param name="threads">How many UDP sockets are wanted.</param>
-    /// <exception cref="SocketException">The address is taken or not ours.</exception>
+    /// <exception cref="SocketException">The address cannot be bound, for example because it is in use.</exception>
     public static DnsSockets Open(IPEndPoint address, int threads)
     {
         for (var attempt = 1; ; attempt++)
@@ -74,8 +72,8 @@ internal sealed class DnsSockets : IDisposable
         Tcp.Bind(address);
         Tcp.Listen(BacklogMax);
 
-        // Bound before it shares its port, so that it fails where another process with SO_REUSEPORT would receive some
-        // of the queries.
+        // Bind the first socket before setting SO_REUSEPORT. The bind then fails if another process has the port,
+        // instead of sharing the queries with that process.
         var first = AddUdp();
         first.Bind(Address);
         if (!OperatingSystem.IsLinux())
@@ -100,7 +98,7 @@ internal sealed class DnsSockets : IDisposable
         return socket;
     }
 
-    /// <summary>One of IPv6 takes IPv4 too, if it is bound to <c>::</c>.</summary>
+    /// <summary>Creates a socket. An IPv6 socket that is bound to <c>::</c> also accepts IPv4.</summary>
     private static Socket NewSocket(AddressFamily family, SocketType type, ProtocolType protocol) =>
         family == AddressFamily.InterNetworkV6
             ? new(family, type, protocol) { DualMode = true }

@@ -3,21 +3,21 @@ using Microsoft.Extensions.Logging;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// The answers that wait for a server, and no more of them than there is room for: packets come faster than a server
-/// that is far away answers.
+/// Runs the UDP queries that wait for a server or a recursor. Their number is limited, because packets can arrive
+/// faster than a remote server replies.
 /// </summary>
 internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
 {
     // A packet and its state are about a kilobyte, so this is some megabytes when servers hang.
     private const int RunningMax = 4096;
 
-    // Guards _running and _idle.
+    // Guards _running, _isStopping and _idle.
     private readonly Lock _gate = new();
     private readonly TaskCompletionSource _idle = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _running;
     private bool _isStopping;
 
-    /// <summary>Starts one; false if there is no room.</summary>
+    /// <summary>Starts the task. Returns false if the limit is reached or the server is stopping.</summary>
     public bool TryRun(Func<Task> answer)
     {
         lock (_gate)
@@ -34,7 +34,7 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
         return true;
     }
 
-    /// <summary>Takes no more, and completes when those under way have ended.</summary>
+    /// <summary>Rejects new tasks, and completes when the running tasks have finished.</summary>
     public Task StoppedAsync()
     {
         lock (_gate)
@@ -57,8 +57,7 @@ internal sealed partial class LaterAnswers(ILogger<LaterAnswers> logger)
         }
         catch (Exception failure)
         {
-            // The boundary of a request: a client that gets no answer asks again, and the next packet is another
-            // matter.
+            // A failure affects only this query. The client retries when it gets no response.
             LogAnswerFailed(logger, failure);
         }
         finally

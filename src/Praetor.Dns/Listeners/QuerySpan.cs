@@ -4,19 +4,18 @@ using Praetor.Foundation.Diagnostics;
 
 namespace Praetor.Dns.Listeners;
 
-/// <summary>The span of a DNS query, from its arrival until its answer is sent.</summary>
+/// <summary>The trace span of a DNS query, from its arrival until its response is sent.</summary>
 internal static class QuerySpan
 {
     /// <summary>
-    /// Begins it; null if the query is not traced. DNS has no room for a client's trace, so each query is one of its
-    /// own.
+    /// Starts a root span, because DNS carries no trace context. Returns null if the query is not traced.
     /// </summary>
     public static Activity? Begin() => Spans.Receive("DNS", parent: null);
 
-    /// <summary>Ends the span of a query, with attributes from the query and its answer.</summary>
+    /// <summary>Ends the span, with attributes from the query and its response.</summary>
     /// <param name="span">The span.</param>
     /// <param name="packet">The query.</param>
-    /// <param name="answer">The answer; empty if there was none.</param>
+    /// <param name="answer">The response, or empty if none was sent.</param>
     public static void End(Activity span, ReadOnlySpan<byte> packet, ReadOnlySpan<byte> answer)
     {
         if (QueryMessage.Read(packet, out var query) == QueryOutcome.Question)

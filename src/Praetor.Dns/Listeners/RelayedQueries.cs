@@ -6,12 +6,10 @@ using Praetor.Foundation.Limits;
 
 namespace Praetor.Dns.Listeners;
 
-/// <summary>
-/// Answers messages that arrived by another protocol than DNS: dataplanes pass them on by gRPC. From any thread.
-/// </summary>
+/// <summary>Responds to the DNS queries that dataplanes relay over gRPC. Thread-safe.</summary>
 internal sealed class RelayedQueries(ResponderSource responders)
 {
-    // An open query holds as much as a TCP connection, and has the same limits.
+    // A pending query uses as much memory as a TCP connection, so it has the same limits.
     private const int OpenMax = 1024;
     private const int OpenPerClientMax = 256;
 

@@ -10,15 +10,15 @@ using Praetor.Foundation.Limits;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// Answers questions over TCP: each message after its length, any number on a connection, one after another (RFC 7766).
+/// Serves DNS over TCP (RFC 7766). The length-prefixed queries of a connection are handled one at a time.
 /// </summary>
 internal sealed partial class TcpListener(Socket socket, ResponderSource responders, DnsSeams seams)
 {
-    // While it answers, a connection holds some 200 KiB of buffers, so all of them hold 200 MiB. Connections beyond are
-    // closed at once, and their clients try again.
+    // A busy connection holds about 200 KiB of buffers, which makes 200 MiB in total. Further connections are closed at
+    // once.
     private const int ConnectionsMax = 1024;
 
-    // Resolvers that ask for many users open some dozens. One client that opens all it can leaves the others the rest.
+    // A busy resolver opens a few dozen connections. This limit keeps one client from using all of them up.
     private const int ConnectionsPerClientMax = 256;
 
     private const int MessageMax = 65535;
@@ -27,7 +27,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
     // Consul's server gives up on a silent connection after 8 seconds.
     private static readonly TimeSpan IdleMax = TimeSpan.FromSeconds(8);
 
-    // After a failure to accept, which is mostly a lack of file descriptors.
+    // The delay after a failed accept, which usually means that file descriptors have run out.
     private static readonly TimeSpan AcceptPause = TimeSpan.FromMilliseconds(50);
 
     private readonly TimeProvider _time = seams.Time;
@@ -82,7 +82,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
 
     private async Task ServeAsync(Socket connection, IPAddress client, CancellationToken stopping)
     {
-        // The accepting loop goes on; what is done for a connection must not hold it up.
+        // Yield, so that this connection does not delay the accept loop.
         await Task.Yield();
         try
         {
@@ -94,7 +94,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         }
         catch (Exception end)
         {
-            // The boundary of a connection: it ends, by its client or our stop or its fault, and others go on.
+            // A disconnect, timeout, shutdown or error here must not affect other connections.
             LogConnectionEnded(_logger, end);
         }
         finally
@@ -118,7 +118,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
                 return;
             }
 
-            // Only now: a connection that sends nothing holds no buffers.
+            // Create the responder late, so that a connection that sends nothing holds no buffers.
             responder = responder is null ? responders.Create() : responders.Renew(responder);
             var length = BinaryPrimitives.ReadUInt16BigEndian(prefix);
             if (!await TryAnswerOneAsync(connection, responder, client, length, ended.Token))
@@ -128,7 +128,7 @@ internal sealed partial class TcpListener(Socket socket, ResponderSource respond
         }
     }
 
-    /// <summary>Reads and answers one message; false when the client has closed or sent what has no answer.</summary>
+    /// <summary>Handles one message. Returns false if the client has disconnected or the message is ignored.</summary>
     private async ValueTask<bool> TryAnswerOneAsync(
         Socket connection,
         Responder responder,

@@ -9,8 +9,8 @@ using Praetor.Foundation;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// Answers the datagrams of one socket on one thread, which blocks in the system call: an answer that is made in the
-/// process costs a receive, a send and no allocation of ours.
+/// Serves one UDP socket on one thread, with blocking system calls. A typical query that is resolved in this process
+/// costs one receive, one send and no allocation.
 /// </summary>
 internal sealed partial class UdpListener(
     Socket socket,
@@ -27,15 +27,14 @@ internal sealed partial class UdpListener(
     // the load of the servers.
     private static readonly TimeSpan LookupTimeMax = TimeSpan.FromSeconds(10);
 
-    // The thread's own.
+    // Only the listener thread uses these fields.
     private readonly WildcardSocket? _wildcard = WildcardSocket.Of(socket);
     private Responder _responder = responders.Create();
 
-    // Cancels the next lookup. A query that has to wait takes it along, so queries that are answered at once allocate
-    // none.
+    // Cancels the next lookup. It is reused until a query has to wait, so other queries allocate no source.
     private CancellationTokenSource? _nextLookup;
 
-    // Guards _laterAnswer, _laterWildcard and _laterResponder, which answers share that waited.
+    // Guards _laterAnswer, _laterWildcard and _laterResponder, which all asynchronous responses share.
     private readonly Lock _laterGate = new();
     private readonly byte[] _laterAnswer = new byte[PacketMax];
     private readonly WildcardSocket? _laterWildcard = WildcardSocket.Of(socket);
@@ -67,12 +66,12 @@ internal sealed partial class UdpListener(
             }
             catch (SocketException failure)
             {
-                // An earlier answer could not be delivered, or there is no memory for a packet: the next may do better.
+                // An earlier response was undeliverable, or the kernel lacks memory. The next packet may succeed.
                 LogPacketFailed(logger, failure);
             }
             catch (Exception fault) when (fault is not InvariantException)
             {
-                // The boundary of a request: no packet may end the agent.
+                // No packet may crash the agent.
                 LogAnswerFaulted(logger, fault);
             }
         }

@@ -5,10 +5,10 @@ using System.Runtime.InteropServices;
 namespace Praetor.Dns.Listeners;
 
 /// <summary>
-/// Receives and sends on a UDP socket that is bound to all addresses, so that an answer comes from the address that was
-/// asked:
-/// resolvers drop any other. .NET cannot name the source of a datagram, so this calls Linux with IP_PKTINFO of ip(7) or
-/// IPV6_PKTINFO of RFC 3542, which covers the IPv4 clients of <c>::</c> too. One thread at a time may use an instance.
+/// Receives and sends on a UDP socket that is bound to all addresses. A response must come from the address that
+/// received the query, or resolvers drop it. .NET cannot set the source of a datagram, so this class calls Linux with
+/// IP_PKTINFO (ip(7)) or IPV6_PKTINFO (RFC 3542). IPV6_PKTINFO also covers the IPv4 clients of <c>::</c>. Not
+/// thread-safe.
 /// </summary>
 internal sealed partial class WildcardSocket
 {
@@ -26,7 +26,7 @@ internal sealed partial class WildcardSocket
     // EINTR.
     private const int Interrupted = 4;
 
-    // The size of cmsghdr on the 64-bit systems that we build for, and of one with either information, padded.
+    // The size of cmsghdr on 64-bit systems, and the padded size of a cmsghdr with either pktinfo structure.
     private const int HeaderSize = 16;
     private const int ControlSize = 40;
 
@@ -78,7 +78,7 @@ internal sealed partial class WildcardSocket
     }
 
     /// <summary>
-    /// Sends from the address that was asked; false if the system refuses, as it does for a broadcast address.
+    /// Sends from the address that received the query. Returns false on failure, for example for a broadcast address.
     /// </summary>
     public bool TrySend(ReadOnlySpan<byte> answer, SocketAddress client, AskedAddress asked)
     {

@@ -3,7 +3,7 @@ using System.Text;
 namespace Praetor.Dns.Messages;
 
 /// <summary>
-/// Names in their form on the wire: each label after its length, and a zero at the end (RFC 1035 section 3.1).
+/// Handles names in wire format: length-prefixed labels, followed by a zero byte (RFC 1035 section 3.1).
 /// </summary>
 internal static class DnsName
 {
@@ -11,7 +11,7 @@ internal static class DnsName
     public const int LengthMax = 255;
     public const int LabelLengthMax = 63;
 
-    /// <summary>The name's bytes; null where a label is empty or too long, or the whole is.</summary>
+    /// <summary>Encodes a name. Returns null if a label is empty, or if a label or the name is too long.</summary>
     /// <param name="text">Labels between dots, with or without one at the end; just a dot is the root.</param>
     public static byte[]? FromText(string text)
     {
@@ -39,7 +39,7 @@ internal static class DnsName
     }
 
     /// <summary>
-    /// Where the name ends, from its start and with the zero; -1 if it is cut off, too long or compressed.
+    /// Returns the name's length including the final zero, or -1 if it is truncated, too long or compressed.
     /// </summary>
     public static int Measure(ReadOnlySpan<byte> message)
     {
@@ -66,7 +66,7 @@ internal static class DnsName
     /// <summary>Writes a name with its letters in lower case, as names are compared.</summary>
     public static void ToLower(ReadOnlySpan<byte> name, Span<byte> lower)
     {
-        // A label's length is below any letter, so it needs no care.
+        // Length bytes are at most 63, which is below 'A', so the loop leaves them unchanged.
         for (var i = 0; i < name.Length; i++)
         {
             lower[i] = name[i] is >= (byte)'A' and <= (byte)'Z' ? (byte)(name[i] | 0x20) : name[i];
@@ -100,15 +100,15 @@ internal static class DnsName
             position += name[position] + 1;
         }
 
-        // Else the zone's bytes are the end of a label.
+        // The match counts only if it starts at a label boundary.
         return position == start ? start : -1;
     }
 
     /// <summary>
-    /// The labels of a name as text; null where one has a byte that no name in the catalog is found by: Consul compares
-    /// with the escaped text, in which such bytes are something else.
+    /// Returns the labels as text, or null if a label has a byte that needs escaping. Consul looks up the escaped text,
+    /// so such a name matches nothing in its catalog.
     /// </summary>
-    /// <param name="name">The name, or its front up to a zone.</param>
+    /// <param name="name">A name in wire format, or the part before the zone.</param>
     public static List<string>? Labels(ReadOnlySpan<byte> name)
     {
         var labels = new List<string>();

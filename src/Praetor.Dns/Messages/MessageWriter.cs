@@ -4,11 +4,10 @@ using System.Runtime.CompilerServices;
 namespace Praetor.Dns.Messages;
 
 /// <summary>
-/// Writes a message into a buffer. Where the buffer ends it writes no further and says so: the caller then leaves
-/// records out.
+/// Writes a DNS message into a buffer. If the buffer is too small, it stops writing and sets <see cref="IsOverflown"/>.
 /// </summary>
 /// <param name="buffer">Where the message goes.</param>
-/// <param name="names">What names are compressed with (RFC 1035 section 4.1.4); null writes them in full.</param>
+/// <param name="names">The table for name compression (RFC 1035 section 4.1.4). Null disables compression.</param>
 internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
 {
     private const int PointerMax = 0x3FFF;
@@ -19,7 +18,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
     /// <summary>Bytes written so far.</summary>
     public int Length { get; private set; }
 
-    /// <summary>Whether the buffer was too small; what is in it then is no message.</summary>
+    /// <summary>Whether the buffer was too small. If so, its content is not a valid message.</summary>
     public bool IsOverflown { get; private set; }
 
     public void Byte(byte value)
@@ -72,7 +71,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    /// <summary>Writes an A record of the name that the message asks for, for each address.</summary>
+    /// <summary>Writes one A record of the queried name for each address.</summary>
     public void AddressRecords(ReadOnlySpan<byte> asked, uint ttl, ReadOnlySpan<uint> addresses)
     {
         foreach (var address in addresses)
@@ -96,9 +95,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    /// <summary>
-    /// Writes the name that the message asks for, which stands behind its header, or a pointer to it.
-    /// </summary>
+    /// <summary>Writes the queried name, or a pointer to that name in the question section.</summary>
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     public void AskedName(ReadOnlySpan<byte> asked)
     {
@@ -113,9 +110,9 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
         }
     }
 
-    /// <summary>Writes a name, and remembers it for those after it.</summary>
-    /// <param name="name">In its form on the wire.</param>
-    /// <param name="mayPoint">Whether it may point to an earlier one: not in SRV data (RFC 2782).</param>
+    /// <summary>Writes a name, and remembers it for compressing later names.</summary>
+    /// <param name="name">The name in wire format.</param>
+    /// <param name="mayPoint">Whether the name may be compressed. An SRV target may not (RFC 2782).</param>
     public void Name(ReadOnlySpan<byte> name, bool mayPoint = true)
     {
         if (names is null)
@@ -146,7 +143,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
             end = starts[i];
         }
 
-        // 2. The longest that stands in the message already.
+        // 2. Find the longest suffix that is already in the message.
         var start = Length;
         var known = -1;
         var fresh = 0;
@@ -161,7 +158,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
             fresh++;
         }
 
-        // 3. It is pointed to, or written again where that is not allowed.
+        // 3. Point to that suffix if allowed, or else write the whole name.
         if (known >= 0 && mayPoint)
         {
             Bytes(name[..starts[fresh]]);
@@ -172,7 +169,7 @@ internal ref struct MessageWriter(Span<byte> buffer, NameTable? names)
             Bytes(name);
         }
 
-        // 4. What is new is remembered, now that its bytes are there to compare with.
+        // 4. Remember the new suffixes, now that their bytes are in the buffer.
         for (var i = 0; i < fresh && !IsOverflown && start + starts[i] <= PointerMax; i++)
         {
             names.Add(hashes[i], start + starts[i]);

@@ -1,13 +1,11 @@
 namespace Praetor.Dns.Messages;
 
 /// <summary>
-/// Where in a message which names stand, so that later ones can point to them. One message at a time; it is used again
-/// and again, so that a message costs no allocation.
+/// Holds the offsets of the names in one message, for name compression. It is reused to avoid allocations.
 /// </summary>
 internal sealed class NameTable
 {
-    // A message of 64 KiB has at most some 2,000 different names in the first 16 KiB, beyond which none can be pointed
-    // at.
+    // Pointers reach only the first 16 KiB of a message, which hold at most about 2,000 different names.
     private const int SlotCount = 4096;
     private const int EntriesMax = SlotCount / 2;
 
@@ -27,9 +25,7 @@ internal sealed class NameTable
         }
     }
 
-    /// <summary>
-    /// Where the name stands; -1 if it does not. Letters' case counts, as it does for Consul's DNS library.
-    /// </summary>
+    /// <summary>Returns the name's offset, or -1. The match is case-sensitive, as in Consul's DNS library.</summary>
     public int Find(ReadOnlySpan<byte> message, ReadOnlySpan<byte> name, uint hash)
     {
         for (var i = hash % SlotCount; _slots[i].Message == _message; i = (i + 1) % SlotCount)
@@ -66,7 +62,7 @@ internal sealed class NameTable
         var position = 0;
         while (true)
         {
-            // What we wrote ourselves points only backwards, so this ends.
+            // This loop terminates, because our own pointers always point backwards.
             while (message[offset] >= 0xC0)
             {
                 offset = ((message[offset] & 0x3F) << 8) | message[offset + 1];

@@ -8,9 +8,9 @@ internal static class OutgoingQuery
     private const ushort RecursionDesired = 0x0100;
     private const ushort ClassInternet = 1;
 
-    /// <summary>A message that asks for the records of a name, with the ID 0.</summary>
-    /// <param name="name">In its form on the wire.</param>
-    /// <param name="type">What is asked for.</param>
+    /// <summary>Builds a query with the ID 0.</summary>
+    /// <param name="name">The name in wire format.</param>
+    /// <param name="type">The query type.</param>
     public static byte[] Of(ReadOnlySpan<byte> name, RecordType type)
     {
         var message = new byte[QueryMessage.HeaderLength + name.Length + 4];

@@ -8,19 +8,17 @@ internal enum QueryOutcome
     /// <summary>A well-formed query with a question to answer.</summary>
     Question,
 
-    /// <summary>It has no header, or is an answer: an answer to it might go round in circles.</summary>
+    /// <summary>The packet has no complete header, or is a response. Responding could cause a loop.</summary>
     Ignore,
 
-    /// <summary>It asks for another operation than a query.</summary>
+    /// <summary>The opcode is not QUERY.</summary>
     NotImplemented,
 
-    /// <summary>It cannot be read, or asks more than one question.</summary>
+    /// <summary>The packet cannot be parsed, has too many records, or does not have exactly one question.</summary>
     Malformed,
 }
 
-/// <summary>
-/// A packet that asks something, read without copying. Only the first question counts, and there may be only one.
-/// </summary>
+/// <summary>A DNS query with exactly one question, parsed without copying the packet.</summary>
 internal readonly ref struct QueryMessage
 {
     /// <summary>Every message begins with this many bytes.</summary>
@@ -30,36 +28,35 @@ internal readonly ref struct QueryMessage
     private const ushort OpcodeMask = 0x7800;
     private const ushort ClientSubnetOption = 8;
 
-    // A question is small. More records than these are refused, as the DNS library of Consul does.
+    // A query with more records than these is rejected, as in Consul's DNS library.
     private const int AnswersMax = 1;
     private const int AuthoritiesMax = 1;
     private const int AdditionalsMax = 2;
 
-    /// <summary>Copied into the answer.</summary>
+    /// <summary>The message ID, which the response repeats.</summary>
     public required ushort Id { get; init; }
 
     /// <summary>The header's second word.</summary>
     public required ushort Flags { get; init; }
 
-    /// <summary>The name as it was written, in its form on the wire.</summary>
+    /// <summary>The queried name in wire format, in its original case.</summary>
     public ReadOnlySpan<byte> Name { get; init; }
 
-    /// <summary>Name, type and class: what is repeated in the answer.</summary>
+    /// <summary>The question section (name, type and class), which the response repeats.</summary>
     public ReadOnlySpan<byte> Question { get; init; }
 
-    /// <summary>What is asked for.</summary>
     public RecordType Type { get; init; }
 
     /// <summary>Whether the client speaks EDNS (RFC 6891).</summary>
     public bool HasEdns { get; init; }
 
-    /// <summary>How many bytes the client takes over UDP, if it speaks EDNS.</summary>
+    /// <summary>The client's EDNS payload size in bytes, or 0 without EDNS.</summary>
     public ushort UdpSize { get; init; }
 
     /// <summary>The content of the client subnet option (RFC 7871); empty without one.</summary>
     public ReadOnlySpan<byte> ClientSubnet { get; init; }
 
-    /// <summary>Reads a packet of any content.</summary>
+    /// <summary>Parses an untrusted packet.</summary>
     public static QueryOutcome Read(ReadOnlySpan<byte> packet, out QueryMessage query)
     {
         query = default;
@@ -169,7 +166,7 @@ internal readonly ref struct QueryMessage
                 return false;
             }
 
-            // Family, two prefix lengths and at most an IPv6 address; anything else is not one.
+            // A valid option has a family, two prefix lengths and up to 16 address bytes. Others are ignored.
             if (BinaryPrimitives.ReadUInt16BigEndian(options) == ClientSubnetOption && length is >= 4 and <= 20)
             {
                 edns.ClientSubnet = options.Slice(4, length);

@@ -2,12 +2,12 @@ namespace Praetor.Dns.Messages;
 
 /// <summary>A resource record of an answer (RFC 1035, section 4.1.3), before it is written.</summary>
 /// <param name="Type">Its type.</param>
-/// <param name="Ttl">How long it is good for, seconds.</param>
-/// <param name="Owner">Whose it is, on the wire; null is the name asked for.</param>
-/// <param name="Data">The front of its data.</param>
-/// <param name="Name">A name in its data, behind the front.</param>
-/// <param name="SecondName">Another name behind that.</param>
-/// <param name="Tail">The end of its data.</param>
+/// <param name="Ttl">The TTL in seconds.</param>
+/// <param name="Owner">The owner name in wire format. Null means the queried name.</param>
+/// <param name="Data">The record data before any names.</param>
+/// <param name="Name">The first name in the record data.</param>
+/// <param name="SecondName">The second name in the record data.</param>
+/// <param name="Tail">The record data after the names.</param>
 internal readonly record struct Record(
     RecordType Type,
     uint Ttl,
@@ -21,7 +21,7 @@ internal readonly record struct Record(
     /// <summary>The class IN, which all our own records have.</summary>
     public const ushort Internet = 1;
 
-    /// <summary>Its class; in an OPT record the size of the sender's packets.</summary>
+    /// <summary>The record's class. In an OPT record, this field holds the sender's UDP payload size.</summary>
     public ushort Class { get; init; } = Internet;
 
     /// <summary>Whether it is an address or an alias.</summary>
@@ -48,7 +48,7 @@ internal readonly record struct Record(
     private void WriteRestOfData(ref MessageWriter writer)
     {
         var lengthAt = writer.Length - (Data?.Length ?? 0) - 2;
-        // Only in the types of RFC 1035 (RFC 3597 section 4).
+        // Only the record types of RFC 1035 may have compressed names in their data (RFC 3597 section 4).
         var mayPoint = Type <= RecordType.Txt;
         if (Name is not null)
         {

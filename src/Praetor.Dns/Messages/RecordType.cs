@@ -16,7 +16,7 @@ internal enum RecordType : ushort
     Any = 255,
 }
 
-/// <summary>How a question went (RFC 1035 section 4.1.1).</summary>
+/// <summary>The RCODE of a response (RFC 1035 section 4.1.1).</summary>
 internal enum ResponseCode : byte
 {
     NoError = 0,
@@ -27,7 +27,7 @@ internal enum ResponseCode : byte
     Refused = 5,
 }
 
-/// <summary>How a question came, and its answer goes.</summary>
+/// <summary>The protocol that carries a query and its response.</summary>
 internal enum Transport
 {
     Udp,

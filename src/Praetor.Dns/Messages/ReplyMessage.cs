@@ -2,22 +2,19 @@ using System.Buffers.Binary;
 
 namespace Praetor.Dns.Messages;
 
-/// <summary>Reads answers of other DNS servers, which may be anything.</summary>
+/// <summary>Parses the untrusted responses of other DNS servers.</summary>
 internal static class ReplyMessage
 {
     private const ushort ResponseFlag = 0x8000;
     private const ushort CodeMask = 0x000F;
     private const int RecordHeadLength = 10;
 
-    /// <summary>How the question went.</summary>
     public static ResponseCode CodeOf(ReadOnlySpan<byte> message) =>
         (ResponseCode)(BinaryPrimitives.ReadUInt16BigEndian(message[2..]) & CodeMask);
 
-    /// <summary>
-    /// Whether a message is an answer to a question: it has its ID and repeats it, in any case of letters.
-    /// </summary>
-    /// <param name="message">What came.</param>
-    /// <param name="question">A question that was read before, or that we wrote.</param>
+    /// <summary>Whether a message is the response to a query: it has the same ID and question, ignoring case.</summary>
+    /// <param name="message">The received message.</param>
+    /// <param name="question">A query that is known to be well-formed.</param>
     public static bool Answers(ReadOnlySpan<byte> message, ReadOnlySpan<byte> question)
     {
         var asked = question[QueryMessage.HeaderLength..];
@@ -65,7 +62,7 @@ internal static class ReplyMessage
         return records;
     }
 
-    /// <summary>A record with its names in full, and the position behind it; null where there is none.</summary>
+    /// <summary>Reads a record, expands its names and advances the position. Returns null if it is malformed.</summary>
     private static Record? ReadRecord(ReadOnlySpan<byte> message, ref int position)
     {
         if (ReadName(message, ref position) is not { } owner || message.Length - position < RecordHeadLength)
@@ -118,7 +115,7 @@ internal static class ReplyMessage
             _ => (length, 0),
         };
 
-    /// <summary>A name written in full, and the position behind it; null where there is none.</summary>
+    /// <summary>Reads and expands a name, and advances the position. Returns null if the name is malformed.</summary>
     private static byte[]? ReadName(ReadOnlySpan<byte> message, ref int position)
     {
         Span<byte> name = stackalloc byte[DnsName.LengthMax];
@@ -130,7 +127,7 @@ internal static class ReplyMessage
             var label = message[at];
             if (label >= 0xC0)
             {
-                // Only backwards, and each time further. No name has more pointers than it can have labels.
+                // To prevent loops, each pointer must lead further back. The number of pointers is limited too.
                 var target = at + 1 < message.Length ? ((label & 0x3F) << 8) | message[at + 1] : before;
                 if (target >= before || pointers == DnsName.LengthMax / 2)
                 {

@@ -8,18 +8,18 @@ namespace Praetor.Dns.Multicast;
 /// <summary>Finds the instances of a service in the local network by multicast DNS (RFC 6762).</summary>
 public static class MulticastLookup
 {
-    /// <summary>Where all machines of the network listen.</summary>
+    /// <summary>The IPv4 multicast group and port of mDNS.</summary>
     public static readonly IPEndPoint Group = new(IPAddress.Parse("224.0.0.251"), 5353);
 
     private const int MessageMax = 9000;
 
-    /// <summary>Asks once, and gathers answers until the time is over.</summary>
-    /// <param name="group">Who is asked: <see cref="Group"/>.</param>
+    /// <summary>Sends one query, and collects responses until the wait time has passed.</summary>
+    /// <param name="group">The destination, normally <see cref="Group"/>.</param>
     /// <param name="service">The whole name of the service: <c>_consul._tcp.local</c>.</param>
-    /// <param name="wait">How long to wait for answers.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="wait">How long to wait for responses.</param>
+    /// <param name="cancellationToken">Cancels the lookup.</param>
     /// <exception cref="SocketException">The network cannot be reached.</exception>
-    /// <exception cref="FormatException">The name is none.</exception>
+    /// <exception cref="FormatException">The service name is not a valid DNS name.</exception>
     public static async Task<IReadOnlyList<IPEndPoint>> FindAsync(
         IPEndPoint group,
         string service,
@@ -29,7 +29,7 @@ public static class MulticastLookup
     {
         var name = DnsName.FromText(service) ?? throw new FormatException($"{service} is not a valid DNS name");
         var question = OutgoingQuery.Of(name, RecordType.Ptr);
-        // From any other port than 5353, the question is answered to this socket alone.
+        // The source port is not 5353, so responders reply to this socket by unicast.
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
         await socket.SendToAsync(question, group, cancellationToken);
         var found = new List<IPEndPoint>();
@@ -53,7 +53,9 @@ public static class MulticastLookup
         }
     }
 
-    /// <summary>The address and port of each instance that an answer describes whole.</summary>
+    /// <summary>
+    /// Returns the endpoints of the instances that have both an SRV and an address record in the response.
+    /// </summary>
     private static IEnumerable<IPEndPoint> PlacesIn(ReadOnlySpan<byte> message)
     {
         var records = ReplyMessage.All(message);

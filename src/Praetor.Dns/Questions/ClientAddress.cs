@@ -5,7 +5,7 @@ using System.Net.Sockets;
 namespace Praetor.Dns.Questions;
 
 /// <summary>
-/// Where a question comes from: as a resolver says of its own client (RFC 7871), or else as the packet says.
+/// Finds the client's address in the EDNS client subnet option (RFC 7871), or else uses the packet's source.
 /// </summary>
 internal static class ClientAddress
 {

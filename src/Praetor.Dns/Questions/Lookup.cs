@@ -9,7 +9,7 @@ internal abstract record Lookup
 {
     private Lookup() { }
 
-    /// <summary>Nothing: no such name can be.</summary>
+    /// <summary>A name that does not match the grammar, and gets NXDOMAIN.</summary>
     public sealed record Nothing : Lookup
     {
         public static readonly Nothing Instance = new();
@@ -19,7 +19,7 @@ internal abstract record Lookup
     /// <param name="PortName">The named port that the instances must have. Empty selects the default port.</param>
     public sealed record Service(ServiceSpecificRequest Request, string PortName = "") : Lookup;
 
-    /// <summary>What a prepared query finds, in its order.</summary>
+    /// <summary>The execution of a prepared query.</summary>
     public sealed record Query(PreparedQueryExecuteRequest Request) : Lookup;
 
     /// <summary>The virtual address of a service.</summary>
@@ -28,17 +28,17 @@ internal abstract record Lookup
     public sealed record Node(NodeSpecificRequest Request) : Lookup;
 
     /// <summary>
-    /// The address that is written in the name; null where it is no address, which is no error to Consul.
+    /// The address that an <c>addr</c> name encodes. Null if it is invalid, which is not an error in Consul.
     /// </summary>
     public sealed record Address(IPAddress? Value) : Lookup;
 
     /// <summary>The servers of the zone: for its SOA and NS records.</summary>
     public sealed record NameServers(ServiceSpecificRequest Request) : Lookup;
 
-    /// <summary>What has an address; null where the name holds none.</summary>
+    /// <summary>A reverse lookup. The value is null if the name does not contain a complete address.</summary>
     public sealed record Reverse(IPAddress? Value) : Lookup;
 
-    /// <summary>A zone transfer, which there is not.</summary>
+    /// <summary>A zone transfer (AXFR), which is not supported.</summary>
     public sealed record Transfer : Lookup
     {
         public static readonly Transfer Instance = new();

@@ -8,8 +8,9 @@ using Praetor.Model.Rpc;
 namespace Praetor.Dns.Questions;
 
 /// <summary>
-/// The grammar of names below a zone: <c>[tag.]service.service[.dc]</c> and so on. The right-most label that is a kind
-/// splits the name: on its left is what is asked for, on its right is where.
+/// Parses the names below a zone, such as <c>[tag.]web.service[.dc]</c>. The right-most kind label, such as
+/// <c>service</c> or <c>node</c>, splits the name. The labels on its left name the object, and those on its right name
+/// the datacenter, peer or port.
 /// </summary>
 internal sealed class NameGrammar(DnsSettings settings)
 {
@@ -23,9 +24,9 @@ internal sealed class NameGrammar(DnsSettings settings)
     public Lookup.NameServers Servers { get; } =
         new(ServiceRequest(settings, "consul", "", new Place(settings.Datacenter, "")));
 
-    /// <summary>What the labels in front of a zone stand for.</summary>
+    /// <summary>Parses the labels before the zone into a lookup.</summary>
     /// <param name="labels">In lower case.</param>
-    /// <param name="type">What is asked for; a name may stand for something for one type only.</param>
+    /// <param name="type">The query type. Some names are valid only for SRV.</param>
     public Lookup Read(List<string> labels, RecordType type)
     {
         var kindAt = labels.FindLastIndex(Kinds.Contains);
@@ -41,7 +42,7 @@ internal sealed class NameGrammar(DnsSettings settings)
             return Read(labels[kindAt], labels[..kindAt], labels[(kindAt + 1)..]);
         }
 
-        // RFC 2782 names need no kind where the type says it.
+        // In an SRV query, an RFC 2782 name may omit the kind label.
         var protocolAt = type == RecordType.Srv ? labels.FindLastIndex(label => label.StartsWith('_')) : -1;
         return protocolAt < 0
             ? Lookup.Nothing.Instance
@@ -83,8 +84,8 @@ internal sealed class NameGrammar(DnsSettings settings)
     }
 
     /// <summary>
-    /// Where: nothing is here, one label is a datacenter, two say which they are. Virtual addresses are the same in all
-    /// datacenters: there, one label is a peer. Null is no place.
+    /// Parses the datacenter or peer, and returns null if the suffix is invalid. A single label is a datacenter. For a
+    /// virtual address it is a peer, because those addresses are the same in all datacenters.
     /// </summary>
     private Place? ReadPlace(string kind, List<string> suffix) =>
         suffix switch
@@ -109,8 +110,8 @@ internal sealed class NameGrammar(DnsSettings settings)
     }
 
     /// <summary>
-    /// A name may have dots in it; as in RFC 2782 it may also be written <c>_name._protocol</c>, and any protocol finds
-    /// it.
+    /// Parses a prepared query's name, which may contain dots. In the RFC 2782 form <c>_name._protocol</c>, the
+    /// protocol is ignored.
     /// </summary>
     private Lookup.Query ReadQuery(List<string> parts, Place place) =>
         new(

@@ -3,18 +3,16 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Questions;
 
 /// <summary>
-/// Understands questions, and remembers those it understood: the same few names are asked for again and again. For one
-/// thread at a time.
+/// Parses questions and caches the results, because clients repeat the same few names. Not thread-safe.
 /// </summary>
 internal sealed class QuestionReader(Zones zones)
 {
-    // One name for each slot, the last one asked for. A client that asks for a new name each time only makes the reader
-    // parse each of them.
+    // Each slot holds the last name that hashed to it, so a flood of new names causes only cache misses.
     private const int SlotCount = 1024;
 
     private readonly Slot?[] _slots = new Slot?[SlotCount];
 
-    /// <summary>What is asked; null if the name is in none of our zones.</summary>
+    /// <summary>Returns the parsed question, or null if the name is outside our zones.</summary>
     public Question? Read(in QueryMessage query)
     {
         Span<byte> lower = stackalloc byte[DnsName.LengthMax];

@@ -3,7 +3,7 @@ using System.Net;
 
 namespace Praetor.Dns.Questions;
 
-/// <summary>The names in which an address stands backwards (RFC 1035 section 3.5, RFC 3596 section 2.5).</summary>
+/// <summary>Parses the names of reverse lookups (RFC 1035 section 3.5, RFC 3596 section 2.5).</summary>
 internal static class ReverseName
 {
     /// <summary>The address; null where there is none.</summary>

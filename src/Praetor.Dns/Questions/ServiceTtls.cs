@@ -1,6 +1,6 @@
 namespace Praetor.Dns.Questions;
 
-/// <summary>How long answers about services are good for: by name, else by the longest prefix.</summary>
+/// <summary>Finds a service's TTL by its exact name, or else by the longest matching prefix.</summary>
 internal sealed class ServiceTtls
 {
     private readonly SortedList<string, uint> _exact = new(StringComparer.Ordinal);

@@ -6,14 +6,14 @@ using Praetor.Model.Catalog;
 
 namespace Praetor.Dns.Questions;
 
-/// <summary>A domain the agent answers for, with the records that catalog entries have in it.</summary>
+/// <summary>A domain that the agent serves, with a cache of the encoded records of nodes and instances.</summary>
 internal sealed class Zone
 {
     private readonly ConditionalWeakTable<CheckServiceNode, InstanceRecords> _instances = [];
     private readonly ConditionalWeakTable<InstanceList, ServiceRecords> _lists = [];
     private readonly ConditionalWeakTable<Node, NodeRecords> _nodes = [];
 
-    // Made once: a lambda at the call would be one more object for each instance of each answer.
+    // The delegates are cached, because a lambda at the call site would allocate on every call.
     private readonly ConditionalWeakTable<CheckServiceNode, InstanceRecords>.CreateValueCallback _encodeInstance;
     private readonly ConditionalWeakTable<InstanceList, ServiceRecords>.CreateValueCallback _encodeList;
     private readonly ConditionalWeakTable<Node, NodeRecords>.CreateValueCallback _encodeNode;
@@ -21,7 +21,7 @@ internal sealed class Zone
     private readonly DnsSettings _settings;
 
     /// <param name="domain">Its name, as configured.</param>
-    /// <param name="settings">Say which addresses nodes of other datacenters have.</param>
+    /// <param name="settings">Control the translation of WAN addresses.</param>
     public Zone(string domain, DnsSettings settings)
     {
         _settings = settings;
@@ -40,24 +40,24 @@ internal sealed class Zone
     /// <summary>Its name on the wire.</summary>
     public byte[] Name { get; }
 
-    /// <summary>The first name in its SOA.</summary>
+    /// <summary>The MNAME field of the SOA record.</summary>
     public byte[] Master { get; }
 
-    /// <summary>The second name in its SOA.</summary>
+    /// <summary>The RNAME field of the SOA record.</summary>
     public byte[] Contact { get; }
 
-    /// <summary>Whether answers have the addresses of a node and of its services that are tagged for the WAN.</summary>
+    /// <summary>Whether responses use the WAN addresses of this node and its services.</summary>
     public bool IsAcrossWan(Node node) =>
         _settings.TranslateWanAddresses && node.PeerName.Length == 0 && node.Datacenter != _settings.Datacenter;
 
     /// <summary>
-    /// What instances contribute to answers. The state gives out the same objects until a part of them changes, so this
-    /// is encoded once for each change, by the first question after it.
+    /// Returns the encoded records of the instances, cached by object identity. The state store returns the same
+    /// objects until they change, so only the first query after a change encodes them.
     /// </summary>
     public ServiceRecords RecordsOf(IReadOnlyList<CheckServiceNode> instances) =>
         instances is InstanceList list ? _lists.GetValue(list, _encodeList) : Encode(instances);
 
-    /// <summary>What a node contributes to answers; kept as for instances.</summary>
+    /// <summary>Returns the encoded records of a node, cached by object identity.</summary>
     public NodeRecords RecordsOf(Node node) => _nodes.GetValue(node, _encodeNode);
 
     private ServiceRecords Encode(IReadOnlyList<CheckServiceNode> instances)

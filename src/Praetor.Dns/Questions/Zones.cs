@@ -2,7 +2,7 @@ using Praetor.Dns.Messages;
 
 namespace Praetor.Dns.Questions;
 
-/// <summary>All the zones an agent answers for, and what a name in them refers to.</summary>
+/// <summary>Holds the zones that the agent serves, and maps their names to lookups.</summary>
 internal sealed class Zones
 {
     private static readonly byte[] Arpa = [4, .. "arpa"u8, 0];
@@ -21,12 +21,11 @@ internal sealed class Zones
         _ttls = new ServiceTtls(settings.ServiceTtl);
     }
 
-    /// <summary>How they are answered for.</summary>
     public DnsSettings Settings { get; }
 
-    /// <summary>What is asked; null if the name is in none of the zones.</summary>
-    /// <param name="name">In lower case, in its form on the wire.</param>
-    /// <param name="type">What is asked for.</param>
+    /// <summary>Returns the parsed question, or null if the name is outside the zones.</summary>
+    /// <param name="name">The name in wire format and lower case.</param>
+    /// <param name="type">The query type.</param>
     public Question? Read(ReadOnlySpan<byte> name, RecordType type)
     {
         if (DnsName.IndexOfZone(name, Arpa) is var arpaAt and >= 0)
@@ -46,7 +45,7 @@ internal sealed class Zones
         }
 
         var front = name[..DnsName.IndexOfZone(name, zone.Name)];
-        // The other zone's own name is not below it, and gets the SOA of the first.
+        // A query for the alternative domain itself gets the SOA record of the main domain.
         var authority = front.Length == 0 ? _main : zone;
         var lookup = ReadBelow(front, type);
         return new Question(
@@ -57,7 +56,7 @@ internal sealed class Zones
         );
     }
 
-    /// <summary>How long an answer about a service is good for, seconds.</summary>
+    /// <summary>Returns the TTL of a service's records, in seconds.</summary>
     public uint TtlOf(string service) => _ttls.Of(service);
 
     private Lookup ReadBelow(ReadOnlySpan<byte> front, RecordType type) =>
@@ -68,7 +67,7 @@ internal sealed class Zones
             _ => DnsName.Labels(front) is { } labels ? _grammar.Read(labels, type) : Lookup.Nothing.Instance,
         };
 
-    /// <summary>The zone with the longest name that the name is in.</summary>
+    /// <summary>Returns the most specific zone that contains the name, or null.</summary>
     private Zone? ZoneOf(ReadOnlySpan<byte> name)
     {
         var isMain = DnsName.IndexOfZone(name, _main.Name) >= 0;

@@ -4,8 +4,7 @@ using Praetor.Dns.Messages;
 namespace Praetor.Dns.Recursion;
 
 /// <summary>
-/// Passes a recursor's answer on, with its names compressed or in full as <c>disable_compression</c> says, whatever the
-/// recursor did. For one thread at a time.
+/// Encodes a recursor's response again, so that it follows <c>disable_compression</c>. Not thread-safe.
 /// </summary>
 internal sealed class RecursorAnswer(DnsSettings settings)
 {
@@ -14,11 +13,11 @@ internal sealed class RecursorAnswer(DnsSettings settings)
     private readonly Lazy<NameTable> _names = new(LazyThreadSafetyMode.None);
 
     /// <summary>
-    /// Writes the answer; gives its length. One that cannot be read to its end is passed on as it came.
+    /// Writes the response and returns its length. A response that cannot be parsed is copied unchanged.
     /// </summary>
     /// <param name="reply">A message that <see cref="ReplyMessage.Answers"/> the client's question.</param>
-    /// <param name="sizeMax">The most bytes that the client takes.</param>
-    /// <param name="buffer">Where it goes; at least as long as the reply.</param>
+    /// <param name="sizeMax">The client's size limit in bytes.</param>
+    /// <param name="buffer">Receives the response. It must be at least as long as the reply.</param>
     public int Write(ReadOnlySpan<byte> reply, int sizeMax, Span<byte> buffer)
     {
         if (ReplyMessage.Whole(reply) is not { } records)
@@ -51,7 +50,9 @@ internal sealed class RecursorAnswer(DnsSettings settings)
         return names;
     }
 
-    /// <summary>No records, and the flag on which the client asks again over TCP (RFC 2181 section 9).</summary>
+    /// <summary>
+    /// Writes a response with no records and the TC flag, so that the client retries over TCP (RFC 2181 section 9).
+    /// </summary>
     private static int WriteTruncated(ReadOnlySpan<byte> head, Span<byte> buffer)
     {
         head.CopyTo(buffer);

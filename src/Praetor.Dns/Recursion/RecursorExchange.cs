@@ -8,15 +8,15 @@ using Praetor.Sockets;
 
 namespace Praetor.Dns.Recursion;
 
-/// <summary>Sends one question to one DNS server and receives its answer.</summary>
+/// <summary>Sends one query to one DNS server and receives its response.</summary>
 internal static class RecursorExchange
 {
     private const int MessageMax = 65535;
     private const int LengthPrefix = 2;
 
-    /// <summary>The answer, which was sent by the server and belongs to the question.</summary>
+    /// <summary>Returns the server's response, after checking that it matches the query.</summary>
     /// <exception cref="SocketException">The server cannot be reached, or no file descriptor is left.</exception>
-    /// <exception cref="IOException">The server has closed the connection.</exception>
+    /// <exception cref="IOException">The TCP connection was closed, or its response does not match.</exception>
     public static async ValueTask<byte[]> AskAsync(
         EndPoint server,
         ReadOnlyMemory<byte> question,

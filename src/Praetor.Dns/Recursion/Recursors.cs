@@ -9,13 +9,12 @@ using Praetor.Foundation.Logging;
 namespace Praetor.Dns.Recursion;
 
 /// <summary>
-/// Asks other DNS servers, the recursors, for names outside of our zones. Each question has a socket of its own, so
-/// that a slow recursor delays no other question, and a forger must guess the port besides the ID (RFC 5452). From any
-/// thread.
+/// Forwards queries to the recursors, the upstream DNS servers. Each query has its own socket, so a slow recursor
+/// delays no other query, and an attacker must guess the port as well as the ID (RFC 5452). Thread-safe.
 /// </summary>
 internal sealed partial class Recursors(DnsSeams seams)
 {
-    // Each has a socket and 64 KiB. Questions beyond fail at once, and their clients ask another server.
+    // Each running query holds a socket and a buffer of over 64 KiB. Further queries fail at once.
     internal const int RunningMax = 512;
 
     private static readonly TimeSpan LogEvery = TimeSpan.FromSeconds(10);
@@ -26,13 +25,13 @@ internal sealed partial class Recursors(DnsSeams seams)
     private int _running;
 
     /// <summary>
-    /// The answer of the first recursor that has one, with the ID of the question; null if none has. An answer is also
-    /// that there is no such name. The next recursor is asked where one refuses, fails or takes too long.
+    /// Tries the recursors in turn, and returns the first NOERROR or NXDOMAIN response, with the query's ID. Returns
+    /// null if there is no such response, or if too many queries are running.
     /// </summary>
-    /// <param name="question">A whole message.</param>
+    /// <param name="question">The complete query message.</param>
     /// <param name="transport">How it is sent.</param>
-    /// <param name="settings">Name the recursors.</param>
-    /// <param name="cancellationToken">Gives up.</param>
+    /// <param name="settings">Provide the recursors and their timeout.</param>
+    /// <param name="cancellationToken">Cancels the query.</param>
     public async ValueTask<byte[]?> AskAsync(
         byte[] question,
         Transport transport,
@@ -89,7 +88,7 @@ internal sealed partial class Recursors(DnsSeams seams)
         using var deadline = new CancellationTokenSource(settings.RecursorTimeout, seams.Time);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         byte[] sent = [.. question];
-        // The client chose its ID and may be the one who forges.
+        // Use a random ID. The client knows its own ID, and could use it to forge a response.
         RandomNumberGenerator.Fill(sent.AsSpan(0, sizeof(ushort)));
         try
         {
