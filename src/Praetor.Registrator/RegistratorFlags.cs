@@ -13,7 +13,7 @@ namespace Praetor.Registrator;
 /// <param name="flags">Gets the declarations.</param>
 public sealed class RegistratorFlags(GoFlagSet flags)
 {
-    // A month in seconds, which every timer takes.
+    // 30 days in seconds, which is within the range of .NET timers.
     private const long PeriodMax = 30 * 24 * 3600;
 
     private readonly GoFlag<string> _ip = flags.AddString("ip", "", "The address for published ports.");
@@ -75,12 +75,12 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         "Milliseconds between attempts to connect to the agent at startup."
     );
 
-    /// <summary>The settings, once the flags are parsed.</summary>
+    /// <summary>Validates the parsed flags and returns the settings.</summary>
     /// <param name="uri">The back end, such as <c>consul://localhost:8500</c>.</param>
     /// <param name="variable">Gives an environment variable, or null.</param>
     /// <param name="logger">Receives a warning for each setting that has no effect.</param>
-    /// <exception cref="FormatException">A value is wrong.</exception>
-    /// <exception cref="TemplateException"><c>-tags</c> is no template.</exception>
+    /// <exception cref="FormatException">A flag, the URI or an environment variable is invalid.</exception>
+    /// <exception cref="TemplateException"><c>-tags</c> is not a valid template.</exception>
     internal RegistratorSettings SettingsOf(string uri, Func<string, string?> variable, ILogger logger)
     {
         if (FaultOfPeriods() is { } fault)
@@ -176,7 +176,7 @@ public sealed class RegistratorFlags(GoFlagSet flags)
         return usesTls && host.SocketPath is null ? host with { Url = new Uri($"https://{host.Url.Authority}") } : host;
     }
 
-    // The usual socket comes first: outside a container every user can create a file in /tmp.
+    // Prefer the standard socket, because outside a container any user can create a file in /tmp.
     private static bool IsMountedInContainer(string socket) =>
         File.Exists(socket) && !File.Exists("/var/run/docker.sock");
 

@@ -7,11 +7,10 @@ using Praetor.Templates;
 namespace Praetor.Registrator;
 
 /// <summary>
-/// One run of <c>registrator</c>: connects the parts, and runs them until it is cancelled. It deregisters nothing when
-/// it ends.
+/// Runs the <c>registrator</c> command until it is cancelled. Services stay registered when it exits.
 /// </summary>
 /// <param name="web">For <c>httpGet</c> in <c>-tags</c>.</param>
-/// <param name="time">The clock of all periods and time limits.</param>
+/// <param name="time">The clock for all intervals and timeouts.</param>
 /// <param name="logger">The program calls it from one thread at a time.</param>
 public sealed class RegistratorProgram(IWebClient web, TimeProvider time, ILogger logger)
 {
@@ -41,14 +40,15 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, ILogge
         }
         catch (OperationCanceledException) when (stopping.IsCancellationRequested)
         {
-            // The only way in which it ends.
+            // Cancellation is the normal way to stop.
         }
 
         return true;
     }
 
     /// <summary>
-    /// With a limited number of attempts, waits for the agent's first answer. Otherwise the loop does.
+    /// Waits until the agent responds, and throws when <c>-retry-attempts</c> is used up. If that flag is negative, it
+    /// returns at once and the sync loop retries instead.
     /// </summary>
     private async Task ReachAsync(ApiClient agent, RegistratorSettings settings, CancellationToken stopping)
     {
@@ -78,7 +78,8 @@ public sealed class RegistratorProgram(IWebClient web, TimeProvider time, ILogge
         var events = new EngineEvents(engine, time);
         var loop = new RegistratorLoop(settings, new(engine, settings, web, time), agent.Agent, time, logger);
         Task[] both = [events.RunAsync(stopping), loop.RunAsync(events.Inbox, stopping)];
-        // Both end only by an exception. An unexpected one ends the process, so the other task is not waited for.
+        // Both tasks finish only by throwing. An unexpected exception terminates the process, so the other task is not
+        // awaited in that case.
         var first = await Task.WhenAny(both);
         await (stopping.IsCancellationRequested ? Task.WhenAll(both) : first);
     }

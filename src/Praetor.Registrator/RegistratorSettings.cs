@@ -4,24 +4,26 @@ using Praetor.RestClient.Connecting;
 
 namespace Praetor.Registrator;
 
-/// <summary>What the command line and the environment ask for, validated.</summary>
+/// <summary>The validated settings from the command line and the environment.</summary>
 internal sealed record RegistratorSettings
 {
     public required ClientSettings Agent { get; init; }
 
     public required DockerHost Engine { get; init; }
 
-    /// <summary>Null if the engine is asked without TLS.</summary>
+    /// <summary>Null if the connection to the engine does not use TLS.</summary>
     public required ClientTlsSettings? EngineTls { get; init; }
 
     public required ServiceOptions Services { get; init; }
 
     public required TagTemplate Tags { get; init; }
 
-    /// <summary><c>-owner</c>; empty for the one that follows from the engine.</summary>
+    /// <summary>
+    /// <c>-owner</c>. If it is empty, the owner is derived from the engine's name and data directory.
+    /// </summary>
     public required string Owner { get; init; }
 
-    /// <summary>The time between two lists of all containers; null for the default.</summary>
+    /// <summary>The interval at which all containers are listed. Null selects the default of one minute.</summary>
     public required TimeSpan? Resync { get; init; }
 
     /// <summary>
@@ -30,7 +32,8 @@ internal sealed record RegistratorSettings
     public required bool CleansUp { get; init; }
 
     /// <summary>
-    /// How often the first request to the agent is repeated before the process ends; negative for no end.
+    /// How many times the first request to the agent is retried before the process exits. A negative value retries
+    /// forever.
     /// </summary>
     public required long RetryAttempts { get; init; }
 

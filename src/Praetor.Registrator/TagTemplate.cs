@@ -8,26 +8,26 @@ using Praetor.Templates.Values;
 
 namespace Praetor.Registrator;
 
-/// <summary>The value of <c>-tags</c>: a Go template over the engine's answer to an inspection.</summary>
+/// <summary>The value of <c>-tags</c>: a Go template that receives the result of inspecting a container.</summary>
 internal sealed class TagTemplate
 {
-    // A template names a few addresses; more means a loop that makes new ones.
+    // A normal template fetches only a few URLs. The limit stops a loop that keeps generating new URLs.
     private const int UrlsMax = 16;
 
     private static readonly GoType StringMap = GoType.MapOf(GoType.String, GoType.String);
 
     private readonly string _text;
 
-    /// <exception cref="TemplateException">The text is no template.</exception>
+    /// <exception cref="TemplateException">The text is not a valid template.</exception>
     public TagTemplate(string text)
     {
         _text = text;
         _ = Parse(new WebResponses());
     }
 
-    /// <summary>The tags, with commas between them.</summary>
+    /// <summary>Renders the template, and returns the comma-separated tags.</summary>
     /// <exception cref="TemplateException">An action has failed.</exception>
-    /// <exception cref="IOException">An address of <c>httpGet</c> gave no answer, or an error.</exception>
+    /// <exception cref="IOException">An <c>httpGet</c> request got no response, or an error status.</exception>
     public async Task<string> ExecuteAsync(EngineJson inspection, IWebClient web, CancellationToken cancellationToken)
     {
         var members = inspection.Members.Append(("ID", inspection["Id"]));
@@ -107,7 +107,7 @@ internal sealed class TagTemplate
         return string.Join(texts[1], texts[2].Split(texts[0], partsMax));
     }
 
-    /// <summary>A negative index counts from the end, and one beyond an end gives the item at that end.</summary>
+    /// <summary>A negative index counts from the end. An index out of range selects the nearest item.</summary>
     private static string ItemOf(IReadOnlyList<string> items, nint at) =>
         items.Count == 0 ? "" : items[(int)Math.Clamp(at < 0 ? items.Count + at : at, 0, items.Count - 1)];
 

@@ -3,8 +3,7 @@ using System.Globalization;
 namespace Praetor.Registrator.Containers;
 
 /// <summary>
-/// What decides about the services of one container: the engine's answer to an inspection, and what events have said
-/// since.
+/// The data that determines a container's services: the result of inspecting it, updated by later events.
 /// </summary>
 /// <remarks>https://docs.docker.com/reference/api/engine/ ("Inspect a container")</remarks>
 internal sealed record Container
@@ -23,7 +22,7 @@ internal sealed record Container
     /// <summary>Whether its entry point or its command is <c>registrator</c>.</summary>
     public required bool IsRegistrator { get; init; }
 
-    /// <summary>Also true while it is paused; false while it waits for its restart.</summary>
+    /// <summary>True while the container runs or is paused. False while it waits to be restarted.</summary>
     public required bool IsRunning { get; init; }
 
     public required int ExitCode { get; init; }
@@ -44,7 +43,8 @@ internal sealed record Container
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 
     /// <summary>
-    /// The variables and then the labels that begin with <c>SERVICE_</c>, by the rest of their names in lower case.
+    /// The environment variables, then the labels, that start with <c>SERVICE_</c>. The names are in lower case and
+    /// lack that prefix.
     /// </summary>
     public required IReadOnlyList<(string Name, string Value)> Settings { get; init; }
 
@@ -57,14 +57,18 @@ internal sealed record Container
     public required string StopSignal { get; init; }
 
     /// <summary>
-    /// How long the engine waits between that signal and SIGKILL; zero if the container does not say.
+    /// How long the engine waits between the stop signal and SIGKILL. Zero if the container sets no timeout.
     /// </summary>
     public required TimeSpan StopTimeout { get; init; }
 
-    /// <summary>The output of the template <c>-tags</c>, which is executed once for a run.</summary>
+    /// <summary>
+    /// The output of the <c>-tags</c> template, which is rendered once for each run of the container.
+    /// </summary>
     public string Tags { get; init; } = "";
 
-    /// <summary>Until when it counts as being stopped; null if it got no signal to stop in this run.</summary>
+    /// <summary>
+    /// The monotonic time until which the container counts as stopping. Null if this run has received no stop signal.
+    /// </summary>
     public TimeSpan? StopsUntil { get; init; }
 
     public string ShortId => Shorten(Id);

@@ -10,7 +10,7 @@ internal abstract record ContainerEvent(string Id)
     public static ContainerEvent? Of(EngineJson message)
     {
         var (id, attributes) = (message["Actor"]["ID"].Text, message["Actor"]["Attributes"]);
-        // The action of a health check goes on with its result: "health_status: healthy".
+        // The action of a health event includes the result, as in "health_status: healthy".
         ContainerEvent? found = (message["Type"].Text, message["Action"].Text.Split(':')[0]) switch
         {
             ("container", "start" or "health_status") => new Changed(id),
@@ -25,10 +25,10 @@ internal abstract record ContainerEvent(string Id)
     private static int NumberOf(EngineJson text) =>
         int.TryParse(text.Text, CultureInfo.InvariantCulture, out var number) ? number : 0;
 
-    /// <summary>Only an inspection tells what has changed.</summary>
+    /// <summary>The container has started, or its health or networks have changed. It must be inspected.</summary>
     public sealed record Changed(string Id) : ContainerEvent(Id);
 
-    /// <summary>The container's process has ended.</summary>
+    /// <summary>The container's process has exited.</summary>
     public sealed record Ended(string Id, int ExitCode) : ContainerEvent(Id);
 
     /// <summary>The engine has sent the signal of this number, to stop the container or for another reason.</summary>

@@ -8,8 +8,7 @@ namespace Praetor.Registrator.Containers;
 internal sealed record ContainerPort(int Number, bool IsUdp)
 {
     /// <summary>
-    /// Whether the engine forwards nothing for it, so that clients connect to the port itself: in the host's network,
-    /// or with macvlan.
+    /// Whether clients connect to the port without forwarding by the engine, as with host networking or macvlan.
     /// </summary>
     public bool IsDirect { get; init; }
 

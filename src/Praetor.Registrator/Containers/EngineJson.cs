@@ -3,8 +3,8 @@ using Praetor.Model.Json;
 namespace Praetor.Registrator.Containers;
 
 /// <summary>
-/// A value in an answer of the engine. What is absent or has another type reads as empty, because engines and their
-/// versions differ in both.
+/// A JSON value in a response from the container engine. A missing value or a value of another type reads as empty,
+/// because responses differ between engines and versions.
 /// </summary>
 /// <param name="Value">As <see cref="GoJson.DecodeDynamic"/> gives it.</param>
 internal readonly record struct EngineJson(object? Value)

@@ -1,16 +1,16 @@
 namespace Praetor.Registrator.Containers;
 
 /// <summary>
-/// The containers that run or that a service of the agent names, and which of them must be inspected. Pure: the driver
-/// passes on events and answers.
+/// Tracks the containers that are running or that one of the agent's services refers to, and which of them must be
+/// inspected. Pure: the driver passes in events and inspection results.
 /// </summary>
 internal sealed class KnownContainers
 {
     private const int KillSignal = 9;
 
-    // A container that outlives the signal gets its services back after this time, or after its own timeout if that is
-    // longer. The event does not say whether a SIGKILL will follow; Docker waits 10 seconds by default, and few
-    // operators ask for more than 120.
+    // If a container survives its stop signal, its services are registered again after this time, or after its own stop
+    // timeout if that is longer. The event does not say whether SIGKILL will follow. Docker waits 10 seconds by
+    // default, and few operators configure more than 120.
     private static readonly TimeSpan StopTimeMin = TimeSpan.FromMinutes(2);
 
     // Null for an ID that the engine does not know.
@@ -22,7 +22,7 @@ internal sealed class KnownContainers
 
     public IEnumerable<Container> Running => _byId.Values.OfType<Container>().Where(static it => it.IsRunning);
 
-    /// <summary>By the whole ID or its short form; null if it is not known.</summary>
+    /// <summary>Finds a container by its full or short ID. Returns null if it is unknown.</summary>
     public Container? Find(string id) =>
         _byId.TryGetValue(id, out var exact) ? exact : _byId.Values.FirstOrDefault(it => it?.ShortId == id);
 
@@ -39,8 +39,7 @@ internal sealed class KnownContainers
         switch (happened, _byId.GetValueOrDefault(happened.Id))
         {
             case (ContainerEvent.Ended ended, { } known):
-                // Without an inspection: an engine that shuts down answers none, and a container may be removed at
-                // once.
+                // Do not rely on an inspection: the engine may be shutting down, or may remove the container at once.
                 _byId[known.Id] = known with
                 {
                     IsRunning = false,
@@ -58,18 +57,16 @@ internal sealed class KnownContainers
         }
     }
 
-    /// <summary>Asks for an inspection of all that run, by the engine's list or by what was known.</summary>
+    /// <summary>Marks the listed containers, and those last known to be running, for inspection.</summary>
     public void Compare(IEnumerable<string> listed) =>
         _stale.UnionWith(listed.Concat(Running.Select(static it => it.Id)));
 
-    /// <summary>
-    /// Drops the inspections that are asked for. The caller makes up for them with <see cref="Compare"/>.
-    /// </summary>
+    /// <summary>Drops the pending inspections. The caller must call <see cref="Compare"/> later to catch up.</summary>
     public void ForgetStale() => _stale.Clear();
 
     /// <summary>
-    /// Asks for an inspection of the unknown containers that services name, and forgets ended ones that no service
-    /// names.
+    /// Marks the unknown containers that services refer to for inspection. Forgets the stopped containers that no
+    /// service refers to.
     /// </summary>
     public void Track(IReadOnlySet<string> named)
     {
@@ -88,17 +85,18 @@ internal sealed class KnownContainers
         _byId.GetValueOrDefault(inspected.Id) is { } known && known.StartedAt == inspected.StartedAt ? known : null;
 
     /// <summary>
-    /// Takes the answer to an inspection. A run keeps its name, since a new service ID would reset the check.
+    /// Stores the result of an inspection. A renamed container keeps its old name until it restarts, because a new
+    /// service ID would reset the check.
     /// </summary>
-    /// <param name="id">What was asked for.</param>
+    /// <param name="id">The full or short ID that was inspected.</param>
     /// <param name="inspected">Null if the engine has no such container.</param>
     public void Learn(string id, Container? inspected)
     {
         _stale.Remove(id);
-        // The engine also answers with a container that has the ID as its name.
+        // The engine also matches names, so it may return another container whose name equals this ID.
         if (inspected is null || !inspected.Id.StartsWith(id, StringComparison.Ordinal))
         {
-            // The exit code of a removed container still decides about its services.
+            // Keep a removed container's exit code, which -deregister=on-success needs.
             _byId[id] = _byId.GetValueOrDefault(id) is { IsRunning: false } ended ? ended : null;
             return;
         }

@@ -5,7 +5,8 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// Compares the services that the containers ask for with the agent's, and gives the requests that make them equal.
+/// Compares the containers' desired services with the agent's services, and computes the requests that bring the agent
+/// in sync.
 /// </summary>
 internal sealed record Comparison
 {
@@ -21,22 +22,20 @@ internal sealed record Comparison
     /// <summary>The agent's checks, by their IDs.</summary>
     public required IReadOnlyDictionary<string, HealthCheck> Checks { get; init; }
 
-    /// <summary>Whether to remove what gliderlabs/registrator has left of containers that no longer run.</summary>
+    /// <summary>Whether to replace or remove the services that gliderlabs/registrator has left behind.</summary>
     public bool TakesOver { get; init; }
 
     /// <summary>Whether to remove also the services that <c>-deregister</c> keeps.</summary>
     public bool CleansUp { get; init; }
 
-    /// <summary>
-    /// Whether to report the engine's health status also where the agent has it, which renews its TTL.
-    /// </summary>
+    /// <summary>Whether to report unchanged health statuses too, which renews the TTL of their checks.</summary>
     public bool Renews { get; init; }
 
     private Ownership Ownership => new(Machine, Containers);
 
     /// <summary>
-    /// The requests in the order in which to send them, removals first; and lines for the log about what gets no
-    /// service.
+    /// Returns the requests in sending order, starting with the removal of unwanted services. The notes are log lines
+    /// that explain, for example, why a port was ignored.
     /// </summary>
     public (List<ServiceChange> Changes, List<string> Notes) At(TimeSpan now)
     {
@@ -93,7 +92,7 @@ internal sealed record Comparison
             var isOtherContainer = mark is not null && Container.Shorten(mark.Container) != service.Container;
             if (check is not null && (isOtherContainer || (service.Check is null && mark is { HasCheck: true })))
             {
-                // A registration would leave the check of the earlier container, or its status.
+                // Deregister first, because registering again would keep the old check or its status.
                 yield return new ServiceChange.Deregister(service.Id, service.Container);
                 check = null;
             }

@@ -13,14 +13,14 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
     private const string OfEngine = "engine:";
 
     /// <summary>
-    /// The owner unless <c>-owner</c> names one. The engine's own ID would not do: cloned machines share Docker's, and
-    /// Podman's changes with each request.
+    /// Returns the default for <c>-owner</c>. The engine's ID is unsuitable: cloned hosts share Docker's ID, and
+    /// Podman's ID changes with each request.
     /// </summary>
-    /// <param name="engine">The answer to <c>GET /info</c>.</param>
+    /// <param name="engine">The response to <c>GET /info</c>.</param>
     public static string OwnerOf(EngineJson engine) =>
         $"{OfEngine}{engine["Name"].Text}:{engine["DockerRootDir"].Text}";
 
-    /// <summary>The containers that have to be known before anything is decided about these services.</summary>
+    /// <summary>Returns the IDs of the containers that these services refer to.</summary>
     public static SortedSet<string> ContainersNamedBy(IEnumerable<AgentService> services) =>
         new(
             services.Select(static it => ServiceMark.Of(it)?.Container ?? ContainerOfOldHost(it)).OfType<string>(),
@@ -28,15 +28,16 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
         );
 
     /// <summary>
-    /// Whether the mark has this owner, or names a container of this engine, whose machine has then been renamed.
+    /// Whether the mark belongs to this registrator. With default owners, a mark that names a container of this engine
+    /// also counts, because the host may have been renamed.
     /// </summary>
     public bool Owns(ServiceMark mark) =>
         mark.Owner == machine.Owner
         || (IsOfEngine(mark.Owner) && IsOfEngine(machine.Owner) && containers.Find(mark.Container) is not null);
 
     /// <summary>
-    /// Whether gliderlabs/registrator has made the ID of an unmarked service on this machine, or in a container of this
-    /// engine.
+    /// Whether an unmarked service has an ID that gliderlabs/registrator generated while it ran on this host or in a
+    /// container of this engine.
     /// </summary>
     public bool IsLeftBehind(AgentService service) =>
         ServiceMark.Of(service) is null
@@ -48,12 +49,10 @@ internal sealed partial class Ownership(Machine machine, KnownContainers contain
         );
 
     /// <summary>
-    /// Whether a wanted service may replace the agent's of the same ID. An unmarked one with a <c>SERVICE_ID</c> must
-    /// be recognizable.
+    /// Whether a desired service may replace the agent's service with the same ID. An unmarked service with a custom
+    /// <c>SERVICE_ID</c> is replaced only during a takeover, and only if its name and port match.
     /// </summary>
-    /// <param name="takesOver">
-    /// Whether the old registrator's services are taken over now. Later, an unmarked one is another program's.
-    /// </param>
+    /// <param name="takesOver">Whether this round takes over the services of gliderlabs/registrator.</param>
     public bool MayReplace(AgentService held, WantedService wanted, bool takesOver) =>
         ServiceMark.Of(held) is { } mark
             ? Owns(mark)

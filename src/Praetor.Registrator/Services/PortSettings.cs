@@ -4,8 +4,8 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// The <c>SERVICE_</c> settings that hold for one port. <c>SERVICE_80_X</c> beats <c>SERVICE_X</c>, and a label beats a
-/// variable.
+/// The <c>SERVICE_</c> settings for one port. <c>SERVICE_80_X</c> overrides <c>SERVICE_X</c>, and a label overrides an
+/// environment variable of the same name.
 /// </summary>
 internal sealed partial class PortSettings
 {
@@ -38,7 +38,8 @@ internal sealed partial class PortSettings
     public string? this[string name] => _values.GetValueOrDefault(name) is { Length: > 0 } value ? value : null;
 
     /// <summary>
-    /// The items between commas; <c>\,</c> is a comma. They are reversed, as gliderlabs/registrator has them.
+    /// Splits a comma-separated list, in which <c>\,</c> is a literal comma. Returns the tags in reverse order, as
+    /// gliderlabs/registrator does.
     /// </summary>
     public static IEnumerable<string> TagsOf(string? list) =>
         Separator()

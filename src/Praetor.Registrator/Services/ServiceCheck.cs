@@ -5,8 +5,8 @@ using Praetor.Registrator.Containers;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>The check that the <c>SERVICE_CHECK_</c> settings of a port ask for.</summary>
-/// <param name="Definition">As the agent takes it. Durations stay texts: the agent says what is wrong with one.</param>
+/// <summary>The health check that a port's <c>SERVICE_CHECK_</c> settings define.</summary>
+/// <param name="Definition">The check in the agent's JSON format. The agent validates the durations.</param>
 /// <param name="Result">
 /// What to report to the agent, if the check follows the engine's health status; otherwise null.
 /// </param>
@@ -18,7 +18,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
     /// </summary>
     public static readonly TimeSpan RenewalPeriod = TimeSpan.FromSeconds(30);
 
-    /// <summary>Null if the settings ask for none.</summary>
+    /// <summary>Builds the check, or returns null if the settings define none.</summary>
     /// <param name="exposed">The port inside the container.</param>
     /// <param name="target">Where the agent reaches the service.</param>
     public static ServiceCheck? Of(PortSettings settings, Container container, int exposed, Endpoint target)
@@ -80,7 +80,7 @@ internal sealed record ServiceCheck(JsonObject Definition, CheckResult? Result)
             return null;
         }
 
-        // Without the slash, "@host/" would make the agent ask another host.
+        // Without the slash, the path "@host/" would send the agent's request to another host.
         var check = new JsonObject { ["HTTP"] = $"{scheme}://{target}{(path is ['/' or '?', ..] ? "" : "/")}{path}" };
         Set(check, "Method", settings[$"check_{scheme}_method"]);
         return check;

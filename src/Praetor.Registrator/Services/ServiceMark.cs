@@ -6,11 +6,11 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// The pair in a service's metadata that says who has registered it for which container. It is all the state there is,
-/// so a registrator needs no disk.
+/// The service metadata entry that records which registrator registered the service, and for which container. It is the
+/// only persistent state, so a registrator needs no disk.
 /// </summary>
 /// <param name="Container">The container's whole ID.</param>
-/// <param name="CheckDigest">Changes with the definition of the check, which the agent does not show.</param>
+/// <param name="CheckDigest">A hash of the check's definition, which the agent does not return.</param>
 /// <param name="Owner">See <see cref="Machine.Owner"/>.</param>
 internal sealed record ServiceMark(string Container, string CheckDigest, string Owner)
 {

@@ -3,19 +3,19 @@ using Praetor.Model.Services;
 
 namespace Praetor.Registrator.Services;
 
-/// <summary>A service that the agent is to have for one port of a container.</summary>
+/// <summary>The desired service registration for one port of a container.</summary>
 internal sealed record WantedService
 {
     public required string Id { get; init; }
 
     public required string Name { get; init; }
 
-    /// <summary>An empty address is the node's.</summary>
+    /// <summary>An empty address means that the service uses the node's address.</summary>
     public required Endpoint Endpoint { get; init; }
 
     public required IReadOnlyList<string> Tags { get; init; }
 
-    /// <summary>With the <see cref="ServiceMark"/>, which has a digest of the check.</summary>
+    /// <summary>Includes the <see cref="ServiceMark"/>, which has a digest of the check.</summary>
     public required SortedDictionary<string, string> Meta { get; init; }
 
     public required ServiceCheck? Check { get; init; }
@@ -32,7 +32,7 @@ internal sealed record WantedService
         && Meta.All(pair => held.Meta.GetValueOrDefault(pair.Key) == pair.Value);
 
     /// <summary>The body of the registration, as JSON.</summary>
-    /// <param name="status">With which the check begins; null for what the settings say.</param>
+    /// <param name="status">The check's initial status. Null uses the status from the settings.</param>
     public string Definition(string? status)
     {
         var check = Check?.Definition.DeepClone();

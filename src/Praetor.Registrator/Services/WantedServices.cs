@@ -3,7 +3,7 @@ using Praetor.Registrator.Containers;
 namespace Praetor.Registrator.Services;
 
 /// <summary>
-/// The services that the running containers ask for. docs/howto/register-containers.md has the rules.
+/// Computes the desired services of the running containers. docs/howto/register-containers.md has the rules.
 /// </summary>
 internal sealed class WantedServices
 {
@@ -19,7 +19,7 @@ internal sealed class WantedServices
     {
         (_containers, _options, _machine) = (containers, options, machine);
         _hostAddress = machine.AddressBeside(containers.Running);
-        // Of two containers with the same SERVICE_ID the newer one has the service: it replaces the other.
+        // If two containers have the same SERVICE_ID, the one that started last gets the service.
         foreach (var container in containers.Running.OrderByDescending(static it => it.StartedAt))
         {
             var isStopping = options.Deregistration == Deregistration.OnStop && container.StopsUntil > now;
@@ -67,7 +67,8 @@ internal sealed class WantedServices
     }
 
     /// <summary>
-    /// The ID is in the path of the request that deregisters, which the agent would redirect or refuse.
+    /// Whether the ID is safe in the URL path of a deregistration. The agent redirects or rejects a path with control
+    /// characters, empty segments or dot segments.
     /// </summary>
     private static bool IsRemovable(string id) =>
         !id.Any(char.IsControl) && !id.Split('/').Any(static segment => segment is "" or "." or "..");

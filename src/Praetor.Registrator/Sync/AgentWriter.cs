@@ -14,19 +14,19 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
     // An agent without a leader holds a registration for seven seconds.
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(30);
 
-    // Each refusal leaves an error in the agent's log, and most last until an operator acts.
+    // Back off, because each rejection logs an error on the agent, and most causes need an operator to fix them.
     private static readonly Backoff Repeats = new(TimeSpan.FromSeconds(2), TimeSpan.FromMinutes(1));
 
-    // Of the last round's changes, those that the agent has refused, and all registrations: the agent accepts some that
-    // it does not keep as they were sent, such as a check with a TTL of zero.
+    // The last round's rejected changes and all of its registrations. Registrations are included because the agent
+    // accepts some without storing them as they were sent, such as a check with a TTL of zero.
     private Dictionary<ServiceChange, Attempt> _attempts = [];
 
     /// <summary>
-    /// Sends the changes in their order; one that is refused or has no effect gets a line in the notes, and is repeated
-    /// after a pause.
+    /// Sends the changes in order. A change that is rejected or has no effect is reported in the notes, and a later
+    /// call retries it with backoff.
     /// </summary>
     /// <returns>Whether the agent has accepted all removals.</returns>
-    /// <exception cref="ApiException">The agent does not answer.</exception>
+    /// <exception cref="ApiException">The agent does not respond.</exception>
     public async Task<bool> ApplyAsync(List<ServiceChange> changes, List<string> notes, CancellationToken stopping)
     {
         Dictionary<ServiceChange, Attempt> attempts = [];
@@ -52,8 +52,8 @@ internal sealed class AgentWriter(AgentApi agent, TimeProvider time, ILogger log
         return !attempts.Keys.Any(static it => it is ServiceChange.Deregister);
     }
 
-    /// <summary>Runs one request within the time limit.</summary>
-    /// <exception cref="ApiException">The agent refuses, or does not answer in time.</exception>
+    /// <summary>Sends one request with a timeout.</summary>
+    /// <exception cref="ApiException">The request fails, is rejected or times out.</exception>
     public async Task<T> RequestAsync<T>(Func<CancellationToken, Task<T>> request, CancellationToken stopping)
     {
         using var limit = new ResettableTimeout(ResponseTimeout, time, stopping);

@@ -20,21 +20,23 @@ internal sealed class ContainerReader(
     TimeProvider time
 )
 {
-    // At once: containers that hang then cost a round one timeout, and not one each.
+    // Inspections run concurrently, so hanging containers cost one timeout per batch instead of one each.
     private const int InspectionsMax = 16;
 
-    // So that rounds wait for a container that hangs a sixth of the time at most.
+    // A retry waits this many times as long as the failed inspection took. A hanging container therefore blocks the
+    // loop for at most a sixth of the time.
     private const int RestPerFailureTime = 5;
 
-    // For the template with all its requests; one that takes longer is executed again later.
+    // Covers the template and all of its HTTP requests. After a timeout, the inspection is retried later.
     private static readonly TimeSpan TemplateTimeout = TimeSpan.FromSeconds(10);
 
     private Dictionary<string, (string Fault, TimeSpan RetryAt)> _failed = [];
 
     /// <param name="known">
-    /// Its address stays if the resolver fails, which would otherwise change all services; null at the start.
+    /// The previous result, or null at startup. Its address is kept if name resolution fails, so that a DNS failure
+    /// does not change every service.
     /// </param>
-    /// <exception cref="IOException">The engine does not answer.</exception>
+    /// <exception cref="IOException">The request to the engine fails.</exception>
     public async Task<Machine> MachineAsync(Machine? known, CancellationToken stopping)
     {
         var about = await engine.GetAsync("/info", stopping) ?? throw new IOException("GET /info: not found");
@@ -51,16 +53,16 @@ internal sealed class ContainerReader(
         };
     }
 
-    /// <summary>The IDs of the containers that run.</summary>
-    /// <exception cref="IOException">The engine does not answer with a list.</exception>
+    /// <summary>Returns the IDs of the running containers.</summary>
+    /// <exception cref="IOException">The request fails, or the response is not a list.</exception>
     public async Task<List<string>> ListAsync(CancellationToken stopping) =>
         await engine.GetAsync("/containers/json", stopping) is { Value: IReadOnlyList<object?> } list
             ? [.. list.Items.Select(static it => it["Id"].Text).Where(static id => id.Length > 0)]
             : throw new IOException("GET /containers/json: the response is not a list");
 
     /// <summary>
-    /// Inspects the stale containers. One that fails stays stale, with a line in the notes, and rests for longer than
-    /// it took.
+    /// Inspects the stale containers. If an inspection fails, the container keeps its previous data and the error is
+    /// added to the notes. The retry waits longer than the failed call took.
     /// </summary>
     public async Task InspectAsync(KnownContainers containers, List<string> notes, CancellationToken stopping)
     {
@@ -137,14 +139,14 @@ internal sealed class ContainerReader(
     {
         try
         {
-            // Only the first counts: for the own host name .NET appends the addresses of all interfaces.
+            // Use only the first IPv4 address. For the local host name, .NET appends those of all interfaces.
             var addresses = await NameLookups.Shared.ResolveAsync(hostName, stopping);
             var first = addresses.FirstOrDefault(static it => it.AddressFamily == AddressFamily.InterNetwork);
             return first is not null && IPAddress.IsLoopback(first) ? "" : first?.ToString();
         }
         catch (SocketException)
         {
-            // Without an earlier address the services get the node's, and the log says so.
+            // The caller falls back to the previous address, or else to the node's address.
             return null;
         }
     }

@@ -22,14 +22,14 @@ namespace Praetor.Registrator.Sync;
 /// </remarks>
 internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, TimeProvider time) : IDisposable
 {
-    // The list takes one or two kilobytes for each container. A longer answer fails.
+    // The container list takes one or two kilobytes per container. A response above this limit is an error.
     private const int ResponseLengthMax = 32 * 1024 * 1024;
 
-    // An event has the labels of its container. A longer one ends the stream.
+    // An event includes its container's labels. An event above this limit closes the stream.
     private const int EventLengthMax = 1024 * 1024;
 
-    // An inspection waits while its container starts or stops, and a round waits for the inspection. It is repeated
-    // later.
+    // An inspection blocks while its container starts or stops, which delays the whole round. An inspection that times
+    // out is retried later.
     private static readonly TimeSpan ResponseTimeout = TimeSpan.FromSeconds(10);
 
     // The engine sends nothing while nothing happens, so only a new subscription shows that the connection still works.
@@ -42,7 +42,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
         MaxResponseContentBufferSize = ResponseLengthMax,
     };
 
-    /// <summary>The answer to a GET; null for the status 404.</summary>
+    /// <summary>Sends a GET request and returns the JSON response, or null for status 404.</summary>
     public async Task<EngineJson?> GetAsync(string path, CancellationToken cancellationToken)
     {
         using var limit = new ResettableTimeout(ResponseTimeout, time, cancellationToken);
@@ -64,9 +64,10 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
     }
 
     /// <summary>
-    /// Passes on events in the engine's order. Returns after a long silence; the end of the stream is a failure.
+    /// Delivers events in the engine's order. Returns after five minutes without an event, and throws if the stream
+    /// closes.
     /// </summary>
-    /// <param name="receive">First gets null: from then on no event is missed.</param>
+    /// <param name="receive">Is first called with null, to signal that the subscription is active.</param>
     public async Task FollowAsync(Func<ContainerEvent?, ValueTask> receive, CancellationToken cancellationToken)
     {
         const string Path = "/events";
@@ -102,7 +103,7 @@ internal sealed class EngineClient(DockerHost host, ClientTlsSettings? tls, Time
 
     public void Dispose() => _http.Dispose();
 
-    // The engine's errors are one sentence; a proxy before it may send a page.
+    // The engine's errors are short, but a proxy in front of it may send a whole page.
     private static string BeginningOf(byte[] body) =>
         Encoding.UTF8.GetString(body, 0, Math.Min(body.Length, 300)).Trim();
 

@@ -30,11 +30,12 @@ internal sealed class RegistratorLoop(
     ILogger logger
 )
 {
-    // How long an agent that has restarted empty lacks the services at most. An idle round reads its services and
-    // checks.
+    // Bounds the time to notice that a restarted agent has lost its services. An idle round only reads the agent's
+    // services and checks.
     private static readonly TimeSpan RoundPeriod = TimeSpan.FromSeconds(2);
 
-    // Without -resync: how long a dropped event goes unnoticed. A list costs an inspection of each container.
+    // The default for -resync. It bounds how long a dropped event goes unnoticed. Each listing causes an inspection of
+    // every running container.
     private static readonly TimeSpan ListPeriod = TimeSpan.FromMinutes(1);
 
     private readonly long _began = time.GetTimestamp();
@@ -47,7 +48,8 @@ internal sealed class RegistratorLoop(
     private bool _isSubscribed;
     private bool _isSweepDue = true;
 
-    // Zero after a new connection to the engine or the agent, either of which may have another name or address then.
+    // When the next listing is due. It is reset to zero when the engine or the agent reconnects, because their name or
+    // address may have changed.
     private TimeSpan _listAt;
     private TimeSpan _renewAt;
     private HashSet<string> _logged = [];
@@ -69,12 +71,12 @@ internal sealed class RegistratorLoop(
             catch (ApiException failure)
             {
                 notes.Add($"The agent does not respond: {failure.Message}");
-                // A list takes the place of the inspections, which would otherwise pile up while the agent is away.
+                // Pending inspections would pile up while the agent is down. The next listing replaces them.
                 _containers.ForgetStale();
                 _listAt = TimeSpan.Zero;
             }
 
-            // A note is logged when it begins to hold, and not in every round.
+            // Log a note only if the previous round did not have it.
             foreach (var note in notes.Distinct().Where(note => !_logged.Contains(note)))
             {
                 logger.LogNote(note);
@@ -139,7 +141,7 @@ internal sealed class RegistratorLoop(
         };
         var (changes, ignored) = comparison.At(Now);
         notes.AddRange(ignored);
-        // Without the engine no health status is known, and the checks that follow it expire.
+        // While the engine is unreachable, health is unknown. Send no reports, and let the TTL checks expire.
         changes.RemoveAll(change => !isEngineRead && change is ServiceChange.Report);
         var hasRemovedAll = await _writer.ApplyAsync(changes, notes, stopping);
         _isSweepDue &= !(sweeps && hasRemovedAll);
@@ -190,7 +192,8 @@ internal sealed class RegistratorLoop(
         }
         catch (ApiException refusal) when (refusal.Status == HttpStatusCode.Forbidden)
         {
-            // The token need not have agent:read: on loopback the agent reaches the ports of its own machine too.
+            // The ACL token may lack agent:read. Checks then use loopback, which works if the agent runs on the
+            // container host.
             return machine;
         }
     }
