@@ -12,10 +12,8 @@ namespace Praetor.Gossip.Pool;
 
 /// <summary>
 /// A member of a gossip pool on a real or simulated network: owns the core, the sockets, the snapshot and their loops.
-/// ; the other members may be called from any thread until the loops stop; calls in progress are cancelled then.>Call
-/// <see cref="Run"/> first. After that, any thread may use the pool. Calls that are in progress when the loops stop are
-/// cancelled.>; the other members may be called from any thread until the loops stop; calls in progress are cancelled
-/// then.
+/// Call <see cref="Run"/> first. After that, any thread may use the pool. Calls that are in progress when the loops
+/// stop are cancelled.
 /// </summary>
 public sealed class GossipPool : IAsyncDisposable
 {
