@@ -34,11 +34,8 @@ public static class MemoryShares
     /// <summary>Raft entries that are not yet stored and applied.</summary>
     public static readonly MemoryShare RaftLog = new(4);
 
-    /// <summary>The gossip streams that are still arriving, half for accepted and half for dialed streams.</summary>
-    public static readonly MemoryShare Gossip = new(4);
-
-    /// <summary>The objects of an idle agent.</summary>
-    public static readonly MemoryShare Runtime = new(4);
+    /// <summary>The objects of an idle agent, including the members of its gossip pools.</summary>
+    public static readonly MemoryShare Runtime = new(8);
 
     /// <summary>The parts of <see cref="Caches"/>. Tokens and certificates count with their usual sizes.</summary>
     public static class OfCaches
@@ -76,6 +73,9 @@ public static class MemoryShares
 
         /// <summary>What the subscribers of lists have seen.</summary>
         public static readonly MemoryShare SubscribedLists = new(12);
+
+        /// <summary>The gossip messages that are still arriving in one direction. One can have 20 MiB.</summary>
+        public static readonly MemoryShare GossipStreams = new(12.5);
 
         /// <summary>One message of a subscription.</summary>
         public static readonly MemoryShare EventBatch = new(4);

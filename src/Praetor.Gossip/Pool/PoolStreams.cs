@@ -39,10 +39,9 @@ internal sealed partial class PoolStreams(
     /// <summary>
     /// The size of each memory budget for partly received messages, in bytes. It holds thousands of typical messages.
     /// </summary>
-    private static readonly long ArrivingBytesMax = Math.Clamp(
-        MemoryShares.Gossip.Bytes / 2,
-        8 * 1024 * 1024,
-        64 * 1024 * 1024
+    private static readonly long ArrivingBytesMax = Math.Min(
+        64 * 1024 * 1024,
+        MemoryShares.Ceilings.GossipStreams.Bytes
     );
 
     // A peer with a wrong key is logged once an interval, not once for each of its streams.
