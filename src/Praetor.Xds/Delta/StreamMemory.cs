@@ -17,6 +17,11 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
     // One huge gateway must not keep small proxies from connecting.
     private const int ExpectedMax = 256;
 
+    // A token that registers thousands of services must not make one transparent proxy too costly for any account,
+    // because that proxy would get no more intentions. This many upstreams take a third of the account of a full server
+    // of 512 MiB. Only the memory pressure sees the further upstreams.
+    private const int ChargedMax = 2048;
+
     private readonly Stack<MemoryLease> _leases = [];
     private bool _isMeasured;
 
@@ -39,7 +44,7 @@ internal sealed class StreamMemory(QueueClient? client) : IDisposable
     public void Resize(int upstreams)
     {
         _isMeasured = true;
-        Charge(upstreams);
+        Charge(Math.Min(upstreams, ChargedMax));
     }
 
     public void Dispose() => ShrinkTo(0);

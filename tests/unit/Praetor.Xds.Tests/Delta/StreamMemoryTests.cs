@@ -29,4 +29,18 @@ public sealed class StreamMemoryTests
 
         Assert.Equal(0, queue.Memory.Leased);
     }
+
+    /// <summary>Bug: after 10,000 services had filled the state, the only proxy got no deny intention.</summary>
+    [Fact]
+    public void Full_server_has_room_for_one_proxy_with_any_number_of_upstreams()
+    {
+        const long heapBytes = 384 << 20;
+        var queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes, buffersMax: 0), TimeProvider.System);
+        queue.Rebalance(MemoryShares.State.ToBytes(heapBytes), restoringBytes: 0);
+        using var memory = new StreamMemory(queue.ClientOf("", address: null));
+
+        memory.Resize(upstreams: 10_000);
+
+        Assert.InRange(queue.Memory.Leased, 1, queue.Memory.Capacity / 2);
+    }
 }
