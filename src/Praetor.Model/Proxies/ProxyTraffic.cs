@@ -59,6 +59,9 @@ public sealed partial record CallCount
     public const string Failed = "failed";
     public const string Denied = "denied";
 
+    /// <summary>The client left before the response began, which shows neither a success nor a failure.</summary>
+    public const string Cancelled = "cancelled";
+
     /// <summary>Enough for the service, the address and the error of a connection.</summary>
     public const int ErrorLengthMax = 200;
 

@@ -9,7 +9,7 @@ namespace Praetor.Proxy.Reporting;
 /// <c>inbound</c> at an inbound listener, and for a caller with a certificate of the mesh; else <c>outbound</c>.
 /// </param>
 /// <param name="Status">That of HTTP; null for a TCP connection.</param>
-/// <param name="Outcome"><c>passed</c>, <c>denied</c> or <c>failed</c>.</param>
+/// <param name="Outcome"><c>passed</c>, <c>denied</c>, <c>cancelled</c> or <c>failed</c>.</param>
 internal readonly record struct TrafficSeries(
     string Direction,
     (string Source, string Destination) Services,

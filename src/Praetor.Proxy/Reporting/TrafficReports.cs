@@ -12,6 +12,8 @@ namespace Praetor.Proxy.Reporting;
 /// <param name="service">The name of the sidecar's service or of the gateway, for the labels of metrics.</param>
 internal sealed class TrafficReports(string service, CallCounts? calls, ProxyServices services, ProxyLog log)
 {
+    private readonly HangDetector _hangs = new(services.Time);
+
     public void Ended(Traffic traffic, IReadOnlyList<AccessLogFormat> accessLogs)
     {
         if (traffic.Failure is { Cause.Length: > 0 } failure)
@@ -48,11 +50,24 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
         var error = outcome == CallCount.Failed ? traffic.Failure?.Cause ?? "" : "";
         if (caller.Domain is not null && caller.Domain == tls?.OwnDomain && tls.OwnService == service)
         {
-            calls.Count(new(IsInbound: true, (caller.Service, ""), outcome), duration, error);
+            Count(new(IsInbound: true, (caller.Service, ""), outcome));
         }
         else if (caller == DownstreamIdentity.Anonymous && traffic.Cluster?.Destination.Target is { } target)
         {
-            calls.Count(new(IsInbound: false, target, outcome), duration, error);
+            Count(new(IsInbound: false, target, outcome));
+        }
+
+        void Count(CallSeries series)
+        {
+            if (_hangs.Observe(series, duration))
+            {
+                var destination = series.IsInbound ? service : series.Other.Service;
+                error = $"{destination} did not respond before its clients gave up. The application may hang";
+                log.Failed("hang", error);
+                series = series with { Outcome = CallCount.Failed };
+            }
+
+            calls.Count(series, duration, error);
         }
     }
 
@@ -80,6 +95,7 @@ internal sealed class TrafficReports(string service, CallCounts? calls, ProxySer
     private static string OutcomeOf(Traffic traffic) =>
         traffic.Failure switch
         {
+            null when traffic is HttpCall call && StatusOf(call) == 0 => CallCount.Cancelled,
             null or { Cause: "" } => CallCount.Passed,
             { Status: 401 or 403 } or { Flag: Authorizer.DenialFlag } => CallCount.Denied,
             _ => CallCount.Failed,

@@ -89,7 +89,9 @@ internal static class TrafficSums
         };
     }
 
-    private static double RateOf(IEnumerable<CallCount> counts) => Math.Round(counts.Sum(static it => it.Rate), 2);
+    /// <summary>Omits cancelled requests, because readers take every call that has not failed for a success.</summary>
+    private static double RateOf(IEnumerable<CallCount> counts) =>
+        Math.Round(counts.Where(static it => it.Outcome != CallCount.Cancelled).Sum(static it => it.Rate), 2);
 
     /// <summary>Weights each proxy's mean by its rate. Null if no count has a duration, as with TCP.</summary>
     private static double? MeanMillisecondsOf(IEnumerable<CallCount> counts)

@@ -24,6 +24,24 @@ def healthy_cluster(clients):
     return servers, workers
 
 
+def single_server():
+    """Starts much faster than a cluster. Its status always warns about the quorum, so use `clears` instead of `green`."""
+    machine = Machine(0, "s1", OWN)
+    machine.for_clients = machine.init()[1]
+    return machine
+
+
+def clears(agent, kind, what):
+    """Waits until `status` has examined everything, and has no finding of a kind."""
+    kinds = lambda: {it["Kind"] for it in agent.manage("GET", "/v1/praetor/status")["Findings"]}
+    check(until(lambda: not {kind, "not-examined"} & kinds(), 0.5), what, kinds())
+
+
+def register_with_sidecar(agent, name, upstreams=()):
+    own = {"Proxy": {"Upstreams": upstreams}, "Checks": [{"Name": "listens", "TTL": "1h", "Status": "passing"}]}
+    agent.manage("PUT", "/v1/agent/service/register", {"Name": name, "Port": 8080, "Connect": {"SidecarService": own}})
+
+
 def green(agent, what):
     check(
         until(lambda: agent.cli("status").returncode == 0, 0.5), f"{what}: status exits with 0", agent.cli("status").out

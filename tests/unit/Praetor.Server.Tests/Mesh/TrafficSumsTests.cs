@@ -52,6 +52,14 @@ public sealed class TrafficSumsTests
     }
 
     [Fact]
+    public void Cancelled_request_uses_its_intention_but_is_no_success()
+    {
+        var edge = Assert.Single(SumsOf("", Received with { Outcome = CallCount.Cancelled }));
+
+        Assert.Equal((0, 0, 10), (edge.Rate, edge.FailedRate, edge.Allowed?.Count));
+    }
+
+    [Fact]
     public void Latency_is_the_weighted_mean_at_the_source_or_else_at_the_destination()
     {
         var (fast, slow) = (Sent with { Rate = 3, Milliseconds = 10 }, Sent with { Rate = 1, Milliseconds = 50 });
