@@ -52,15 +52,15 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         await ExamineProxiesAsync();
-        await ExamineTrafficAsync([
+        await ExamineTrafficAsync(
             destination,
-            .. resolvers.SelectMany(static it => it).Select(static it => it.Service),
-        ]);
+            [destination, .. resolvers.SelectMany(static it => it).Select(static it => it.Service)]
+        );
         return new CallExplanation { Steps = [.. CallSteps.CausesFirst(_steps.Distinct())] };
     }
 
     /// <summary>The configuration can be right while a firewall blocks the calls.</summary>
-    private async ValueTask ExamineTrafficAsync(HashSet<string> destinations)
+    private async ValueTask ExamineTrafficAsync(string destination, HashSet<string> targets)
     {
         var request = new DCSpecificRequest { Datacenter = source.Datacenter, Token = source.Token };
         var result = await agent.Server.CallAsync(TopologyMethods.ListTraffic, request, aborted);
@@ -71,9 +71,9 @@ public sealed class CallSurvey(LocalAgent agent, ServiceSpecificRequest source, 
         }
 
         var edges = (reply.Edges ?? []).Where(it =>
-            it.Source == source.ServiceName && destinations.Contains(it.Destination)
+            it.Source == source.ServiceName && targets.Contains(it.Destination)
         );
-        _steps.AddRange(edges.Select(CallSteps.OfTraffic).OfType<CallStep>());
+        _steps.AddRange(CallSteps.OfTraffic(destination, edges));
     }
 
     /// <summary>

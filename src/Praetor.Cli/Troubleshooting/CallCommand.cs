@@ -45,7 +45,8 @@ internal sealed class CallCommand : ApiCommand
             {
                 var explanation = await client.Intentions.ExplainAsync(source, destination, Reading, cancellationToken);
                 Write(context.Output, explanation);
-                return ExitCodes.OfWorst((explanation.Steps ?? []).Select(static it => it.Status));
+                var statuses = (explanation.Steps ?? []).Select(static it => it.Status);
+                return ExitCodes.OfWorst(statuses.Where(static it => it != CallStep.Unknown));
             }
         );
     }

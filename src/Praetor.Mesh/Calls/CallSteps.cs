@@ -157,6 +157,10 @@ public static class CallSteps
         }
     }
 
+    /// <summary>A correct configuration does not prove that calls work, so the lack of calls is a step too.</summary>
+    public static IEnumerable<CallStep> OfTraffic(string destination, IEnumerable<EdgeTraffic> edges) =>
+        edges.Select(OfTraffic).OfType<CallStep>().DefaultIfEmpty(StepKinds.CallsUnknown.About(destination));
+
     /// <summary>What built-in proxies have observed; null if there were no recent calls.</summary>
     public static CallStep? OfTraffic(EdgeTraffic edge)
     {

@@ -105,6 +105,13 @@ internal static class StepKinds
             + "After a leader election, wait 30 seconds"
     );
     public static readonly CallStep CallsPass = Passing("calls-pass", "The observed calls succeed");
+    public static readonly CallStep CallsUnknown = new()
+    {
+        Status = CallStep.Unknown,
+        Kind = FindingKinds.CallsUnknown,
+        Text = "No recent calls were observed",
+        Remedy = "To find out whether calls work, send some. Only built-in proxies report their calls",
+    };
     public static readonly CallStep CallsFail = Critical(
         FindingKinds.CallsFail,
         "Most of the observed calls fail",

@@ -15,6 +15,9 @@ public static class MeshFindings
     // A proxy needs a few seconds to restart, or to reconnect after a change of its permissions.
     private static readonly TimeSpan ReconnectTimeMax = TimeSpan.FromSeconds(20);
 
+    // A mesh with a call every few minutes should not alternate between green and unknown.
+    private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(5);
+
     public static IEnumerable<Finding> OfCalls(IEnumerable<EdgeTraffic> edges) =>
         from edge in edges
         let step = CallSteps.OfTraffic(edge)
@@ -31,6 +34,29 @@ public static class MeshFindings
             Source = edge.Source,
             Service = edge.Destination,
         };
+
+    /// <summary>A note if proxies are running, but the lack of failures rests on no observed call.</summary>
+    public static IEnumerable<Finding> OfIdleMesh(
+        IEnumerable<ProxyStatus> proxies,
+        IEnumerable<EdgeTraffic> edges,
+        DateTimeOffset now
+    )
+    {
+        var hasCalls = edges.Any(it =>
+            it.Rate > 0 || it.LastCallFailed || now - it.Allowed?.Last.ToDateTimeOffset() < IdleTimeMax
+        );
+        if (!hasCalls && proxies.Any(static it => it.State != ProxyStatus.Disconnected))
+        {
+            yield return new Finding
+            {
+                Severity = Finding.Note,
+                Kind = FindingKinds.CallsUnknown,
+                Problem = "It is unknown whether calls in the service mesh work",
+                Detail = StepKinds.CallsUnknown.Text,
+                Remedy = StepKinds.CallsUnknown.Remedy,
+            };
+        }
+    }
 
     /// <summary>One finding for each service and kind, which names the first affected proxy.</summary>
     public static IEnumerable<Finding> OfProxies(IEnumerable<ProxyStatus> proxies, DateTimeOffset now) =>

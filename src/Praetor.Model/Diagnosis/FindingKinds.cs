@@ -22,6 +22,7 @@ public static class FindingKinds
     public const string ServerLost = "server-lost";
     public const string CallsDegraded = "calls-degraded";
     public const string CallsFailedLast = "calls-failed-last";
+    public const string CallsUnknown = "calls-unknown";
     public const string ServiceDegraded = "service-degraded";
     public const string SidecarsDegraded = "sidecars-degraded";
     public const string NodeWarns = "node-warns";

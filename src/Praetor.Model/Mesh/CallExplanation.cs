@@ -16,9 +16,12 @@ public sealed partial record CallExplanation
 [JsonRecord]
 public sealed partial record CallStep
 {
+    /// <summary>The status of a step for which nothing was observed. It does not change an exit code.</summary>
+    public const string Unknown = "unknown";
+
     /// <summary>
-    /// The result, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. A condition that could not be examined
-    /// is a warning.
+    /// The result, which is <c>passing</c>, <c>warning</c>, <c>critical</c>, or <c>unknown</c> if no calls were
+    /// observed. A condition that could not be examined is a warning.
     /// </summary>
     public string Status { get; init; } = "";
 

@@ -54,14 +54,17 @@ internal sealed class FindingHandlers(
         var (view, events) = (store.View(), CatalogEvents());
         var catalog = SummaryHandler.Read(view, watch: null, permissions).Catalog;
         var starting = new Lazy<HashSet<string>>(() => StartingServices(view, events));
-        var registered = proxies.ProxiesFor(permissions).Where(it => IsRegistered(view, it.Node, it.ID));
+        var registered = proxies.ProxiesFor(permissions).Where(it => IsRegistered(view, it.Node, it.ID)).ToList();
+        var traffic = proxies.TrafficFor(permissions);
+        var now = time.GetUtcNow();
         return new FindingsReply
         {
             Findings =
             [
                 .. CatalogFindings.Of(catalog, service => starting.Value.Contains(service)),
-                .. Worst(MeshFindings.OfProxies(registered, time.GetUtcNow())),
-                .. Worst(MeshFindings.OfCalls(proxies.TrafficFor(permissions))),
+                .. Worst(MeshFindings.OfProxies(registered, now)),
+                .. Worst(MeshFindings.OfCalls(traffic)),
+                .. MeshFindings.OfIdleMesh(registered, traffic, now),
                 .. Worst(LossesFor(permissions, view, events)),
             ],
             Problems = problems.For(permissions),

@@ -38,6 +38,9 @@ register_with_sidecar(agent, "web", [{"DestinationName": "api", "LocalBindPort":
 for name in ("api", "web"):
     run_proxy(agent, "-sidecar-for", name, "-token", service_token(agent, name))
 diagnosis = lambda: agent.cli("troubleshoot", "call", "web", "api")
+reports(agent, 2, "NOTE +It is unknown whether calls", "status says that nothing was observed")
+check(until(lambda: diagnosis().returncode == 0, 0.5), "an idle service is no problem", diagnosis().out)
+check("UNKNOWN   api: No recent calls" in diagnosis().out, "troubleshoot call says that nothing was observed")
 
 background(keep_calling)
 check(until(lambda: "calls succeed" in diagnosis().out, 0.5), "streams are successes", diagnosis().out)

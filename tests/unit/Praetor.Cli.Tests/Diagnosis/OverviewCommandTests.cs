@@ -21,6 +21,17 @@ public sealed class OverviewCommandTests
     }
 
     [Fact]
+    public async Task Unknown_step_does_not_change_the_exit_code()
+    {
+        var run = await CliRun.OfAsync(
+            ["troubleshoot", "call", "web", "api"],
+            [Answer("", """{"Steps":[{"Status":"unknown"}]}""")]
+        );
+
+        Assert.Equal((0, "UNKNOWN"), (run.Exit, run.Output.Split(' ')[0]));
+    }
+
+    [Fact]
     public async Task Instance_shows_the_failed_check_of_its_node_without_control_characters()
     {
         const string Instances = """

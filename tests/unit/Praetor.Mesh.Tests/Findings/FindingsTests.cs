@@ -73,6 +73,27 @@ public sealed class FindingsTests
         );
     }
 
+    [Theory]
+    [InlineData(0, "unknown")]
+    [InlineData(1, "passing")]
+    public void Calls_pass_only_if_some_were_observed(double rate, string status) =>
+        Assert.Equal(status, Assert.Single(CallSteps.OfTraffic("api", [new() { Rate = rate }])).Status);
+
+    [Theory]
+    [InlineData(ProxyStatus.Current, 6, "note")]
+    [InlineData(ProxyStatus.Current, 4, null)]
+    [InlineData(ProxyStatus.Disconnected, 6, null)]
+    public void Running_mesh_without_recent_calls_is_a_note(string state, int idleMinutes, string? severity)
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(60);
+        var edge = new EdgeTraffic { Allowed = new() { Last = GoTime.From(now.AddMinutes(-idleMinutes)) } };
+
+        Assert.Equal(
+            severity,
+            MeshFindings.OfIdleMesh([new() { State = state }], [edge], now).SingleOrDefault()?.Severity
+        );
+    }
+
     /// <summary>
     /// Bug: a proxy's report could put a command into the advice that an operator pastes into a shell.
     /// </summary>
