@@ -77,12 +77,13 @@ internal sealed partial class ProxyReporter(LocalAgent agent, XdsServer server, 
             return;
         }
 
+        var now = GoTime.From(time.GetUtcNow());
         var report = new ProxyReport
         {
             Datacenter = agent.Config.Node.Datacenter,
             Node = agent.Config.Node.Name,
             Token = agent.OwnToken,
-            Proxies = proxies,
+            Proxies = proxies.ConvertAll(it => it with { ReportedAt = now }),
         };
 
         // A report that fails is not retried before the next interval: no traffic depends on it.

@@ -196,7 +196,11 @@ public static class CallSteps
         steps.OrderBy(static it => it.Kind != StepKinds.ProxyRejecting.Kind);
 
     internal static bool HasExpired(ProxyStatus proxy, DateTimeOffset now) =>
-        proxy.SigningKeyID.Length > 0 && proxy.ValidBefore.ToDateTimeOffset() <= now;
+        proxy.SigningKeyID.Length > 0 && proxy.ValidBefore.ToDateTimeOffset() <= TimeAt(proxy, now);
+
+    /// <summary>A wrong clock on the leader does not make the certificate of a proxy invalid.</summary>
+    private static DateTimeOffset TimeAt(ProxyStatus proxy, DateTimeOffset now) =>
+        proxy.ReportedAt.IsZero ? now : proxy.ReportedAt.ToDateTimeOffset();
 
     private static CallStep KindOfFault(ProxyStatus proxy) =>
         proxy.State switch

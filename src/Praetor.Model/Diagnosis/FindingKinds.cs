@@ -34,6 +34,7 @@ public static class FindingKinds
         "split-brain",
         "no-server",
         "no-leader",
+        "clock",
         ProxyRejects,
         ProxyCertificate,
         ServiceLost,

@@ -71,6 +71,10 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public GoTime DisconnectedAt { get; init; } = GoTime.Zero;
 
+    /// <summary>When the agent sent this status to the leader, by the agent's clock. It is zero before that.</summary>
+    [JsonField(Ignore = true)]
+    public GoTime ReportedAt { get; init; } = GoTime.Zero;
+
     public ProxyStatus WithoutTraffic() => Traffic is null ? this : this with { Traffic = null };
 
     /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>

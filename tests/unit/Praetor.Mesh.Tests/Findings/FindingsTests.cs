@@ -145,6 +145,23 @@ public sealed class FindingsTests
         Assert.Equal(isReported, MeshFindings.OfProxies([proxy], now).Any());
     }
 
+    /// <summary>Bug: a leader whose clock was four days ahead reported valid certificates as expired.</summary>
+    [Theory]
+    [InlineData(2, false)]
+    [InlineData(4, true)]
+    public void Certificate_expires_by_the_clock_of_its_own_agent(int agentDay, bool isReported)
+    {
+        var issued = DateTimeOffset.UnixEpoch.AddYears(60);
+        var proxy = new ProxyStatus
+        {
+            SigningKeyID = "key",
+            ValidBefore = GoTime.From(issued.AddDays(3)),
+            ReportedAt = GoTime.From(issued.AddDays(agentDay)),
+        };
+
+        Assert.Equal(isReported, MeshFindings.OfProxies([proxy], issued.AddDays(4)).Any());
+    }
+
     /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>
     [Fact]
     public void Proxy_that_rejects_its_configuration_is_the_first_step() =>
