@@ -222,12 +222,24 @@ public sealed class XdsServer
         };
     }
 
-    /// <summary>Also forgets the proxies that have been deregistered.</summary>
+    /// <summary>
+    /// Also forgets the proxies that have been deregistered. A gateway cannot work without a stream, so its time starts
+    /// with its registration. For example, the gateway may not have started after a reboot.
+    /// </summary>
     private Dictionary<string, GoTime> DisconnectionTimes()
     {
         var view = _agent.Local.View;
+        var now = GoTime.From(Time.GetUtcNow());
+        var gateways = view.LiveServices.Where(static it =>
+            it.Service.Kind is not (ServiceKinds.Typical or ServiceKinds.ConnectProxy)
+        );
         lock (_gate)
         {
+            foreach (var gateway in gateways)
+            {
+                _disconnectedAt.TryAdd(gateway.Service.ID, now);
+            }
+
             foreach (var id in _disconnectedAt.Keys.Where(id => view.Service(id) is null).ToList())
             {
                 _disconnectedAt.Remove(id);

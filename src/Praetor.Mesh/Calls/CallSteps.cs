@@ -15,6 +15,9 @@ public static class CallSteps
     private const double DegradedShare = 0.1;
     private const double BrokenShare = 0.5;
 
+    // A proxy needs a few seconds to restart, or to reconnect after a change of its permissions.
+    private static readonly TimeSpan ReconnectTimeMax = TimeSpan.FromSeconds(20);
+
     public static CallStep Unexamined(string service, string cause) => StepKinds.Unexamined.About(service, cause);
 
     public static Upstream? UpstreamOf(CheckServiceNode caller, string destination) =>
@@ -145,13 +148,19 @@ public static class CallSteps
                 : StepKinds.CertificateExpired.About(service, expired);
         }
 
+        var ofGateways = GatewaySteps.Of(proxies.Select(static it => it.Status), now).ToList();
+        foreach (var (_, step) in ofGateways)
+        {
+            yield return step;
+        }
+
         var faults = proxies.Where(static it => it.Status.State != ProxyStatus.Current).ToList();
         foreach (var (name, status) in faults.DistinctBy(static it => it.Status.State, StringComparer.Ordinal))
         {
             yield return KindOfFault(status).About(service, Join([name, .. status.Notes ?? []]));
         }
 
-        if (proxies.Count > 0 && faults.Count == 0)
+        if (proxies.Count > 0 && faults.Count == 0 && ofGateways.Count == 0)
         {
             yield return StepKinds.ProxyCurrent.About(service);
         }
@@ -195,11 +204,15 @@ public static class CallSteps
     public static IEnumerable<CallStep> CausesFirst(IEnumerable<CallStep> steps) =>
         steps.OrderBy(static it => it.Kind != StepKinds.ProxyRejecting.Kind);
 
+    /// <summary>A proxy that has never had a stream may be Consul's own proxy, which uses only the HTTP API.</summary>
+    internal static bool HasLostStream(ProxyStatus proxy, DateTimeOffset now) =>
+        !proxy.DisconnectedAt.IsZero && now - proxy.DisconnectedAt.ToDateTimeOffset() >= ReconnectTimeMax;
+
     internal static bool HasExpired(ProxyStatus proxy, DateTimeOffset now) =>
         proxy.SigningKeyID.Length > 0 && proxy.ValidBefore.ToDateTimeOffset() <= TimeAt(proxy, now);
 
     /// <summary>A wrong clock on the leader does not make the certificate of a proxy invalid.</summary>
-    private static DateTimeOffset TimeAt(ProxyStatus proxy, DateTimeOffset now) =>
+    internal static DateTimeOffset TimeAt(ProxyStatus proxy, DateTimeOffset now) =>
         proxy.ReportedAt.IsZero ? now : proxy.ReportedAt.ToDateTimeOffset();
 
     private static CallStep KindOfFault(ProxyStatus proxy) =>

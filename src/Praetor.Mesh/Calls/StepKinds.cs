@@ -104,6 +104,22 @@ internal static class StepKinds
         "Use an ACL token with agent:read, and check that the agent and the servers run Praetor. "
             + "After a leader election, wait 30 seconds"
     );
+    public static readonly CallStep GatewayDown = Critical(
+        FindingKinds.GatewayDown,
+        "The gateway has stopped, or cannot connect to its agent",
+        "Start the gateway. If it is running, its log has the cause. If you have retired it, deregister it"
+    );
+    public static readonly CallStep GatewayNoListener = Critical(
+        FindingKinds.GatewayNoListener,
+        "The gateway listens on no port",
+        "Check that the gateway's config entry has a listener with a route or a service, and that its certificates "
+            + "exist. The ACL token of an API gateway needs the templated policy builtin/api-gateway"
+    );
+    public static readonly CallStep GatewayCertificate = Critical(
+        FindingKinds.GatewayCertificate,
+        "A certificate of the gateway must be replaced",
+        "Write a new certificate to the inline-certificate config entry. The gateway needs no restart"
+    );
     public static readonly CallStep CallsPass = Passing("calls-pass", "The observed calls succeed");
     public static readonly CallStep CallsUnknown = new()
     {

@@ -12,9 +12,6 @@ namespace Praetor.Mesh.Findings;
 /// </summary>
 public static class MeshFindings
 {
-    // A proxy needs a few seconds to restart, or to reconnect after a change of its permissions.
-    private static readonly TimeSpan ReconnectTimeMax = TimeSpan.FromSeconds(20);
-
     // A mesh with a call every few minutes should not alternate between green and unknown.
     private static readonly TimeSpan IdleTimeMax = TimeSpan.FromMinutes(5);
 
@@ -59,8 +56,26 @@ public static class MeshFindings
     }
 
     /// <summary>One finding for each service and kind, which names the first affected proxy.</summary>
-    public static IEnumerable<Finding> OfProxies(IEnumerable<ProxyStatus> proxies, DateTimeOffset now) =>
-        proxies.Select(it => OfProxy(it, now)).OfType<Finding>().DistinctBy(static it => (it.Kind, it.Service));
+    public static IEnumerable<Finding> OfProxies(IReadOnlyList<ProxyStatus> proxies, DateTimeOffset now) =>
+        proxies
+            .Select(it => OfProxy(it, now))
+            .OfType<Finding>()
+            .DistinctBy(static it => (it.Kind, it.Service))
+            .Concat(OfGateways(proxies, now));
+
+    private static IEnumerable<Finding> OfGateways(IEnumerable<ProxyStatus> proxies, DateTimeOffset now) =>
+        from instances in proxies.Where(GatewaySteps.IsGateway).GroupBy(static it => it.Service, StringComparer.Ordinal)
+        from found in GatewaySteps.Of(instances, now)
+        select new Finding
+        {
+            Severity = found.Step.Status,
+            Kind = found.Step.Kind,
+            Problem = $"{instances.Key}: {found.Step.Text}",
+            Detail = found.Step.Detail,
+            Remedy = found.Step.Remedy,
+            Service = instances.Key,
+            Node = found.Proxy.Node,
+        };
 
     private static Finding? OfProxy(ProxyStatus proxy, DateTimeOffset now)
     {
@@ -85,10 +100,9 @@ public static class MeshFindings
         };
     }
 
-    /// <summary>A proxy that has never had a stream may be Consul's own proxy, which uses only the HTTP API.</summary>
     private static Finding? OfDisconnected(ProxyStatus proxy, DateTimeOffset now)
     {
-        if (proxy.DisconnectedAt.IsZero || now - proxy.DisconnectedAt.ToDateTimeOffset() < ReconnectTimeMax)
+        if (GatewaySteps.IsGateway(proxy) || !CallSteps.HasLostStream(proxy, now))
         {
             return null;
         }

@@ -11,6 +11,9 @@ public static class FindingKinds
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
     public const string ProxyDisconnected = "proxy-disconnected";
+    public const string GatewayDown = "gateway-down";
+    public const string GatewayNoListener = "gateway-no-listener";
+    public const string GatewayCertificate = "gateway-certificate";
     public const string ServiceLost = "service-lost";
     public const string ServiceDown = "service-down";
     public const string SidecarsDown = "sidecars-down";
@@ -37,6 +40,9 @@ public static class FindingKinds
         "clock",
         ProxyRejects,
         ProxyCertificate,
+        GatewayDown,
+        GatewayNoListener,
+        GatewayCertificate,
         ServiceLost,
         ServiceDown,
         SidecarsDown,

@@ -67,7 +67,7 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public IReadOnlyList<CallCount>? Traffic { get; init; }
 
-    /// <summary>When a disconnected proxy lost its stream. It is zero if the proxy has never had a stream.</summary>
+    /// <summary>Since when a disconnected proxy has had no stream. It is zero if a sidecar has never had one.</summary>
     [JsonField(Ignore = true)]
     public GoTime DisconnectedAt { get; init; } = GoTime.Zero;
 
@@ -75,11 +75,19 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public GoTime ReportedAt { get; init; } = GoTime.Zero;
 
+    /// <summary>Whether the proxy has acknowledged a configuration without any listener.</summary>
+    [JsonField(Ignore = true)]
+    public bool HasNoListener { get; init; }
+
+    /// <summary>The inline certificate of an API gateway that expires first; null if there is none.</summary>
+    [JsonField(Ignore = true)]
+    public GatewayCertificate? Certificate { get; init; }
+
     public ProxyStatus WithoutTraffic() => Traffic is null ? this : this with { Traffic = null };
 
     /// <summary>Its characters, and an allowance for each text: about half of its bytes in memory.</summary>
     public long Size() =>
-        new[] { ID, Node, Service, Kind, Build, State, SigningKeyID }
+        new[] { ID, Node, Service, Kind, Build, State, SigningKeyID, Certificate?.Name ?? "" }
             .Concat(Notes ?? [])
             .Sum(static it => it.Length + 32L) + (Traffic ?? []).Sum(static it => it.Size());
 }

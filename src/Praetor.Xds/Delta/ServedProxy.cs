@@ -47,6 +47,8 @@ internal sealed class ServedProxy : IDisposable
     private (string Service, string Kind) _described = ("", "");
     private bool _wasComplete;
     private bool _isRegistered;
+    private bool _hasNoListener;
+    private GatewayCertificate? _certificate;
     private (IssuedCert Leaf, string SigningKeyId) _acknowledged = (IssuedCert.Empty, "");
 
     /// <exception cref="RpcException">The node is not served.</exception>
@@ -158,6 +160,8 @@ internal sealed class ServedProxy : IDisposable
     /// <summary>The proxy has accepted all of these resources.</summary>
     public void Acknowledged(ResourceSet resources)
     {
+        _hasNoListener = resources.HasAllListeners && resources[ResourceType.Listener].Count == 0;
+        _certificate = resources.Certificate;
         if (resources.Leaf is { } leaf && leaf.CertPEM != _acknowledged.Leaf.CertPEM)
         {
             _acknowledged = (leaf, _server.SigningKeyOf(leaf));
@@ -182,6 +186,8 @@ internal sealed class ServedProxy : IDisposable
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
             Traffic = _traffic,
+            HasNoListener = _hasNoListener,
+            Certificate = _certificate,
         };
 
     public void Dispose()

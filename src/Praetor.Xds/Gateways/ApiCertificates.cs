@@ -77,12 +77,16 @@ internal sealed class ApiCertificates(
         }
     }
 
-    private CommonTlsContext ContextOf(InlineCertificate certificate) =>
-        new()
+    private CommonTlsContext ContextOf(InlineCertificate certificate)
+    {
+        var served = new[] { frontend.Resources.Certificate, certificate.Validity() };
+        frontend.Resources.Certificate = served.MinBy(static it => it?.NotAfter);
+        return new()
         {
             TlsParams = Parameters(),
             TlsCertificates = { MeshIdentity.InlineOf((certificate.Certificate, certificate.PrivateKey)) },
         };
+    }
 
     /// <summary>
     /// As secrets: Envoy reads the files of a secret again when they are replaced, and those of a listener only once.

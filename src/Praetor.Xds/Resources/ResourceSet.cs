@@ -3,6 +3,7 @@ using Envoy.Config.Listener.V3;
 using Envoy.Config.Route.V3;
 using Envoy.Extensions.TransportSockets.Tls.V3;
 using Praetor.Model.Mesh;
+using Praetor.Model.Proxies;
 using Praetor.Xds.Delta;
 using Praetor.Xds.Graph;
 
@@ -50,6 +51,9 @@ internal sealed class ResourceSet(RenderBudget budget)
 
     /// <summary>In the set of a whole sidecar, the certificate that its resources hold; for its status.</summary>
     public IssuedCert? Leaf { get; set; }
+
+    /// <inheritdoc cref="ProxyStatus.Certificate"/>
+    public GatewayCertificate? Certificate { get; set; }
 
     /// <summary>
     /// The load assignments, which are rendered apart: instances change far more often than anything else.
@@ -167,6 +171,7 @@ internal sealed class ResourceSet(RenderBudget budget)
             Refusal = Refusal,
             SentWhenEmpty = SentWhenEmpty,
             HasAllListeners = HasAllListeners,
+            Certificate = Certificate,
         };
 
     private void Add(XdsResource resource)

@@ -1,5 +1,6 @@
 using Praetor.Foundation.Decoding;
 using Praetor.Foundation.Wire;
+using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
@@ -28,6 +29,9 @@ public sealed partial record InlineCertificate : ConfigEntryRecord, IConfigEntry
 
     /// <summary>The certificate's common name, and then its DNS names; empty if it cannot be parsed.</summary>
     public IReadOnlyList<string> Hosts() => InlineCertificateRules.HostsOf(this);
+
+    /// <summary>Returns null if the certificate cannot be parsed.</summary>
+    public GatewayCertificate? Validity() => InlineCertificateRules.ValidityOf(this);
 
     public InlineCertificate Normalize() => this with { Kind = ConfigEntryKinds.InlineCertificate };
 

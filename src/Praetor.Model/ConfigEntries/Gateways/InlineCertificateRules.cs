@@ -1,6 +1,8 @@
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Praetor.Foundation.Text;
+using Praetor.Foundation.Wire;
+using Praetor.Model.Proxies;
 
 namespace Praetor.Model.ConfigEntries.Gateways;
 
@@ -57,6 +59,25 @@ internal static class InlineCertificateRules
         {
             // A server of Consul may have stored what only Go can parse.
             return [];
+        }
+    }
+
+    public static GatewayCertificate? ValidityOf(InlineCertificate entry)
+    {
+        try
+        {
+            using var certificate = X509Certificate2.CreateFromPem(entry.Certificate);
+            return new GatewayCertificate
+            {
+                Name = entry.Name,
+                NotBefore = GoTime.From(new DateTimeOffset(certificate.NotBefore.ToUniversalTime())),
+                NotAfter = GoTime.From(new DateTimeOffset(certificate.NotAfter.ToUniversalTime())),
+            };
+        }
+        catch (CryptographicException)
+        {
+            // A Consul server may have stored a certificate that only Go can parse.
+            return null;
         }
     }
 

@@ -15,7 +15,7 @@ def openssl(*arguments):
     return subprocess.run(["openssl", *arguments], cwd=PKI, check=True, capture_output=True, text=True).stdout
 
 
-def issue(name, subject, extensions, issuer=None, serial="1", key=EC):
+def issue(name, subject, extensions, issuer=None, serial="1", key=EC, days=300):
     """Writes NAME.pem and NAME.key, and returns the certificate. Without an issuer it signs itself."""
     openssl("req", *key, "-nodes", "-keyout", f"{name}.key", "-out", "csr", "-subj", f"/CN={subject}")
     signer = ("-CA", f"{issuer}.pem", "-CAkey", f"{issuer}.key") if issuer else ("-signkey", f"{name}.key")
@@ -28,7 +28,7 @@ def issue(name, subject, extensions, issuer=None, serial="1", key=EC):
         "-set_serial",
         serial,
         "-days",
-        "300",
+        str(days),
         "-extfile",
         write(f"{PKI}/ext", extensions),
         "-out",
