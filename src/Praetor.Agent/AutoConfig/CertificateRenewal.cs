@@ -22,6 +22,7 @@ internal sealed partial class CertificateRenewal(
     IServerLink link,
     string datacenter,
     AgentTokenStore tokens,
+    SigningFailures failures,
     EnrollmentSeams seams
 )
 {
@@ -106,6 +107,7 @@ internal sealed partial class CertificateRenewal(
             roots,
             stopping
         );
+        failures.Record(signed.Error, Leaf);
         if (!signed.TryGet(out var leaf, out var error))
         {
             return error;

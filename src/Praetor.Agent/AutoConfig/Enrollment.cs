@@ -2,6 +2,7 @@ using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
+using Praetor.Agent.Leaves;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
 using Praetor.Foundation.Loops;
@@ -72,11 +73,17 @@ public sealed partial class Enrollment
     /// <summary>Renews the certificate, if the servers have given one, until stopping.</summary>
     /// <param name="link">The agent's usual way to a server.</param>
     /// <param name="tokens">Has the agent's token of the moment, and gets the one of a later answer.</param>
+    /// <param name="failures">Receives the result of each renewal.</param>
     /// <param name="stopping">Ends it.</param>
-    public Task RunAsync(IServerLink link, AgentTokenStore tokens, CancellationToken stopping) =>
+    public Task RunAsync(
+        IServerLink link,
+        AgentTokenStore tokens,
+        SigningFailures failures,
+        CancellationToken stopping
+    ) =>
         _response.Certificate is null
             ? Task.Delay(Timeout.InfiniteTimeSpan, _seams.Time, stopping)
-            : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, _seams).RunAsync(stopping);
+            : new CertificateRenewal(this, link, _config.Node.Datacenter, tokens, failures, _seams).RunAsync(stopping);
 
     /// <summary>
     /// Asks each server once, without a certificate, and uses the first answer. Logs why there is none.

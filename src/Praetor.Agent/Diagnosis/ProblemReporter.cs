@@ -25,6 +25,11 @@ public sealed partial class ProblemReporter(LocalAgent agent, ILogger<ProblemRep
             }
 
             loggedKind = dns?.Kind ?? "";
+            if (agent.Leaves.Failures.FindProblem() is { } notSigned)
+            {
+                problems.Insert(0, notSigned);
+            }
+
             if ((problems.Count > 0 || hadProblems) && !agent.Pools.HasConsulServer)
             {
                 await SendAsync(problems, stopping);

@@ -59,7 +59,11 @@ public sealed partial class LeafCache
         _follower = new QueryFollower(Retries, jitter, time);
         _followers = new ChildTasks(logger);
         _clockWarnings = new RateLimitedLog(time, TimeSpan.FromMinutes(5));
+        Failures = new SigningFailures(time);
     }
+
+    /// <summary>The renewal of the agent's own certificate also records its failures here.</summary>
+    public SigningFailures Failures { get; }
 
     internal long MemoryBytes { get; init; } = HeapLimit.Bytes;
 
@@ -195,7 +199,9 @@ public sealed partial class LeafCache
                 return old;
             }
 
-            if (!(await _source.SignAsync(query, roots, cancellationToken)).TryGet(out var leaf, out var error))
+            var signed = await _source.SignAsync(query, roots, cancellationToken);
+            Failures.Record(signed.Error, old);
+            if (!signed.TryGet(out var leaf, out var error))
             {
                 if (old is null || old.Expires <= _time.GetUtcNow() || error.Kind == RpcErrorKind.PermissionDenied)
                 {

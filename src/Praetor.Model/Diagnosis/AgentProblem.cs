@@ -22,6 +22,9 @@ public sealed partial record AgentProblem
     /// <summary>The agent cannot reach a server. Other agents learn of this problem by gossip.</summary>
     public const string CutOff = "cut-off";
 
+    /// <summary>The CA has not signed a leaf certificate. The leader makes the finding for this problem.</summary>
+    public const string NotSigned = "not-signed";
+
     /// <summary>An error of the catalog fits, together with the ID of an instance.</summary>
     public const int ReasonLengthMax = 512;
 
@@ -34,8 +37,11 @@ public sealed partial record AgentProblem
     /// <summary>The name of the rejected service; empty for all other problems.</summary>
     public string Service { get; init; } = "";
 
-    /// <summary>The catalog's error, or the permission that DNS lacks.</summary>
+    /// <summary>The error of the catalog or the CA, or the permission that DNS lacks.</summary>
     public string Reason { get; init; } = "";
+
+    /// <summary>When the first certificate that was not renewed expires. It is zero if a service has none.</summary>
+    public GoTime Expires { get; init; } = GoTime.Zero;
 
     /// <summary>Its characters, and an allowance for the objects.</summary>
     public long Size() => Kind.Length + Node.Length + Service.Length + Reason.Length + 128L;

@@ -8,6 +8,7 @@ namespace Praetor.Model.Diagnosis;
 /// </summary>
 public static class FindingKinds
 {
+    public const string CASigning = "ca-signing";
     public const string ProxyRejects = "proxy-rejects";
     public const string ProxyCertificate = "proxy-certificate";
     public const string ProxyDisconnected = "proxy-disconnected";
@@ -38,6 +39,7 @@ public static class FindingKinds
         "no-server",
         "no-leader",
         "clock",
+        CASigning,
         ProxyRejects,
         ProxyCertificate,
         GatewayDown,

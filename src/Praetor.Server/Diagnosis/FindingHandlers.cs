@@ -57,6 +57,10 @@ internal sealed class FindingHandlers(
         var registered = proxies.ProxiesFor(permissions).Where(it => IsRegistered(view, it.Node, it.ID)).ToList();
         var traffic = proxies.TrafficFor(permissions);
         var now = time.GetUtcNow();
+        var isOfCA = problems.For(permissions).ToLookup(static it => it.Kind == AgentProblem.NotSigned);
+
+        // The CA's errors can contain parts of its configuration, such as the address of Vault.
+        var notSigned = permissions.Allows(AclResource.Operator, AclAccess.Read, "") ? isOfCA[true].ToList() : [];
         return new FindingsReply
         {
             Findings =
@@ -65,9 +69,10 @@ internal sealed class FindingHandlers(
                 .. Worst(MeshFindings.OfProxies(registered, now)),
                 .. Worst(MeshFindings.OfCalls(traffic)),
                 .. MeshFindings.OfIdleMesh(registered, traffic, now),
+                .. SigningFindings.Of(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
                 .. Worst(LossesFor(permissions, view, events)),
             ],
-            Problems = problems.For(permissions),
+            Problems = [.. isOfCA[false]],
         };
     }
 

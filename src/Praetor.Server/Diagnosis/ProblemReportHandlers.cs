@@ -41,7 +41,7 @@ internal sealed class ProblemReportHandlers(GossipPool lan, TimeProvider time)
                 .Where(it => lan.View.Find(it.Agent)?.Status == MemberStatus.Alive)
                 .SelectMany(static it => it.Items)
                 .Where(permissions.CanReadProblem)
-                .GroupBy(static it => it.Kind == AgentProblem.Rejected)
+                .GroupBy(static it => it.Kind is AgentProblem.Rejected or AgentProblem.NotSigned ? it.Kind : "")
                 .SelectMany(static it => it.Take(ListedMax)),
         ];
 

@@ -287,7 +287,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
         {
             _background.Run(
                 "own-certificate",
-                stopping => enrollment.RunAsync(role.Link, agent.TokenStore, stopping),
+                stopping => enrollment.RunAsync(role.Link, agent.TokenStore, agent.Leaves.Failures, stopping),
                 _parts.Stopping
             );
         }

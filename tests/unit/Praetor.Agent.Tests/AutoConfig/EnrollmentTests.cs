@@ -258,7 +258,7 @@ public sealed class EnrollmentTests : IServerLink
         _tokens.Set(AgentTokenKind.Agent, _knownToken);
         var tokens = new AgentTokenStore(_tokens, disk: null, NullLogger<AgentTokenStore>.Instance);
         // They end with the world.
-        _ = Task.WhenAll(tokens.RunAsync(default), enrollment.RunAsync(this, tokens, default));
+        _ = Task.WhenAll(tokens.RunAsync(default), enrollment.RunAsync(this, tokens, new(_world), default));
         return enrollment;
     }
 

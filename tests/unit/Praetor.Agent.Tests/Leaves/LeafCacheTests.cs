@@ -192,6 +192,42 @@ public sealed class LeafCacheTests : IServerLink, IDisposable
             );
         });
 
+    /// <summary>Bug: the status was green until the certificates had expired.</summary>
+    [Theory]
+    [InlineData(RpcErrorCode.NotReady, 0, true)]
+    [InlineData(RpcErrorCode.Invalid, 0, true)]
+    [InlineData(RpcErrorCode.NotReady, 200, false)]
+    [InlineData(RpcErrorCode.RateLimited, 40, false)]
+    [InlineData(RpcErrorCode.RateLimited, 50, true)]
+    [InlineData(RpcErrorCode.NoLeader, 50, false)]
+    [InlineData(RpcErrorCode.ServerUnreachable, 50, false)]
+    public void Failed_renewal_is_a_problem_until_the_CA_signs(RpcErrorCode code, int seconds, bool isProblem) =>
+        Run(async () =>
+        {
+            await IndexAsync();
+            _refusal = new RpcError(code, "sealed");
+            await Task.Delay(TimeSpan.FromMinutes(95), _world);
+            await IndexAsync();
+            await Task.Delay(TimeSpan.FromSeconds(seconds), _world);
+            Assert.Equal(isProblem, _cache.Failures.FindProblem() is { Reason: "sealed", Expires.IsZero: false });
+
+            _refusal = null;
+            await IndexAsync(known: 1);
+            Assert.Null(_cache.Failures.FindProblem());
+        });
+
+    [Theory]
+    [InlineData(RpcErrorCode.NotReady, true)]
+    [InlineData(RpcErrorCode.Invalid, false)]
+    [InlineData(RpcErrorCode.PermissionDenied, false)]
+    public void Bad_request_of_a_client_is_no_problem_of_the_CA(RpcErrorCode code, bool isProblem) =>
+        Run(async () =>
+        {
+            _refusal = new RpcError(code, "rejected");
+            await _cache.ReadAsync(new LeafQuery { Service = "web", Token = "" }, default);
+            Assert.Equal(isProblem, _cache.Failures.FindProblem() is not null);
+        });
+
     [Theory]
     [InlineData(-120)]
     [InlineData(120)]

@@ -162,6 +162,31 @@ public sealed class FindingsTests
         Assert.Equal(isReported, MeshFindings.OfProxies([proxy], issued.AddDays(4)).Any());
     }
 
+    [Theory]
+    [InlineData(20.5, null, "warning", "expires in 20 h 30 min")]
+    [InlineData(20.5, 5.0, "critical", "expires in 5 h 0 min")]
+    [InlineData(-1.0, 30.0, "critical", "has expired")]
+    [InlineData(null, 30.0, "critical", "expires in 30 h 0 min")]
+    [InlineData(null, null, "critical", "cannot start")]
+    public void Failing_CA_is_reported_with_the_first_expiry(
+        double? failedHours,
+        double? otherHours,
+        string severity,
+        string outlook
+    )
+    {
+        var now = DateTimeOffset.UnixEpoch.AddYears(60);
+        var failure = new AgentProblem { Reason = "sealed", Expires = In(failedHours) };
+
+        var found = Assert.Single(
+            SigningFindings.Of("vault", [failure], [new() { ValidBefore = In(otherHours) }], now)
+        );
+
+        Assert.Matches($"^{severity} .*vault.*{outlook} .*sealed$", $"{found.Severity} {found.Problem} {found.Detail}");
+
+        GoTime In(double? hours) => hours is { } value ? GoTime.From(now.AddHours(value)) : GoTime.Zero;
+    }
+
     /// <summary>Bug: the diagnosis said to repair a failing check before it named the proxy that caused it.</summary>
     [Fact]
     public void Proxy_that_rejects_its_configuration_is_the_first_step() =>

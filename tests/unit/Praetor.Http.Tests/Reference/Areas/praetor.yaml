@@ -23,7 +23,7 @@ operations:
       these findings, and the web UI shows them on its overview.
     permission: >-
       None. A finding needs `service:read` and `node:read` for what it names. A finding about a proxy also needs
-      `agent:read`, a finding about calls needs `intention:read`, and a lost server needs `operator:read`.
+      `agent:read`, a finding about calls needs `intention:read`, and a finding about the CA or a lost server needs `operator:read`.
     uses: [dc]
     parameters:
       stale: flag; Lets any server respond. Only the leader has the reports of agents and proxies.
