@@ -30,8 +30,8 @@ internal sealed class StatusCommand : ApiCommand
         _dismiss = Flags.AddString(
             "dismiss",
             "",
-            "Stops reporting the lost service or server with this ID, such as service-lost/web. The ACL token needs "
-                + "operator:write, or service:write on the lost service."
+            "Stops reporting a loss. The value is the name of a node, or an ID such as service-lost/web. The ACL token "
+                + "needs operator:write, or service:write on the lost service."
         );
     }
 
@@ -98,16 +98,28 @@ internal sealed class StatusCommand : ApiCommand
 
     private async Task<int> DismissAsync(CommandContext context, ApiClient client, CancellationToken cancellationToken)
     {
-        if (!(await client.Status.FindingsAsync(cancellationToken)).Any(it => it.ID == _dismiss.Value))
+        var name = _dismiss.Value;
+        var ids = (await client.Status.FindingsAsync(cancellationToken))
+            .Select(static it => it.ID)
+            .Intersect(
+                [name, $"{FindingKinds.NodeLeft}/{name}", $"{FindingKinds.ServerLost}/{name}"],
+                StringComparer.Ordinal
+            )
+            .ToList();
+        if (ids.Count == 0)
         {
             return Fail(
                 context,
-                $"No finding that your ACL token can read has the ID {_dismiss.Value}. Run `praetor status` to see the IDs"
+                $"No finding that your ACL token can read has the ID or node {name}. Run `praetor status` to see the IDs"
             );
         }
 
-        await client.Status.DismissAsync(_dismiss.Value, cancellationToken);
-        context.Output.WriteLine($"Dismissed: {_dismiss.Value}");
+        foreach (var id in ids)
+        {
+            await client.Status.DismissAsync(id, cancellationToken);
+            context.Output.WriteLine($"Dismissed: {id}");
+        }
+
         return ExitCodes.Success;
     }
 

@@ -48,9 +48,14 @@ internal sealed class FindingEndpoints(ApiAgent agent)
             Token = exchange.Token,
             ID = exchange.Query.Get("id"),
         };
-        if (request.ID.Split('/', 2) is not [FindingKinds.ServiceLost or FindingKinds.ServerLost, not ""])
+        if (
+            request.ID.Split('/', 2)
+            is not [FindingKinds.ServiceLost or FindingKinds.ServerLost or FindingKinds.NodeLeft, not ""]
+        )
         {
-            await exchange.RespondBadRequestAsync("The parameter id must be service-lost/SERVICE or server-lost/NODE");
+            await exchange.RespondBadRequestAsync(
+                "The parameter id must be service-lost/SERVICE, server-lost/NODE or node-left/NODE"
+            );
             return;
         }
 

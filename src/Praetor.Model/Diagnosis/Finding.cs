@@ -49,7 +49,7 @@ public sealed partial record Finding
     [JsonField(OmitEmpty = true)]
     public int Total { get; init; }
 
-    /// <summary>The time at which a service or a server was lost, in the format of RFC 3339.</summary>
+    /// <summary>The time at which a service, a server or a node was lost, in the format of RFC 3339.</summary>
     [JsonField(OmitEmpty = true)]
     public string Since { get; init; } = "";
 
@@ -57,7 +57,7 @@ public sealed partial record Finding
     [JsonField(OmitEmpty = true)]
     public HealthCheck? Cause { get; init; }
 
-    /// <summary>The ID with which you can dismiss the finding. Only a lost service or server has an ID.</summary>
+    /// <summary>The ID with which you can dismiss the finding. Only a loss or a departure has an ID.</summary>
     [JsonField(OmitEmpty = true)]
     public string ID { get; init; } = "";
 }

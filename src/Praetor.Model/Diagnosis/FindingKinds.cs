@@ -23,6 +23,7 @@ public static class FindingKinds
     public const string Unsynced = "unsynced";
     public const string Dns = "dns";
     public const string NodeDown = "node-down";
+    public const string NodeLeft = "node-left";
     public const string ServerLost = "server-lost";
     public const string CallsDegraded = "calls-degraded";
     public const string CallsFailedLast = "calls-failed-last";

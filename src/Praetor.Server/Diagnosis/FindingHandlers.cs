@@ -106,14 +106,16 @@ internal sealed class FindingHandlers(
 
     private IEnumerable<Finding> LossesFor(Authorizer permissions, StateView view, List<JournalEvent> events)
     {
-        var services = LostServices
+        var losses = LostServices
             .In(events, service => view.CheckServiceNodes(null, service, peer: "").Value.Count > 0)
-            .Where(it => permissions.CanReadService(it.Service) && permissions.CanReadNode(it.Node));
+            .Where(it => permissions.CanReadService(it.Service))
+            .Concat(LeftNodes.In(events, service => permissions.CanReadService(service), time.GetUtcNow()))
+            .Where(it => permissions.CanReadNode(it.Node));
 
         // This permission also shows the names of all Raft peers.
         return permissions.Allows(AclResource.Operator, AclAccess.Read, "")
-            ? services.Concat(LostServers.In(events, ServersIn(view)))
-            : services;
+            ? losses.Concat(LostServers.In(events, ServersIn(view)))
+            : losses;
     }
 
     private CurrentServers ServersIn(StateView view)

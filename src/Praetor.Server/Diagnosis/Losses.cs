@@ -1,13 +1,20 @@
+using Praetor.Mesh.Findings;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
 
 namespace Praetor.Server.Diagnosis;
 
-/// <summary>What <see cref="LostServices"/> and <see cref="LostServers"/> have in common. Pure.</summary>
+/// <summary>What the findings about lost services, servers and nodes have in common. Pure.</summary>
 internal static class Losses
 {
     /// <summary>The action of the event with which an operator accepts a loss.</summary>
     public const string Dismissed = "dismissed";
+
+    // The journal does not have the kind of an instance. This is the name that every sidecar gets by default.
+    private const string SidecarSuffix = "-sidecar-proxy";
+
+    public static bool IsApplication(string service) =>
+        service != CatalogFindings.ServersService && !service.EndsWith(SidecarSuffix, StringComparison.Ordinal);
 
     /// <summary>
     /// The event is in the same queue of the journal as the loss and is newer, so it is never dropped before the loss.

@@ -77,7 +77,8 @@ internal static class LostServers
                     when own < 0:
                     vacancies.Add(new Vacancy(it, IsLoss: false));
                     break;
-                case { Kind: JournalKinds.Node, Action: Losses.Dismissed } when own >= 0:
+                case { Kind: JournalKinds.Node, Action: Losses.Dismissed, Detail: not FindingKinds.NodeLeft }
+                    when own >= 0:
                     vacancies[own] = vacancies[own] with { IsLoss = false };
                     break;
                 case { Kind: JournalKinds.Member, Action: "recovered" } when own >= 0:

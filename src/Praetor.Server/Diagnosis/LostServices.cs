@@ -1,5 +1,4 @@
 using Praetor.Foundation.Text;
-using Praetor.Mesh.Findings;
 using Praetor.Model.Catalog;
 using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
@@ -12,9 +11,6 @@ namespace Praetor.Server.Diagnosis;
 /// </summary>
 internal static class LostServices
 {
-    // The journal does not have the kind of an instance. This is the name that every sidecar gets by default.
-    private const string SidecarSuffix = "-sidecar-proxy";
-
     /// <param name="events">The journal's events of the catalog, oldest first.</param>
     /// <param name="hasInstances">Whether the catalog has an instance of a service now.</param>
     public static IEnumerable<Finding> In(IReadOnlyList<JournalEvent> events, Func<string, bool> hasInstances)
@@ -23,8 +19,8 @@ internal static class LostServices
             .Reverse()
             .Where(static it => it is { Kind: JournalKinds.Service, Action: "deleted" or Losses.Dismissed })
             .DistinctBy(static it => it.Service, NameCase.Comparer)
-            .Where(static it => it is { Action: "deleted", Service: not CatalogFindings.ServersService })
-            .Where(it => !it.Service.EndsWith(SidecarSuffix, StringComparison.Ordinal) && !hasInstances(it.Service))
+            .Where(static it => it.Action == "deleted")
+            .Where(it => Losses.IsApplication(it.Service) && !hasInstances(it.Service))
             .ToList();
         if (removals.Count == 0)
         {

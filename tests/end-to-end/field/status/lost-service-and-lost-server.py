@@ -22,7 +22,7 @@ reports(
 )
 reader = watcher.token('service "batch" { policy = "read" } node_prefix "" { policy = "read" }')
 check(
-    [it["ID"] for it in findings(watcher, header(reader))] == ["service-lost/batch"],
+    [it["ID"] for it in findings(watcher, header(reader))] == ["service-lost/batch", "node-left/c1"],
     "a token sees only its own services",
 )
 check(
@@ -37,7 +37,7 @@ dead.stop(signal.SIGKILL)
 check(until(lambda: len(ask(watcher, "/v1/status/peers") or []) == 2, 0.5), "autopilot removes the dead leader")
 lost = rf"The server {dead.node} was lost at 20\S+\.\s+2 of 3 servers remain: one more failure will cause an outage"
 reports(watcher, 3, rf"\ACRITICAL  web lost.*{lost}", "the lost server is named, after the outage")
-check("batch" not in watcher.cli("status").out, "the new leader knows the dismissal")
+check("batch lost" not in watcher.cli("status").out, "the new leader knows the dismissal")
 
 worker.start()
 reports(watcher, 2, rf"\AWARNING   {lost}", "the service is back, and the lost server remains")

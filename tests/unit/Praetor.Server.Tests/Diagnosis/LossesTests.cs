@@ -46,6 +46,7 @@ public sealed class LossesTests
     [InlineData("leaves s2, fails s1, leaves s1, joins s2", 4, 4, "warning s1 4/5")]
     [InlineData("fails s1, dismissed s1, leaves s1", 2, 2, "")]
     [InlineData("joins s4, fails s1, leaves s1", 3, 3, "note s1 3/4")]
+    [InlineData("fails s1, leaves s1, retired s1", 2, 2, "warning s1 2/3")]
     [InlineData("fails c1", 3, 3, "")]
     public void Server_is_lost_until_it_returns_or_is_replaced(string history, int voters, int healthy, string found)
     {
@@ -67,6 +68,35 @@ public sealed class LossesTests
                 .Single(LostServers.In(EventsOf("fails s1, leaves s1", "consul"), new("dc1", [], voters, voters)))
                 .Detail
         );
+
+    /// <summary>Bug: the status never mentioned a host that failed to rejoin with half of a service.</summary>
+    [Theory]
+    [InlineData("leaves c1, leaves c2", "web", 71, "c2 c1")]
+    [InlineData("leaves c1", "web", 72, "")]
+    [InlineData("leaves c1, joins c1", "web", 0, "")]
+    [InlineData("leaves c1, retired c1", "web", 0, "")]
+    [InlineData("leaves c1, dismissed c1", "web", 0, "c1")]
+    [InlineData("leaves c1, retired c1, joins c1, leaves c1", "web", 0, "c1")]
+    [InlineData("deregisters c1", "web", 0, "")]
+    [InlineData("leaves s1", "consul", 0, "")]
+    [InlineData("leaves c1", "secret", 0, "")]
+    public void Node_that_left_with_services_is_noted_for_three_days(
+        string history,
+        string service,
+        int hours,
+        string nodes
+    )
+    {
+        var events = EventsOf(history, service);
+
+        var found = LeftNodes.In(
+            events,
+            static it => it != "secret",
+            events[0].Time.ToDateTimeOffset().AddHours(hours)
+        );
+
+        Assert.Equal(nodes, string.Join(' ', found.Select(static it => it.Node)));
+    }
 
     private static List<JournalEvent> EventsOf(string history, string service) =>
         [
@@ -90,6 +120,7 @@ public sealed class LossesTests
             "recovers" => [member with { Action = "recovered" }],
             "leaves" => [instance, check, member with { Action = "left" }],
             "deregisters" => [check, instance],
+            "retired" => [Losses.DismissalOf(new Finding { Kind = FindingKinds.NodeLeft, Node = node })],
             "dismissed" =>
             [
                 Losses.DismissalOf(new Finding { Node = node, Service = service == "consul" ? "" : service }),

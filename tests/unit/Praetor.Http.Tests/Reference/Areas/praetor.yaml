@@ -33,7 +33,7 @@ operations:
   - id: dismissFinding
     call: PUT /v1/praetor/findings/dismiss
     summary: Dismiss a finding
-    description: Stops reporting a lost service or a lost server. If there is no such finding, the request has no effect.
+    description: Stops reporting a lost service, server or node. If there is no such finding, the request has no effect.
     permission: "`operator:write`, or `service:write` on the lost service."
     uses: [dc]
     example: /v1/praetor/findings/dismiss?id=service-lost/web
