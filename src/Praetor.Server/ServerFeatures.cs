@@ -76,11 +76,11 @@ internal sealed class ServerFeatures
         PeeringsFeature.AddTo(core, _peerStreams.Statuses);
         VerificationFeature.AddTo(core);
         Snapshots = SnapshotsFeature.AddTo(core, journal, announcement, versions);
-        BackupsFeature.AddTo(core, Snapshots);
+        var backups = BackupsFeature.AddTo(core, Snapshots);
         AgentCommandsFeature.AddTo(core, journal);
         AutoConfigError = AutoConfigFeature.AddTo(core, _ca.Leaves, tokens);
         MachinesFeature.AddTo(core, tokens);
-        DiagnosisFeature.AddTo(core, proxies);
+        DiagnosisFeature.AddTo(core, proxies, backups);
         Subscriptions = SubscriptionsFeature.AddTo(core);
         Dataplanes = DataplanesFeature.AddTo(core);
     }

@@ -49,7 +49,7 @@ internal static class ClusterFindings
             .. OfClocks(reports),
             OfFailedClients(agents),
             OfVersions(agents),
-            OfBackups(reports),
+            OfFailedBackup(reports) ?? OfBackups(reports),
             .. OfSettings(reports),
         ];
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
@@ -376,6 +376,15 @@ internal static class ClusterFindings
             )
             : null;
     }
+
+    private static Finding? OfFailedBackup(List<Reported> reports) =>
+        reports.Find(static it => it.Report.BackupFailure.Length > 0) is { } leader
+            ? Warning(
+                "backup",
+                $"The last backup on {leader.Agent.Node} has failed: {leader.Report.BackupFailure}",
+                "Repair the storage. The leader retries within five minutes. See docs/howto/take-backups.md"
+            )
+            : null;
 
     private static Finding? OfBackups(List<Reported> reports)
     {

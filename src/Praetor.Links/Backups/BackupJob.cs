@@ -33,6 +33,10 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
     // The name of the last backup that this job has verified.
     private string? _verified;
+    private volatile string _failure = "";
+
+    /// <summary>Why the last attempt has failed; empty if it has succeeded. Any thread may read this.</summary>
+    public string Failure => _failure;
 
     /// <summary>
     /// Takes a backup whenever one is due, and repeats one that has failed. The caller makes sure that only one job
@@ -70,6 +74,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(late.Token, cancellationToken);
         var began = time.GetUtcNow();
         var name = BackupName.Of(began);
+        var cause = "";
 
         // A failure to clean up must not stand in the way of a backup.
         await TryAsync(
@@ -78,9 +83,11 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         );
         if (!await TryAsync("The backup has failed", () => WriteAndVerifyAsync(name, ended.Token)))
         {
+            _failure = cause;
             return null;
         }
 
+        _failure = "";
         var good = new GoodBackup(plan.Place.AddressOf(name), began, plan.Interval);
         await TryAsync(
             $"The backup succeeded, but {GoodBackup.Key} could not be written",
@@ -100,9 +107,9 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
                 when (failure is IOException or SnapshotArchiveException or OperationCanceledException)
             {
                 cancellationToken.ThrowIfCancellationRequested();
-                source.Warn(
-                    $"{effect}: {plan.Place}: {(late.IsCancellationRequested ? "no end within an hour" : failure.Message.TrimEnd('.'))}"
-                );
+                cause =
+                    $"{plan.Place}: {(late.IsCancellationRequested ? "no end within an hour" : failure.Message.TrimEnd('.'))}";
+                source.Warn($"{effect}: {cause}");
                 return false;
             }
         }

@@ -56,6 +56,10 @@ public sealed partial record AgentReport
     /// <summary>The time between scheduled backups, or zero if no backups are scheduled.</summary>
     public GoDuration BackupInterval { get; init; }
 
+    /// <summary>Why the leader's last backup has failed. HTTP clients get this text in a finding.</summary>
+    [JsonField(Ignore = true)]
+    public string BackupFailure { get; init; } = "";
+
     /// <summary>The servers that are running at two addresses at once.</summary>
     public IReadOnlyList<CopiedServer>? CopiedServers { get; init; }
 

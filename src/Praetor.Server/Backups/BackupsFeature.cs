@@ -5,11 +5,11 @@ namespace Praetor.Server.Backups;
 /// <summary>Adds the leader task that takes scheduled backups, and the methods for its plan.</summary>
 internal static class BackupsFeature
 {
-    public static void AddTo(ServerCore core, SnapshotHandlers snapshots)
+    public static LeaderBackups AddTo(ServerCore core, SnapshotHandlers snapshots)
     {
         new BackupPlanHandlers(core.Proposals, core.Queries, core.Directory, core.Settings).AddTo(core.Methods);
         core.Metrics.ObserveBackups(core.Store, core.Settings);
-        new LeaderBackups(
+        var backups = new LeaderBackups(
             snapshots,
             core.Proposals,
             core.Store,
@@ -17,6 +17,8 @@ internal static class BackupsFeature
             core.Settings,
             core.Seams,
             core.Logger<LeaderBackups>()
-        ).AddTo(core.LeaderTasks);
+        );
+        backups.AddTo(core.LeaderTasks);
+        return backups;
     }
 }

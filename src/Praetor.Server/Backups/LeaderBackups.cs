@@ -29,6 +29,10 @@ internal sealed partial class LeaderBackups(
 {
     // Kept from term to term, because a store knows which of its operations still hang.
     private (BackupPlace Place, IBackupStore Files)? _opened;
+    private volatile BackupJob? _job;
+
+    /// <summary>Why the last backup has failed; empty if it has succeeded, or if this server takes none.</summary>
+    public string Failure => _job?.Failure ?? "";
 
     public void AddTo(LeaderTasks tasks)
     {
@@ -125,7 +129,8 @@ internal sealed partial class LeaderBackups(
             _opened = (plan.Place, files);
             LogPlan(logger, plan.Place, GoDuration.From(plan.Interval));
             var last = BackupRecords.Last(settings, store.View());
-            await new BackupJob(plan, files, this, seams.Time).RunAsync(last, failuresMax: 0, outdated.Token);
+            _job = new BackupJob(plan, files, this, seams.Time);
+            await _job.RunAsync(last, failuresMax: 0, outdated.Token);
         }
         catch (OperationCanceledException) when (outdated.IsCancellationRequested)
         {
@@ -133,6 +138,8 @@ internal sealed partial class LeaderBackups(
         }
         finally
         {
+            _job = null;
+
             // After an unexpected exception, the caller must stop waiting for a change, and observe the exception.
             outdated.Cancel();
         }

@@ -17,6 +17,7 @@ internal sealed class AgentReportHandler(
     StateStore store,
     StateQuota quota,
     RaftNode raft,
+    LeaderBackups backups,
     ServerSettings settings,
     ServerSeams seams
 )
@@ -54,6 +55,7 @@ internal sealed class AgentReportHandler(
             BackupInterval = GoDuration.From(
                 plan?.Interval ?? BackupRecords.OfSnapshotAgent(store.View())?.Interval ?? TimeSpan.Zero
             ),
+            BackupFailure = backups.Failure,
             StateBytes = quota.Bytes,
             StateQuotaBytes = quota.BytesMax,
             ContradictedIndex = raft.View.ContradictedIndex.Value,

@@ -1,3 +1,4 @@
+using Praetor.Server.Backups;
 using Praetor.Server.Mesh;
 
 namespace Praetor.Server.Diagnosis;
@@ -5,7 +6,7 @@ namespace Praetor.Server.Diagnosis;
 /// <summary>Adds the methods for findings, and those that report this server's health, load and readers.</summary>
 internal static class DiagnosisFeature
 {
-    public static void AddTo(ServerCore core, ProxyReportHandlers proxies)
+    public static void AddTo(ServerCore core, ProxyReportHandlers proxies, LeaderBackups backups)
     {
         var problems = new ProblemReportHandlers(core.Seams.Lan, core.Time);
         problems.AddTo(core.Methods);
@@ -19,7 +20,9 @@ internal static class DiagnosisFeature
             core.Settings,
             core.Time
         ).AddTo(core.Methods);
-        new AgentReportHandler(core.Store, core.Quota, core.Raft, core.Settings, core.Seams).AddTo(core.Methods);
+        new AgentReportHandler(core.Store, core.Quota, core.Raft, backups, core.Settings, core.Seams).AddTo(
+            core.Methods
+        );
         LoadHandler.AddTo(core.Methods, core.Seams.ReadLoad);
         new ReadersHandler(core.Seams.Reads, core.Settings).AddTo(core.Methods);
     }

@@ -154,6 +154,14 @@ public sealed class ClusterFindingsTests
         Assert.Equal(kinds, KindsOf(WithLeaderReport(report)));
     }
 
+    /// <summary>Bug: a failing backup was reported only after two intervals, and without its error.</summary>
+    [Fact]
+    public void Failed_backup_is_reported_with_its_error() =>
+        Assert.Equal(
+            "The last backup on s0 has failed: disk full",
+            Assert.Single(ClusterFindings.Of(WithLeaderReport(new() { BackupFailure = "disk full" }))).Problem
+        );
+
     /// <summary>Bug: a cluster was called healthy while the disk of a follower hung.</summary>
     [Fact]
     public void Server_that_answers_but_falls_behind_does_not_count_for_the_quorum() =>

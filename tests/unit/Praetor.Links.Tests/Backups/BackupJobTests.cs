@@ -55,6 +55,23 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     }
 
     [Fact]
+    public void Failure_is_kept_until_a_backup_succeeds() =>
+        _world.Run(
+            async () =>
+            {
+                var job = new BackupJob(Plan, this, this, _world);
+                _isAway = static () => true;
+                await job.TryBackUpAsync(CancellationToken.None);
+                Assert.StartsWith("/backups/: ", job.Failure, StringComparison.Ordinal);
+
+                _isAway = static () => false;
+                await job.TryBackUpAsync(CancellationToken.None);
+                Assert.Empty(job.Failure);
+            },
+            TimeSpan.FromDays(1)
+        );
+
+    [Fact]
     public void Backup_is_deleted_if_the_job_ends_before_it_is_verified()
     {
         _stallsInReading = true;
