@@ -1,3 +1,4 @@
+using System.Net;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Foundation.Text;
@@ -9,7 +10,7 @@ using Praetor.RestClient;
 
 namespace Praetor.Cli.Intentions;
 
-/// <summary>Creates intentions that have IDs: <c>intention create</c>.</summary>
+/// <summary>Creates intentions: <c>intention create</c>.</summary>
 internal sealed class IntentionCreateCommand : ApiCommand
 {
     private readonly GoFlag<bool> _allow;
@@ -163,10 +164,60 @@ internal sealed class IntentionCreateCommand : ApiCommand
         }
         else
         {
-            await client.Intentions.CreateAsync(intention, cancellationToken);
+            await CreateAsync(client, intention, cancellationToken);
             context.Output.WriteLine($"Created: {IntentionText.Of(intention)}");
         }
 
         return ExitCodes.Success;
+    }
+
+    /// <summary>
+    /// The servers reject an intention with an ID if the destination has intentions without IDs, for example after an
+    /// edit in the web UI. The command then writes the intention by its names.
+    /// </summary>
+    private static async Task CreateAsync(ApiClient client, Intention intention, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await client.Intentions.CreateAsync(intention, cancellationToken);
+        }
+        catch (ApiException rejected) when (rejected.Status == HttpStatusCode.InternalServerError)
+        {
+            var others = await FindWithoutIdsAsync(client, intention.DestinationName, cancellationToken);
+            if (others.Count == 0)
+            {
+                throw;
+            }
+
+            // A write by names would replace this intention, even if its source is in a peer.
+            if (others.Find(it => it.SourceName == intention.SourceName) is { } existing)
+            {
+                var remedy =
+                    existing.SourcePeer.Length > 0
+                        ? "Its source is in a peer, so add the new intention with `praetor config write`"
+                        : "To change it, pass -replace";
+                throw new ApiException($"an intention with these names already exists. {remedy}", rejected);
+            }
+
+            await client.Intentions.ReplaceAsync(intention, cancellationToken);
+        }
+    }
+
+    private static async Task<List<Intention>> FindWithoutIdsAsync(
+        ApiClient client,
+        string destination,
+        CancellationToken cancellationToken
+    )
+    {
+        try
+        {
+            var matches = await client.Intentions.MatchAsync("destination", destination, new(), cancellationToken);
+            return [.. matches.Value.Where(it => it.DestinationName == destination && it.ID.Length == 0)];
+        }
+        catch (ApiException)
+        {
+            // The caller reports the error of its write, which says more.
+            return [];
+        }
     }
 }

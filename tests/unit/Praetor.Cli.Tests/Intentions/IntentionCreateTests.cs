@@ -1,0 +1,35 @@
+using System.Net;
+using Praetor.Cli.Tests.Running;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Intentions;
+
+public sealed class IntentionCreateTests
+{
+    /// <summary>Bug: the command failed after the web UI had edited another intention of the destination.</summary>
+    [Theory]
+    [InlineData("""{"SourceName":"edge","DestinationName":"api"}""", "Created")]
+    [InlineData("""{"SourceName":"web","DestinationName":"api"}""", "pass -replace")]
+    [InlineData("""{"SourceName":"web","DestinationName":"api","SourcePeer":"p"}""", "config write")]
+    [InlineData("""{"SourceName":"edge","DestinationName":"api","ID":"1"}""", "first error")]
+    [InlineData("""{"SourceName":"edge","DestinationName":"*"}""", "first error")]
+    public async Task New_intention_is_written_by_its_names_if_the_others_have_no_IDs(string stored, string printed)
+    {
+        var run = await CliRun.OfAsync(
+            ["intention", "create", "web", "api"],
+            [
+                new("POST /v1/connect/intentions", HttpStatusCode.InternalServerError, "first error"),
+                new(
+                    "GET /v1/connect/intentions/match?by=destination&name=api",
+                    HttpStatusCode.OK,
+                    $$"""{"api":[{{stored}}]}"""
+                ),
+                new("PUT /v1/connect/intentions/exact?destination=api&source=web", HttpStatusCode.OK, "true"),
+            ]
+        );
+
+        Assert.Contains(printed, run.Output + run.Error, StringComparison.Ordinal);
+        Assert.Empty(run.Agent.Surprises);
+        Assert.Equal(printed == "Created", !run.Agent.Missing.Any());
+    }
+}
