@@ -1,5 +1,5 @@
 # The agent's configuration. Without more than this it is a client agent that waits to be joined.
-# Examples: https://developer.hashicorp.com/consul/docs/agent/config, and deploy/ in Praetor's repository.
+# All settings are described in /usr/share/doc/praetor/docs/reference/config.md.
 data_dir = "/opt/consul"
 
 # client_addr = "0.0.0.0"

@@ -34,11 +34,19 @@ internal static class ClusterFindings
         var agents = status.Agents ?? [];
         List<Reported> reports = [.. from it in agents where it.Report is not null select new Reported(it, it.Report!)]; // Not null: filtered.
         var hasLeader = agents.Any(static it => it.Leader);
+
+        // The only client agent with a report is the one that has called the servers.
+        var isLockedOut =
+            agents.Any(static it => it is { Server: true, Failure.Length: > 0 })
+            && reports.Exists(static it =>
+                !it.Agent.Server
+                && it.Report.Certificates?.Any(static own => own.Status == HealthStatus.Critical) == true
+            );
         IEnumerable<Finding?> all =
         [
             .. OfSplitBrain(reports),
-            OfQuorum(status, agents),
-            .. agents.Where(static it => it.Server).Select(it => OfServer(it, hasLeader)),
+            isLockedOut ? OfLockedOut(agents) : OfQuorum(status, agents),
+            .. agents.Where(it => it.Server && !isLockedOut).Select(it => OfServer(it, hasLeader)),
             isOwnTokenUnknown ? OfUnknownToken() : null,
             hasLeader ? OfAgentTokens(reports) : null,
             .. OfPorts(reports),
@@ -111,6 +119,15 @@ internal static class ClusterFindings
             select $"Two servers run as {copy.Node}, at {copy.Addresses}, so the cluster may have two histories";
         return contradictions.Concat(copies).Select(static problem => Critical("split-brain", problem, Remedy));
     }
+
+    /// <summary>A server that rejects this agent's certificate is not down, and must not be removed.</summary>
+    private static Finding OfLockedOut(IReadOnlyList<AgentStatus> agents) =>
+        Warning(
+            "not-examined",
+            "This agent has an invalid certificate, and could not examine these servers: "
+                + NamesOf(agents.Where(static it => it is { Server: true, Failure.Length: > 0 })),
+            "Repair the certificate first, or run `praetor status` on a server"
+        );
 
     private static Finding? OfQuorum(ClusterStatus status, IReadOnlyList<AgentStatus> agents)
     {

@@ -149,7 +149,8 @@ internal sealed class StatusCommand : ApiCommand
             throw new CommandException(
                 $"""
                 Error examining the cluster: {denied.Message}
-                If the token is correct, the cause is that no server can validate it now. Use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
+                The ACL token needs agent:read and operator:read, for example from the policy builtin/global-read-only.
+                If the token has these permissions and the servers are down, use this agent's acl.tokens.agent_recovery, which init and join write to praetor-secrets.hcl.
                 """
             );
         }

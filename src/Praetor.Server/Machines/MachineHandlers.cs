@@ -141,7 +141,9 @@ internal sealed partial class MachineHandlers(
     {
         if (view.AclTokenBySecret(request.Token) is not { } token || token.IsExpired(seams.Time.GetUtcNow()))
         {
-            return RpcError.Denied("the join token has expired or was revoked");
+            return RpcError.Denied(
+                "the join token has expired or was revoked. To create a new one, run `praetor machine invite` on a server"
+            );
         }
 
         if (token.AccessorID != MachineTokens.AccessorOfJoin(request.Token, request.IsServer))

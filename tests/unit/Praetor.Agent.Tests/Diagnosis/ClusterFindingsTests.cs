@@ -101,6 +101,18 @@ public sealed class ClusterFindingsTests
         Assert.Equal(hasLeader, down.Remedy.Contains("remove-peer", StringComparison.Ordinal));
     }
 
+    /// <summary>Bug: a client agent with an expired certificate advised to remove a healthy server.</summary>
+    [Theory]
+    [InlineData("critical", "critical certificate, warning not-examined")]
+    [InlineData("passing", "critical server-down, warning quorum")]
+    public void Agent_with_an_invalid_certificate_does_not_call_a_server_down(string certificate, string kinds)
+    {
+        var status = Cluster(3, static (it, place) => place == 2 ? it with { Failure = "closed" } : it);
+        var client = new AgentStatus { Report = new() { Certificates = [new() { Status = certificate }] } };
+
+        Assert.Equal(kinds, KindsOf(status with { Agents = [.. status.Agents ?? [], client] }));
+    }
+
     [Theory]
     [InlineData(255, 1000, "critical disk")]
     [InlineData(999, 10_000, "warning disk")]
