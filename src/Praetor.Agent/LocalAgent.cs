@@ -251,6 +251,12 @@ public sealed class LocalAgent
     /// <summary>The secret with which the servers are asked for a service of this agent.</summary>
     public string TokenOf(ServiceEntry entry) => Tokens.Of(entry);
 
+    /// <summary>
+    /// Call this before the agent leaves. The leader then removes the node from the catalog. A later update of a check
+    /// would register the node again, or be denied because the service's token lacks <c>node:write</c>.
+    /// </summary>
+    public void StopSyncing() => _antiEntropy.StopWriting();
+
     /// <summary>Completes all waits for events and leaves, because the agent is about to stop.</summary>
     public void EndWaits()
     {

@@ -102,6 +102,13 @@ internal sealed partial class AntiEntropyLoop(
         }
     }
 
+    /// <summary>Stops all writes for good, and lets no request wait for them. From any thread.</summary>
+    public void StopWriting()
+    {
+        _ = local.Pause();
+        Complete(TakeFlushes(isEnded: true));
+    }
+
     /// <summary>
     /// Has everything compared soon: there is a new leader, which may accept what the last one could not, or a server
     /// joined, which may have lost its data. From any thread; does not wait.

@@ -34,10 +34,20 @@ internal sealed class AgentSelfEndpoints(ApiAgent agent)
 
     private async ValueTask SelfAsync(ApiExchange exchange)
     {
-        if (await _permissions.MayAsync(exchange, AclResource.Agent, AclAccess.Read))
+        if (await _permissions.ResolveAsync(exchange) is not { } permissions)
         {
-            await exchange.RespondWithJsonAsync(agent, WriteSelf);
+            return;
         }
+
+        if (permissions.Require(AclResource.Agent, AclAccess.Read, agent.NodeName) is { } denial)
+        {
+            // Each starting proxy requests the gRPC port here with its service's token, and then tries the default.
+            exchange.IsDenialExpected = permissions.AllowsAny(AclResource.Service, AclAccess.Write);
+            await exchange.RespondWithErrorAsync(denial);
+            return;
+        }
+
+        await exchange.RespondWithJsonAsync(agent, WriteSelf);
     }
 
     private async ValueTask HostAsync(ApiExchange exchange)

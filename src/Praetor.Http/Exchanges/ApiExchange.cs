@@ -66,6 +66,9 @@ internal sealed partial class ApiExchange : IDisposable
     /// <summary>Why the request's token was refused, for the log of denials; null if it was not.</summary>
     public RpcError? Denial { get; set; }
 
+    /// <summary>Whether a denial is part of normal operation, so that only the audit log records it.</summary>
+    public bool IsDenialExpected { get; set; }
+
     /// <summary>The answer if it is a text, as errors are; otherwise null.</summary>
     public string? ResponseText { get; private set; }
 
@@ -147,6 +150,7 @@ internal sealed partial class ApiExchange : IDisposable
         Client = null;
         Kind = RequestKind.Brief;
         Denial = null;
+        IsDenialExpected = false;
         Audited = null;
     }
 

@@ -43,7 +43,7 @@ public sealed class AuditedRequests(TokenResolver tokens, DenialLog denials, Aud
     /// <summary>Called for every request, also when its client has disconnected.</summary>
     internal void End(ApiExchange exchange)
     {
-        if (exchange.Denial is { } denial)
+        if (exchange is { Denial: { } denial, IsDenialExpected: false })
         {
             denials.Add(denial, RequestRedaction.SourceOf(exchange), exchange.Route?.Pattern ?? "/debug/");
         }

@@ -406,6 +406,13 @@ internal sealed partial class AgentNode : IAsyncDisposable
     private async ValueTask<bool> LeaveAsync()
     {
         LogLeaving(_logger);
+
+        // The last server stays in the catalog.
+        if (!_config.Node.Server)
+        {
+            _agent?.StopSyncing();
+        }
+
         using var deadline = new CancellationTokenSource(LeaveMax);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, deadline.Token, _failed.Token);
         try

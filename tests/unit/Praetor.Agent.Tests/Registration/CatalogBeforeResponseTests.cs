@@ -139,7 +139,23 @@ public sealed class CatalogBeforeResponseTests
             Assert.InRange(_world.Now - before, TimeSpan.Zero, TimeSpan.FromMilliseconds(250));
         });
 
-    private void Live(Func<Registrar, Task> scenario) =>
+    /// <summary>Bug: the clean shutdown of a client agent logged "blocked by ACLs".</summary>
+    [Fact]
+    public void Agent_that_is_leaving_responds_at_once_and_writes_nothing() =>
+        WithAgent(async agent =>
+        {
+            agent.StopSyncing();
+            var began = _world.Now;
+            Assert.Null(await agent.Registrar.RegisterServiceAsync(Web, "", false, CancellationToken.None));
+            Assert.Equal(began, _world.Now);
+
+            await Task.Delay(TimeSpan.FromMinutes(5), _world);
+            Assert.False(_catalog.Services.ContainsKey("web"));
+        });
+
+    private void Live(Func<Registrar, Task> scenario) => WithAgent(agent => scenario(agent.Registrar));
+
+    private void WithAgent(Func<LocalAgent, Task> scenario) =>
         _world.Run(
             async () =>
             {
@@ -179,7 +195,7 @@ public sealed class CatalogBeforeResponseTests
                 );
                 agent.Run(background, stopping.Token);
                 await Task.Delay(TimeSpan.FromSeconds(1), _world);
-                await scenario(agent.Registrar);
+                await scenario(agent);
                 stopping.Cancel();
                 await background.StoppedAsync();
             },
