@@ -28,8 +28,8 @@ test('find why a call is denied, and allow it', async ({ page, estate: { mesh } 
   await button(page, 'Allow this call').press('Enter');
   await submit(page).click();
 
-  await expect(page.getByText('Nothing keeps web from reaching api')).toBeVisible();
-  await until('the call is allowed', async () => (await callApi(mesh)) === 'v1');
+  const verdict = page.getByText('Nothing keeps web from reaching api');
+  await until('allowed calls are observed', async () => (await callApi(mesh)) === 'v1' && (await verdict.isVisible()));
 });
 
 test('see the traffic that a deny would refuse', ({ page, estate: { mesh } }) =>

@@ -1,4 +1,4 @@
-import { CircleCheck } from 'lucide-react';
+import { CircleCheck, CircleHelp } from 'lucide-react';
 import { useState } from 'react';
 import { settings } from '../api/settings';
 import type { Summary } from '../catalog/summary';
@@ -51,7 +51,7 @@ function Line({ dc, finding, isDated }: { dc: string; finding: Finding; isDated:
   const [isDismissing, setDismissing] = useState(false);
   const { Severity, Cause, Detail, Since, Service, Source, Remedy, ID } = finding;
   const state = Severity === 'note' ? 'maintenance' : Severity;
-  const Icon = stateIcons[state];
+  const Icon = finding.Kind === 'calls-unknown' ? CircleHelp : stateIcons[state];
   const title = titleOf(finding, t);
   // The other findings have a page or a button that leads to the repair.
   const hasRemedy = Remedy && !Cause && !Source && !ID;
@@ -107,6 +107,12 @@ function titleOf(finding: Finding, t: ReturnType<typeof useText>): string {
     'calls-denied': t.callsDenied(name),
     unsynced: t.unsynced(Problem, name),
     dns: t.dns(Problem, name),
+    'ca-signing': t.caSigning(Problem),
+    'gateway-down': t.gatewayDown(name),
+    'gateway-no-listener': t.gatewayNoListener(name),
+    'gateway-certificate': t.gatewayCertificate(name),
+    'calls-unknown': t.callsUnknown,
+    'node-left': t.nodeLeft(name),
     'node-down': t.nodeDown(name),
     'calls-degraded': t.callsDegraded(name),
     'calls-failed-last': t.callsFailedLast(name),

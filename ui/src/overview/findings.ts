@@ -62,7 +62,10 @@ export function merged(ofDatacenter: Finding[], status: ClusterStatus | null | u
 /** The page on which the reader finds out more. */
 export function pageOf(dc: string, { Kind, Service, Source, Node }: Finding): string {
   if (Source && Service) return meshPath(dc, 'explain', { source: Source, destination: Service });
-  if (Kind.startsWith('proxy-')) return meshPath(dc, 'proxies', { search: Service });
+  if (/^(proxy|gateway)-/.test(Kind)) return meshPath(dc, 'proxies', { search: Service });
+  if (Kind === 'ca-signing') return meshPath(dc, 'certificates');
+  if (Kind === 'calls-unknown') return meshPath(dc, 'topology');
+  if (Kind === 'node-left') return paths.section(dc, 'timeline');
   if (Kind === 'datacenter-down') return paths.section(dc, 'datacenters');
   if (Kind.startsWith('sidecars-')) return paths.search(dc, Service ?? '');
   if (Service && Kind !== 'unsynced') return paths.service(dc, Service);

@@ -1,4 +1,4 @@
-import { Stethoscope } from 'lucide-react';
+import { CircleHelp, Stethoscope } from 'lucide-react';
 import { useState } from 'react';
 import { Card } from '../../design/Card';
 import { Empty } from '../../design/Empty';
@@ -51,8 +51,9 @@ function Explanation(call: Call) {
     <Loaded live={live}>
       {({ Steps }) => {
         const steps = isChinese ? Steps.map(inChinese) : Steps;
-        const worst =
-          steps.find(({ Status }) => Status === 'critical') ?? steps.find(({ Status }) => Status === 'warning');
+        const worst = ['critical', 'warning', 'unknown'].flatMap((it) =>
+          steps.filter(({ Status }) => Status === it),
+        )[0];
         const status = worst?.Status ?? 'passing';
         return (
           <>
@@ -80,7 +81,14 @@ function StepItem({ call: { dc, source }, step }: { call: Call; step: CallStep }
   const [isAllowing, setAllowing] = useState(false);
   return (
     <li>
-      <StateBadge state={step.Status} />
+      {step.Status === 'unknown' ? (
+        <span className="badge">
+          <CircleHelp />
+          {t.unknownStep}
+        </span>
+      ) : (
+        <StateBadge state={step.Status} />
+      )}
       <div>
         <p>
           <Link to={paths.service(dc, step.Service)}>{step.Service}</Link>: {step.Text}
