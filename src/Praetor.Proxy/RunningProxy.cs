@@ -44,6 +44,7 @@ internal sealed class RunningProxy : IDisposable
         _client = new UpstreamClient(services.Time);
         _requests = new RequestHandler(Tables, reports, _client, services.Time) { Spans = spans };
         _handler = new ConnectionHandler(Tables, reports, _requests, servers, services.Time);
+        source.Calls?.ListenError = () => Ports.Select(static it => it.BindError).Max(StringComparer.Ordinal) ?? "";
     }
 
     public string Id => _source.Id;
@@ -137,7 +138,10 @@ internal sealed class RunningProxy : IDisposable
                 socket => Connections.Begin(socket, address, _handler.ServeAsync),
                 _log,
                 _services.Time
-            );
+            )
+            {
+                BindErrorChanged = () => _source.Calls?.Wake(),
+            };
             _ports[address] = port;
             loops.Run($"port {address}", port.RunAsync, stopping);
         }

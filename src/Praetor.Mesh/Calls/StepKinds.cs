@@ -111,9 +111,10 @@ internal static class StepKinds
     );
     public static readonly CallStep GatewayNoListener = Critical(
         FindingKinds.GatewayNoListener,
-        "The gateway listens on no port",
-        "Check that the gateway's config entry has a listener with a route or a service, and that its certificates "
-            + "exist. The ACL token of an API gateway needs the templated policy builtin/api-gateway"
+        "The gateway has no listener, or cannot open a port",
+        "Check that the gateway's config entry has a listener with a route or a service, that its certificates "
+            + "exist, and that the port is free. The ACL token of an API gateway needs the templated "
+            + "policy builtin/api-gateway"
     );
     public static readonly CallStep GatewayCertificate = Critical(
         FindingKinds.GatewayCertificate,

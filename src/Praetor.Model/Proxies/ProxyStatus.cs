@@ -75,7 +75,7 @@ public sealed partial record ProxyStatus
     [JsonField(Ignore = true)]
     public GoTime ReportedAt { get; init; } = GoTime.Zero;
 
-    /// <summary>Whether the proxy has acknowledged a configuration without any listener.</summary>
+    /// <summary>Whether the proxy has acknowledged a configuration without listeners, or cannot open a port.</summary>
     [JsonField(Ignore = true)]
     public bool HasNoListener { get; init; }
 

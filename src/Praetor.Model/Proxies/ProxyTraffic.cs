@@ -27,6 +27,10 @@ public sealed partial record ProxyTraffic
 
     public IReadOnlyList<CallCount>? Counts { get; init; }
 
+    /// <summary>Why the proxy cannot open one of its ports; empty if it can open all of them.</summary>
+    [WireField(OmitEmpty = true)]
+    public string ListenError { get; init; } = "";
+
     /// <summary>Null if the text is malformed or exceeds a limit.</summary>
     public static ProxyTraffic? FromText(string text)
     {
@@ -35,7 +39,7 @@ public sealed partial record ProxyTraffic
             return
                 text.Length <= TextLengthMax
                 && WireRecords.Decode<ProxyTraffic>(Convert.FromBase64String(text))
-                    is { Counts.Count: <= CountsMax } traffic
+                    is { Counts.Count: <= CountsMax, ListenError.Length: <= CallCount.ErrorLengthMax } traffic
                 ? traffic
                 : null;
         }

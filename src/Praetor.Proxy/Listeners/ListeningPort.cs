@@ -29,6 +29,7 @@ internal sealed class ListeningPort(
 
     private readonly TaskCompletionSource _closing = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile bool _isOpen;
+    private volatile string _bindError = "";
 
     public EndPoint Address => address;
 
@@ -36,6 +37,12 @@ internal sealed class ListeningPort(
 
     /// <summary>Whether it is bound at this time.</summary>
     public bool IsOpen => _isOpen;
+
+    /// <summary>Why the last attempt to bind has failed; empty once the port is bound or closed.</summary>
+    public string BindError => _bindError;
+
+    /// <summary>Is called after <see cref="BindError"/> has changed, and must not block.</summary>
+    public Action? BindErrorChanged { get; init; }
 
     /// <summary>Ends <see cref="RunAsync"/>. The connections that were accepted go on.</summary>
     public void Close() => _closing.TrySetResult();
@@ -61,6 +68,7 @@ internal sealed class ListeningPort(
 
             using var claim = PortClaim.Take(proxy, address);
             _isOpen = true;
+            SetBindError("");
             log.Listening(address);
             while (true)
             {
@@ -75,6 +83,16 @@ internal sealed class ListeningPort(
         {
             listener?.Dispose();
             _isOpen = false;
+            SetBindError("");
+        }
+    }
+
+    private void SetBindError(string error)
+    {
+        if (error != _bindError)
+        {
+            _bindError = error;
+            BindErrorChanged?.Invoke();
         }
     }
 
@@ -137,6 +155,7 @@ internal sealed class ListeningPort(
         {
             listener?.Dispose();
             log.CannotListen(address, failure.Message);
+            SetBindError($"cannot listen on {address}: {failure.Message}");
             return null;
         }
     }

@@ -22,6 +22,11 @@ internal sealed class CallCounts
     // The dictionary's own count takes all of its locks.
     private volatile bool _isFull;
 
+    /// <summary>Provides <see cref="ProxyTraffic.ListenError"/>. Call <see cref="Wake"/> after a change.</summary>
+    public Func<string> ListenError { get; set; } = static () => "";
+
+    public void Wake() => _wakes.Writer.TryWrite(true);
+
     /// <summary>A call of a new series is not counted while there is no room for it.</summary>
     /// <param name="series">The labels of the call.</param>
     /// <param name="duration">How long an HTTP request took. It is zero for a TCP connection.</param>
@@ -47,7 +52,7 @@ internal sealed class CallCounts
         Interlocked.Add(ref counter.RecentTicks, duration.Ticks);
         if (Interlocked.Increment(ref counter.Recent) == 1)
         {
-            _wakes.Writer.TryWrite(true);
+            Wake();
         }
     }
 
@@ -59,13 +64,16 @@ internal sealed class CallCounts
     {
         // The calls from before this stream have no known interval, and so no rate.
         var seconds = double.PositiveInfinity;
+        var sentError = "";
         while (true)
         {
             var counts = Take(seconds, time.GetUtcNow());
             var began = time.GetTimestamp();
-            if (counts.Count > 0)
+            var error = string.Concat(ListenError().Take(CallCount.ErrorLengthMax));
+            if (counts.Count > 0 || error != sentError)
             {
-                await send(new ProxyTraffic { Counts = counts });
+                await send(new ProxyTraffic { Counts = counts, ListenError = error });
+                sentError = error;
             }
 
             if (!counts.Exists(static it => it.Rate > 0) && !_wakes.Reader.TryRead(out _))

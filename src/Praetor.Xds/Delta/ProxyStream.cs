@@ -218,6 +218,7 @@ internal sealed class ProxyStream(XdsServer server, string secret) : IDisposable
 
     private void Publish(ServedProxy proxy, string state, IReadOnlyList<string> notes)
     {
+        notes = proxy.ListenError.Length > 0 ? [.. notes, proxy.ListenError] : notes;
         _status = proxy.Describe() with { State = state, Notes = notes };
         server.StatusChanged();
     }

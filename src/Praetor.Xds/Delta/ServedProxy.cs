@@ -43,7 +43,7 @@ internal sealed class ServedProxy : IDisposable
     private NodeLease? _resources;
     private NodeLease? _overdue;
     private SessionLimit.Session? _session;
-    private IReadOnlyList<CallCount>? _traffic;
+    private ProxyTraffic? _traffic;
     private (string Service, string Kind) _described = ("", "");
     private bool _wasComplete;
     private bool _isRegistered;
@@ -94,6 +94,9 @@ internal sealed class ServedProxy : IDisposable
 
     /// <summary>Whether an answer that it needs is still to come, as of the last update.</summary>
     public bool IsWaiting { get; private set; }
+
+    /// <inheritdoc cref="ProxyTraffic.ListenError"/>
+    public string ListenError => _traffic?.ListenError ?? "";
 
     public static bool MayServeAny(Authorizer permissions) =>
         permissions.AllowsAny(AclResource.Service, AclAccess.Write);
@@ -172,7 +175,7 @@ internal sealed class ServedProxy : IDisposable
     public void TakeTraffic(ProxyNode? node) =>
         _traffic =
             _isRegistered && node?.Metadata?.Fields.GetValueOrDefault(ProxyTraffic.TypeUrl) is { } field
-                ? ProxyTraffic.FromText(field.Text)?.Counts
+                ? ProxyTraffic.FromText(field.Text)
                 : null;
 
     public ProxyStatus Describe() =>
@@ -185,8 +188,8 @@ internal sealed class ServedProxy : IDisposable
             Build = _build,
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
-            Traffic = _traffic,
-            HasNoListener = _hasNoListener,
+            Traffic = _traffic?.Counts,
+            HasNoListener = _hasNoListener || ListenError.Length > 0,
             Certificate = _certificate,
         };
 

@@ -1,4 +1,4 @@
-"""An API gateway has not started, lacks a permission, serves an expired certificate, and finally stops.
+"""An API gateway has not started, lacks a permission, finds its port in use, serves an expired certificate, and finally stops.
 Expected: `status` and `troubleshoot call` name the gateway and the cause, until each fault is repaired."""
 
 # full: a gateway has 20 seconds to connect
@@ -40,9 +40,12 @@ both_report("CRITICAL  edge: The gateway has stopped", "a gateway that has never
 
 proxy = run_proxy(agent, "-gateway", "api", "-register", "-service", "edge", "-token", token["SecretID"])
 clears(agent, "gateway-down", "the gateway has started")
-both_report("edge: The gateway listens on no port.*mesh:read", "the missing permission")
+both_report("edge: The gateway has no listener.*mesh:read", "the missing permission")
+squatter = socket.create_server(("0.0.0.0", 9443))
 template = {"TemplateName": "builtin/api-gateway", "TemplateVariables": {"Name": "edge"}}
 agent.manage("PUT", f"/v1/acl/token/{token['AccessorID']}", {"TemplatedPolicies": [template]})
+both_report("cannot listen on .*9443: Address already in use", "the port that is in use")
+squatter.close()
 check(until(lambda: socket.socket().connect_ex((agent.host, 9443)) == 0), "the advised policy opens the port")
 clears(agent, "gateway-no-listener", "the gateway listens")
 

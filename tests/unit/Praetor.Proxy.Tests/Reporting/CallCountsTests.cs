@@ -47,6 +47,35 @@ public sealed class CallCountsTests
         Assert.All(texts, it => Assert.Null(ProxyTraffic.FromText(it)));
     }
 
+    [Fact]
+    public void An_idle_proxy_reports_each_change_of_its_listen_error()
+    {
+        var (world, counts, reported) = (new SimWorld(1), new CallCounts(), new List<string?>());
+        world.Run(
+            async () =>
+            {
+                var reporting = counts.ReportAsync(KeepAsync, world, CancellationToken.None);
+                foreach (var error in (string[])["in use", "in use", ""])
+                {
+                    counts.ListenError = () => error;
+                    counts.Wake();
+                    await Task.Delay(TimeSpan.FromMinutes(1), world, CancellationToken.None);
+                }
+
+                Assert.False(reporting.IsCompleted);
+            },
+            TimeSpan.FromHours(1)
+        );
+
+        Assert.Equal(["in use", ""], reported);
+
+        Task KeepAsync(ProxyTraffic traffic)
+        {
+            reported.Add(ProxyTraffic.FromText(traffic.ToText())?.ListenError);
+            return Task.CompletedTask;
+        }
+    }
+
     /// <summary>What an agent reads if each group of callers calls a minute after the previous one.</summary>
     private static List<IReadOnlyList<CallCount>> ReportsOf(params string[][] minutes)
     {

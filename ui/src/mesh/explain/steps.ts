@@ -44,7 +44,7 @@ const chinese: Record<string, [text: string, remedy?: string]> = {
     '需要 agent:read 权限，且 Agent 和服务器均为 Praetor；新领导者在 30 秒后获知',
   ],
   'gateway-down': ['网关已停止，或无法连接其 Agent', '请启动网关或查看其日志；如已下线，请将其注销'],
-  'gateway-no-listener': ['网关未监听任何端口', '请检查网关的监听器、路由、证书和 ACL 令牌'],
+  'gateway-no-listener': ['网关没有监听器，或无法打开端口', '请检查网关的监听器、路由、证书和 ACL 令牌'],
   'gateway-certificate': ['网关的证书需要更换', '请将新证书写入 inline-certificate 配置条目'],
   'calls-unknown': ['最近未观测到调用', '请发送一些调用以确认其是否正常；只有内置网格代理会上报调用'],
   'calls-pass': ['观测到的调用成功'],
