@@ -1967,8 +1967,8 @@ public partial interface IDiagnosticsClient
     /// </summary>
     /// <remarks>
     /// ACL permission: None. A finding needs <c>service:read</c> and <c>node:read</c> for what it names. A finding
-    /// about a proxy also needs <c>agent:read</c>, a finding about calls needs <c>intention:read</c>, and a lost server
-    /// needs <c>operator:read</c>.
+    /// about a proxy also needs <c>agent:read</c>, a finding about calls needs <c>intention:read</c>, and a finding
+    /// about the CA or a lost server needs <c>operator:read</c>.
     /// </remarks>
     /// <returns>The findings.</returns>
     Task<QueryResult<IReadOnlyList<ClusterFinding>>> ListFindingsAsync(
@@ -1977,7 +1977,7 @@ public partial interface IDiagnosticsClient
     );
 
     /// <summary>
-    /// Stops reporting a lost service or a lost server. If there is no such finding, the request has no effect. <c>PUT
+    /// Stops reporting a lost service, server or node. If there is no such finding, the request has no effect. <c>PUT
     /// /v1/praetor/findings/dismiss</c>.
     /// </summary>
     /// <remarks>ACL permission: <c>operator:write</c>, or <c>service:write</c> on the lost service.</remarks>

@@ -1271,8 +1271,8 @@ public sealed partial class CallExplanation
 public sealed partial class CallStep
 {
     /// <summary>
-    /// The result, which is <c>passing</c>, <c>warning</c> or <c>critical</c>. A condition that could not be examined
-    /// is a warning.
+    /// The result, which is <c>passing</c>, <c>warning</c>, <c>critical</c>, or <c>unknown</c> if no calls were
+    /// observed. A condition that could not be examined is a warning.
     /// </summary>
     public string Status { get => field ?? ""; init; }
 
@@ -1869,13 +1869,13 @@ public sealed partial class ClusterFinding
     /// <summary>How many instances, sidecars or voting servers there should be.</summary>
     public int Total { get; init; }
 
-    /// <summary>The time at which a service or a server was lost, in the format of RFC 3339.</summary>
+    /// <summary>The time at which a service, a server or a node was lost, in the format of RFC 3339.</summary>
     public string Since { get => field ?? ""; init; }
 
     /// <summary>The health check that causes the finding.</summary>
     public CheckResult? Cause { get; init; }
 
-    /// <summary>The ID with which you can dismiss the finding. Only a lost service or server has an ID.</summary>
+    /// <summary>The ID with which you can dismiss the finding. Only a loss or a departure has an ID.</summary>
     [JsonPropertyName("ID")]
     public string Id { get => field ?? ""; init; }
 }
