@@ -32,7 +32,7 @@ public sealed record EncryptionConfig
     internal static EncryptionConfig Read(ConfigReader read) =>
         new()
         {
-            Key = read.Get(EncryptionKeys.Key),
+            Key = read.Get(EncryptionKeys.Key) is { Length: > 0 } own ? own : read.Get(MachineKeys.InitialGossipKey),
             VerifyIncoming = read.Get(EncryptionKeys.VerifyIncoming),
             VerifyOutgoing = read.Get(EncryptionKeys.VerifyOutgoing),
             VerificationKeysSet =

@@ -8,6 +8,9 @@ namespace Praetor.Configuration;
 /// <param name="RemembersServers">Whether the servers of the last run are added to <c>retry_join</c>.</param>
 public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
 {
+    /// <summary>The cluster's gossip key at the time when this agent was set up; empty for none.</summary>
+    public string InitialGossipKey { get; init; } = "";
+
     /// <summary>Whether the agent gets its DNS token from the servers.</summary>
     public bool UsesClusterDnsToken { get; init; }
 
@@ -17,6 +20,7 @@ public sealed record MachinesConfig(string CAKeyFile, bool RemembersServers)
     internal static MachinesConfig Read(ConfigReader read) =>
         new(read.Get(MachineKeys.CAKeyFile), read.Get(MachineKeys.RememberServers))
         {
+            InitialGossipKey = read.Get(MachineKeys.InitialGossipKey),
             UsesClusterDnsToken = read.Get(MachineKeys.UseClusterDnsToken),
             RestrictsRemoteChecks = read.Get(MachineKeys.RestrictRemoteChecks),
         };

@@ -1,7 +1,5 @@
 using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
-using Microsoft.Extensions.Logging.Abstractions;
-using Praetor.Acl.Tokens;
 using Praetor.Agent.Leaves;
 using Praetor.Agent.Tokens;
 using Praetor.Configuration;
@@ -60,10 +58,8 @@ public sealed partial class Enrollment
             return;
         }
 
-        var disk = _config.Acl.PersistsTokens ? _seams.Disk : null;
-        var tokens = new AgentTokenStore(new AgentTokens(), disk, NullLogger<AgentTokenStore>.Instance);
-        tokens.Load(_config.Acl);
-        for (var failures = 1; !await TryRequestAsync(tokens.OwnToken, cancellationToken); failures++)
+        var token = AgentTokenStore.OwnTokenAtStart(_config.Acl, _seams.Disk);
+        for (var failures = 1; !await TryRequestAsync(token, cancellationToken); failures++)
         {
             delayed();
             await Task.Delay(Retries.After(failures, _seams.Jitter), _seams.Time, cancellationToken);

@@ -22,7 +22,7 @@ namespace Praetor.Agent.Membership;
 /// </param>
 public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposable
 {
-    private const string LanKeyring = "serf/local.keyring";
+    internal const string LanKeyring = "serf/local.keyring";
     private const string WanKeyring = "serf/remote.keyring";
 
     /// <summary>Opens the sockets and reads keys and snapshots; nothing runs yet.</summary>
@@ -90,6 +90,21 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
         };
         var address = new IPEndPoint(config.Addresses.SerfLanBind, config.Ports.SerfLan);
         return new AgentPools(Open(options, address, world with { Disk = copy }), Wan: null);
+    }
+
+    /// <summary>Replaces the keyring files of an agent whose pools are not open.</summary>
+    /// <param name="keys">The keys in base64, with the primary key first.</param>
+    /// <exception cref="StorageException">The disk fails.</exception>
+    public static async ValueTask SaveKeysAsync(IDisk disk, IReadOnlyList<string> keys, bool isServer)
+    {
+        byte[][] decoded = [.. keys.Select(Convert.FromBase64String)];
+        if (isServer)
+        {
+            await KeyringFile.SaveAsync(disk, WanKeyring, decoded);
+        }
+
+        // This file comes last, because LostKeyring repeats an interrupted attempt only while this file is missing.
+        await KeyringFile.SaveAsync(disk, LanKeyring, decoded);
     }
 
     /// <summary>This agent's network coordinate in its datacenter; null if coordinates are disabled.</summary>
@@ -231,7 +246,13 @@ public sealed record AgentPools(GossipPool Lan, GossipPool? Wan) : IAsyncDisposa
     private static async ValueTask<Keyring?> KeysAsync(AgentConfig config, PoolWorld world, string path)
     {
         var ring = await KeyringFile.LoadAsync(KeyDisk(config, world), path, config.Encryption.Key);
-        KeyringFile.WarnOfOtherKeys(ring, config.Encryption.Key, path, world.Loggers.CreateLogger<GossipPool>());
+
+        // The initial key is expected to be outdated after a rotation.
+        if (config.Encryption.Key != config.Machines.InitialGossipKey)
+        {
+            KeyringFile.WarnOfOtherKeys(ring, config.Encryption.Key, path, world.Loggers.CreateLogger<GossipPool>());
+        }
+
         return ring;
     }
 

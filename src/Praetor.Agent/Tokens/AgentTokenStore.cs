@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Praetor.Acl.Tokens;
 using Praetor.Agent.Loops;
 using Praetor.Configuration;
@@ -38,6 +39,18 @@ public sealed partial class AgentTokenStore(AgentTokens tokens, IDisk? disk, ILo
     /// <returns>Why it could not be persisted, in which case nothing has changed; null if it is in use.</returns>
     public ValueTask<string?> SetAsync(AgentTokenKind kind, string secret, CancellationToken cancellationToken) =>
         _queue.EnqueueAsync(() => PersistAndUseAsync(kind, secret), cancellationToken);
+
+    /// <summary>Reads <see cref="OwnToken"/> for the requests that an agent sends before its store exists.</summary>
+    internal static string OwnTokenAtStart(AclConfig config, IDisk disk)
+    {
+        var store = new AgentTokenStore(
+            new AgentTokens(),
+            config.PersistsTokens ? disk : null,
+            NullLogger<AgentTokenStore>.Instance
+        );
+        store.Load(config);
+        return store.OwnToken;
+    }
 
     /// <summary>Takes the tokens of the configuration and of the disk. Called before the loop runs.</summary>
     /// <exception cref="StorageException">The disk fails.</exception>

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Security.Cryptography;
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
 using Praetor.Model.Keyrings;
@@ -10,12 +11,14 @@ namespace Praetor.Cli.Operators;
 internal sealed class KeyringCommand : ApiCommand
 {
     private const int RelayFactorMax = 5;
+    private const int KeyBytes = 32;
 
     private readonly GoFlag<bool> _list;
     private readonly GoFlag<bool> _listPrimary;
     private readonly GoFlag<string> _install;
     private readonly GoFlag<string> _use;
     private readonly GoFlag<string> _remove;
+    private readonly GoFlag<bool> _rotate;
     private readonly GoFlag<long> _relayFactor;
     private readonly GoFlag<bool> _localOnly;
 
@@ -45,6 +48,11 @@ internal sealed class KeyringCommand : ApiCommand
                 + "is 0."
         );
         _remove = Flags.AddString("remove", "", "Removes this key, which must not be the primary one.");
+        _rotate = Flags.AddBool(
+            "rotate",
+            false,
+            "Generates a key, installs it, makes it the primary key, and removes all other keys."
+        );
         _use = Flags.AddString(
             "use",
             "",
@@ -57,8 +65,12 @@ internal sealed class KeyringCommand : ApiCommand
     protected override string Description =>
         """
             Lists and changes the gossip encryption keys in the LAN and WAN pools. Pass
-            one action at a time. To rotate the key, install the new key, make it the
-            primary key, and then remove the old key.
+            one action at a time. To replace all keys with a new random key, run:
+
+                $ praetor keyring -rotate
+
+            To choose the new key yourself, install it, make it the primary key, and then
+            remove the old key.
 
                 $ praetor keyring -install "$NEW_KEY"
                 $ praetor keyring -use "$NEW_KEY"
@@ -74,6 +86,7 @@ internal sealed class KeyringCommand : ApiCommand
         var actions =
             (_list.Value ? 1 : 0)
             + (_listPrimary.Value ? 1 : 0)
+            + (_rotate.Value ? 1 : 0)
             + (_install.Value.Length > 0 ? 1 : 0)
             + (_use.Value.Length > 0 ? 1 : 0)
             + (_remove.Value.Length > 0 ? 1 : 0);
@@ -108,7 +121,12 @@ internal sealed class KeyringCommand : ApiCommand
     {
         var keyring = client.Keyring;
         var relays = (int)_relayFactor.Value;
-        if (_install.Value.Length > 0)
+        if (_rotate.Value)
+        {
+            await RotateAsync(context, client, relays, cancellationToken)
+                .OrFailAsync("The rotation is incomplete. Remove the cause, and run the command again");
+        }
+        else if (_install.Value.Length > 0)
         {
             context.Output.WriteLine("==> Installing new gossip encryption key...");
             await keyring.InstallAsync(_install.Value, relays, cancellationToken);
@@ -132,6 +150,34 @@ internal sealed class KeyringCommand : ApiCommand
                 Write(context, pool);
             }
         }
+    }
+
+    /// <summary>
+    /// A step fails unless every live member confirms it, so the members can always decrypt each other's messages. A
+    /// second run also removes the key of an interrupted run.
+    /// </summary>
+    private static async Task RotateAsync(
+        CommandContext context,
+        ApiClient client,
+        int relays,
+        CancellationToken cancellationToken
+    )
+    {
+        var pools = await client.Keyring.ListAsync(isLocalOnly: false, relays, cancellationToken);
+        var key = Convert.ToBase64String(RandomNumberGenerator.GetBytes(KeyBytes));
+        context.Output.WriteLine("==> Installing new gossip encryption key...");
+        await client.Keyring.InstallAsync(key, relays, cancellationToken);
+        context.Output.WriteLine("==> Changing primary gossip encryption key...");
+        await client.Keyring.UseAsync(key, relays, cancellationToken);
+        context.Output.WriteLine("==> Removing old gossip encryption keys...");
+        foreach (var old in pools.SelectMany(static it => it.Keys?.Keys ?? []).Distinct(StringComparer.Ordinal))
+        {
+            await client.Keyring.RemoveAsync(old, relays, cancellationToken);
+        }
+
+        context.Output.WriteLine(
+            "Rotated the gossip key. For agents that are down or unreachable now, see docs/howto/encrypt-gossip.md."
+        );
     }
 
     private void Write(CommandContext context, KeyringResponse pool)

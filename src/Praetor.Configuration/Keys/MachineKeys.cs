@@ -16,6 +16,15 @@ internal static class MachineKeys
         .ServerOnly()
         .HasEffect();
 
+    public static readonly ConfigKey<string> InitialGossipKey = Keys.Text(
+            "machines.initial_gossip_key",
+            "",
+            "The gossip key from `praetor init` or `praetor join`, which is the default for encrypt. With this "
+                + "setting, an agent that has no keyring file first tries to fetch the current keys from the servers."
+        )
+        .Secret()
+        .HasEffect();
+
     public static readonly ConfigKey<bool> RememberServers = Keys.Bool(
             "machines.remember_servers",
             false,

@@ -71,6 +71,10 @@ public sealed class GossipPool : IAsyncDisposable
     /// </summary>
     public string? PrimaryKey => _options.Layers.Keyring is { } keys ? Convert.ToBase64String(keys.Primary) : null;
 
+    /// <summary>The current keys in base64, with the primary key first. Any thread may read them.</summary>
+    public IReadOnlyList<string> Keys =>
+        [.. (_options.Layers.Keyring?.Keys ?? []).Select(static key => Convert.ToBase64String(key))];
+
     /// <summary>
     /// Events in order, for one reader, which must not wait. Changes of members are also in <see cref="View"/>, so a
     /// reader that compares the view with its own state misses nothing when events are dropped.

@@ -22,6 +22,12 @@ public static class MachineMethods
         MethodTraits.Write
     );
 
+    /// <summary>Gives the current gossip keys to a machine that has joined. The token is its agent token.</summary>
+    public static readonly RpcMethod<MachineRequest, MachineGossipKeys> GossipKeys = Family.Add<
+        MachineRequest,
+        MachineGossipKeys
+    >("Machine.GossipKeys", MethodTraits.Read);
+
     /// <summary>Whether a method is one of these.</summary>
     public static bool Has(RpcMethod method) => Family.Methods.Contains(method);
 }
@@ -55,6 +61,14 @@ public sealed partial record MachineRequest : WriteRequest
 public sealed partial record MachineCACertificates
 {
     public string Pem { get; init; } = "";
+}
+
+/// <summary>The reply of the RPC method <c>Machine.GossipKeys</c>.</summary>
+[WireRecord]
+public sealed partial record MachineGossipKeys
+{
+    /// <summary>The keys in base64, with the primary key first.</summary>
+    public IReadOnlyList<string>? Keys { get; init; }
 }
 
 /// <summary>The secrets and settings of a new agent.</summary>

@@ -53,10 +53,41 @@ internal sealed partial class MachineHandlers(
             (request, _, _) => JoinAsync(request),
             resolvesToken: false
         );
+
+        // A follower may not know yet that the machine was revoked.
+        table.Add(
+            MachineMethods.GossipKeys,
+            seams.CAKey is null ? ServedBy.AnyServer : ServedBy.Leader,
+            (request, _, _) => ValueTask.FromResult(GossipKeys(request)),
+            resolvesToken: false
+        );
     }
 
     private RpcResult<MachineCACertificates> CACertificates() =>
         seams.CAKey is null ? TurnedOff : new MachineCACertificates { Pem = string.Concat(seams.Tls().CACertificates) };
+
+    /// <summary>
+    /// Accepts only the token that <c>machine revoke</c> deletes. <c>node:write</c> is not enough, because tools that
+    /// register external nodes have that permission too.
+    /// </summary>
+    private RpcResult<MachineGossipKeys> GossipKeys(MachineRequest request)
+    {
+        if (seams.CAKey is null || seams.Lan.Keys is not { Count: > 0 } keys)
+        {
+            return TurnedOff;
+        }
+
+        if (
+            store.View().AclTokenBySecret(request.Token) is not { } token
+            || token.IsExpired(seams.Time.GetUtcNow())
+            || token.AccessorID != MachineTokens.AccessorOfMachine(request.Node)
+        )
+        {
+            return RpcError.Denied("the node was revoked, or its agent token is not the token from its join");
+        }
+
+        return new MachineGossipKeys { Keys = keys };
+    }
 
     private async ValueTask<RpcResult<Admission>> JoinAsync(MachineRequest request)
     {

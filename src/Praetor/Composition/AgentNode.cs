@@ -233,7 +233,7 @@ internal sealed partial class AgentNode : IAsyncDisposable
 
     /// <summary>
     /// With <c>auto_encrypt</c> or <c>auto_config</c>, waits until the agent has its certificate and the rest of its
-    /// configuration.
+    /// configuration. Then fetches the gossip keys if they are missing.
     /// </summary>
     private async Task<Enrollment?> EnrollAsync(
         AgentCertificates certificates,
@@ -241,7 +241,9 @@ internal sealed partial class AgentNode : IAsyncDisposable
         KnownServers servers
     )
     {
-        var enrollment = new NodeEnrollment(servers.AddTo(_config), certificates).Create(data.Disk, _loggers);
+        var withServers = servers.AddTo(_config);
+        var node = new NodeEnrollment(withServers, certificates);
+        var enrollment = node.Create(data.Disk, _loggers);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(_signals.Stop, _signals.Leave);
         // The log is held back for the banner, but an operator must see why the agent does not start.
         await (enrollment?.StartAsync(() => _log.Open(banner: ""), ended.Token) ?? Task.CompletedTask);
@@ -253,6 +255,8 @@ internal sealed partial class AgentNode : IAsyncDisposable
             certificates.Use(certificates.Load(_config.Tls));
         }
 
+        var keyring = new LostKeyring(withServers, data.Disk, _loggers.CreateLogger<LostKeyring>());
+        await keyring.FetchAsync(node.ServersAsync, ended.Token);
         return enrollment;
     }
 

@@ -63,7 +63,7 @@ internal sealed class NodeEnrollment(AgentConfig config, AgentCertificates certi
                 ?? throw new IOException($"Failed to read intro token from file: {reason}");
 
     /// <summary>In a random order. An entry that cannot be resolved counts only if no other can.</summary>
-    private async Task<IReadOnlyList<IServerLink>> ServersAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<IServerLink>> ServersAsync(CancellationToken cancellationToken)
     {
         var (found, fault) = (new List<IPEndPoint>(), "retry_join names no server");
         var entries = new Queue<string>(

@@ -121,7 +121,10 @@ internal sealed record MachineFiles
         await WriteAsync(
             Secrets,
             $$"""
-            encrypt = {{QuoteWhole(admission.GossipKey)}}
+            machines {
+              # A rotation does not update this key. The current keys are in the data directory.
+              initial_gossip_key = {{QuoteWhole(admission.GossipKey)}}
+            }
             acl {
               tokens {
                 agent = {{QuoteWhole(admission.AgentToken)}}

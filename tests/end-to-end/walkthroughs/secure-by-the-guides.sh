@@ -30,7 +30,8 @@ roll "/outgoing/d"
 roll 'rm /etc/consul.d/gossip-stage.hcl'
 eventually "all members have the key" output '\[4/4\]' follow s1 'keyring -list'
 old=$(cut -d'"' -f2 "$work/files/gossip.hcl")
-follow s1 'keyring -install'
+follow s1 'keyring -rotate'
+echo "encrypt = $(at s1 grep -o '".*"' /opt/consul/serf/local.keyring)" >"$work/files/gossip.hcl"
 eventually "the old key is gone" count 0 "${old//+/.}" at s1 consul keyring -list
 follow "$all" 'gossip.hcl /etc/consul.d/'
 followed

@@ -82,7 +82,7 @@ on c1 consul status || [ $? = 3 ]
 # Without a leader it gets no log, which this old version could not apply.
 issue old.pem 0
 cat >old.hcl <<END
-$(grep '^encrypt' config-c2/praetor-secrets.hcl)
+$(sed -n 's/initial_gossip_key/encrypt/p' config-c2/praetor-secrets.hcl)
 ca_file = "config-c2/tls/servers-ca.pem", cert_file = "old.pem", key_file = "old.pem", verify_outgoing = true
 acl { enabled = true, default_policy = "deny" }
 END

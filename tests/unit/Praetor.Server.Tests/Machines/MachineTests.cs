@@ -35,6 +35,25 @@ public sealed class MachineTests : IAsyncLifetime
         Assert.NotNull((await JoinAsync(admission.AgentToken, "other", isServer)).Error);
     }
 
+    [Fact]
+    public async Task Only_a_machine_that_is_not_revoked_gets_the_gossip_keys()
+    {
+        var own = (await JoinAsync(ForClients, "new")).Value;
+        var request = new MachineRequest { Node = "new", Token = own.AgentToken };
+        Assert.Equal([own.GossipKey], (await _server.CallAsync(MachineMethods.GossipKeys, request)).Keys);
+
+        await _server.CallAsync(
+            AclMethods.TokenDelete,
+            new() { Token = Management, TokenID = MachineTokens.AccessorOfMachine("new") }
+        );
+
+        foreach (var token in new[] { own.AgentToken, ForClients, Management, "anonymous", "" })
+        {
+            var result = await _server.TryAsync(MachineMethods.GossipKeys, request with { Token = token });
+            Assert.StartsWith("Permission denied", result.Error?.Text, StringComparison.Ordinal);
+        }
+    }
+
     [Theory]
     [InlineData(ForClients, true)]
     [InlineData(Management, false)]
