@@ -40,6 +40,9 @@ public sealed record AgentConfig
     /// <summary>Has only the S3 access key, which also applies to the plan that the cluster stores.</summary>
     public required BackupPlace BackupCredentials { get; init; }
 
+    /// <summary>Whether this server follows a backup plan while it is the leader.</summary>
+    public required bool TakesBackups { get; init; }
+
     public required JournalSettings Journal { get; init; }
 
     /// <summary>TLS of listeners, and of connections to servers.</summary>

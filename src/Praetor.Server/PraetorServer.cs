@@ -277,6 +277,9 @@ public sealed record ServerSeams
     /// <summary>Opens the location of a backup plan; null for a server that takes no backups.</summary>
     public Func<BackupPlace, IBackupStore>? BackupStoreOf { get; init; }
 
+    /// <summary>For encrypting the identity files of backups; null for a server that writes none.</summary>
+    public IEntropy? Entropy { get; init; }
+
     /// <summary>Calls methods of other servers.</summary>
     public required IRemoteServers Remote { get; init; }
 

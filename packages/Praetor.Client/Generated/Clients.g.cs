@@ -3808,6 +3808,43 @@ public partial interface ISnapshotClient
         RequestOptions? options = null,
         CancellationToken cancellationToken = default
     );
+
+    /// <summary>
+    /// Stops the servers from writing and deleting backups, also if the plan is in their configuration. A snapshot
+    /// agent is not affected. Consul does not have this endpoint. <c>PUT /v1/praetor/backup-plan/pause</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
+    Task PauseBackupsAsync(
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Resumes the backups, for example after <c>praetor init -restore</c>. Consul does not have this endpoint.
+    /// <c>DELETE /v1/praetor/backup-plan/pause</c>.
+    /// </summary>
+    /// <remarks>ACL permission: <c>acl:write</c>.</remarks>
+    Task ResumeBackupsAsync(
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
+
+    /// <summary>
+    /// Stores the public key for which the servers encrypt the cluster's identity in each backup. The command
+    /// <c>praetor settings recovery-key</c> generates a key pair and calls this endpoint. Consul does not have this
+    /// endpoint. <c>PUT /v1/praetor/backup-plan/recovery-key</c>.
+    /// </summary>
+    /// <remarks>
+    /// ACL permission: <c>acl:write</c>, because the owner of the key can read the private key of the servers' CA from
+    /// a backup.
+    /// </remarks>
+    /// <param name="publicKey">An X25519 public key, as 64 lowercase hexadecimal digits.</param>
+    /// <returns>The stored key.</returns>
+    Task<PublicRecoveryKey> SetRecoveryKeyAsync(
+        string publicKey,
+        RequestOptions? options = null,
+        CancellationToken cancellationToken = default
+    );
 }
 
 internal sealed partial class SnapshotClient(ApiTransport transport) : ISnapshotClient
@@ -3830,6 +3867,34 @@ internal sealed partial class SnapshotClient(ApiTransport transport) : ISnapshot
             new ApiRequest(HttpMethod.Put, "praetor/backup-plan", options)
                 .WithJson(plan, ModelJson.Default.StoredBackupPlan),
             cancellationToken);
+
+    public Task PauseBackupsAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/pause", options),
+            cancellationToken);
+
+    public Task ResumeBackupsAsync(
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.SendAsync(
+            new ApiRequest(HttpMethod.Delete, "praetor/backup-plan/pause", options),
+            cancellationToken);
+
+    public Task<PublicRecoveryKey> SetRecoveryKeyAsync(
+        string publicKey,
+        RequestOptions? options,
+        CancellationToken cancellationToken
+    ) =>
+        transport.QueryAsync(
+            new ApiRequest(HttpMethod.Put, "praetor/backup-plan/recovery-key", options)
+                .With("public-key", publicKey),
+            ModelJson.Default.PublicRecoveryKey,
+            cancellationToken)
+            .ValueAsync();
 }
 
 /// <summary>The addresses of the leader and of the other Raft peers.</summary>

@@ -100,6 +100,7 @@ namespace Praetor.Client;
 [JsonSerializable(typeof(PreparedQueryResult))]
 [JsonSerializable(typeof(ProxyDefaultsEntry))]
 [JsonSerializable(typeof(ProxyStatus[]))]
+[JsonSerializable(typeof(PublicRecoveryKey))]
 [JsonSerializable(typeof(RaftConfiguration))]
 [JsonSerializable(typeof(ReaderList))]
 [JsonSerializable(typeof(ResolvedExportedService[]))]

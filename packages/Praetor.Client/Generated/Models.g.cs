@@ -776,6 +776,12 @@ public sealed partial class AgentReport
     /// </summary>
     public DateTimeOffset? LastBackup { get; init; }
 
+    /// <summary>Whether this server has a backup plan that is paused.</summary>
+    public bool BackupsPaused { get; init; }
+
+    /// <summary>Whether the cluster's recovery key was created for another CA than that of this server.</summary>
+    public bool RecoveryKeyUnusable { get; init; }
+
     /// <summary>The time between scheduled backups, or zero if no backups are scheduled.</summary>
     public TimeSpan? BackupInterval { get; init; }
 
@@ -1135,6 +1141,12 @@ public sealed partial class BackupSettings
     /// The location in the leader's configuration files. If it is not empty, the leader ignores the stored plan.
     /// </summary>
     public string LocalLocation { get => field ?? ""; init; }
+
+    /// <summary>Whether backups are paused, as they are after <c>praetor init -restore</c>.</summary>
+    public bool Paused { get; init; }
+
+    /// <summary>The public half of the recovery key. It is empty if the cluster has no usable recovery key.</summary>
+    public string RecoveryPublicKey { get => field ?? ""; init; }
 }
 
 /// <summary>A config entry of the kind <c>bound-api-gateway</c>.</summary>
@@ -4440,6 +4452,16 @@ public sealed partial class ProxyUpstream : ApiObject
 
     /// <summary>Whether the upstream comes from a config entry instead of the registration.</summary>
     public bool? CentrallyConfigured { get; set; }
+}
+
+/// <summary>The type of the response of <c>PUT /v1/praetor/backup-plan/recovery-key</c>.</summary>
+public sealed partial class PublicRecoveryKey
+{
+    /// <summary>The X25519 public key, as 64 lowercase hexadecimal digits.</summary>
+    public string PublicKey { get => field ?? ""; init; }
+
+    /// <summary>Identifies the key of the servers' CA. The recovery key is valid only for that CA.</summary>
+    public string CAFingerprint { get => field ?? ""; init; }
 }
 
 /// <summary>The type of <c>PreparedQuery.Dns</c>.</summary>

@@ -57,7 +57,8 @@ internal static class ClusterFindings
             .. OfClocks(reports),
             OfFailedClients(agents),
             OfVersions(agents),
-            OfFailedBackup(reports) ?? OfBackups(reports),
+            OfPausedBackups(reports) ?? OfFailedBackup(reports) ?? OfBackups(reports),
+            OfRecoveryKey(reports),
             .. OfSettings(reports),
         ];
         return [.. all.OfType<Finding>().OrderBy(static it => it.Severity != HealthStatus.Critical)];
@@ -400,6 +401,24 @@ internal static class ClusterFindings
                 "backup",
                 $"The last backup on {leader.Agent.Node} has failed: {leader.Report.BackupFailure}",
                 "Repair the storage. The leader retries within five minutes. See docs/howto/take-backups.md"
+            )
+            : null;
+
+    private static Finding? OfPausedBackups(List<Reported> reports) =>
+        reports.Any(static it => it.Report.BackupsPaused)
+            ? Warning(
+                "backups-paused",
+                "Backups are paused",
+                "Unless this cluster is a rehearsal of a recovery, run `praetor settings backups -resume`"
+            )
+            : null;
+
+    private static Finding? OfRecoveryKey(List<Reported> reports) =>
+        reports.Any(static it => it.Report.RecoveryKeyUnusable)
+            ? Warning(
+                "recovery-key",
+                "The recovery key was created for another server CA, so new backups cannot rebuild the cluster",
+                "Create a new recovery key with `praetor settings recovery-key`"
             )
             : null;
 

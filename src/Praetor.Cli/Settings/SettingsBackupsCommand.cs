@@ -14,6 +14,7 @@ internal sealed class SettingsBackupsCommand : ApiCommand
     private readonly GoFlag<long> _retain;
     private readonly GoFlag<bool> _encrypts;
     private readonly GoFlag<string> _kmsKey;
+    private readonly GoFlag<bool> _resumes;
     private readonly S3Flags _s3;
 
     public SettingsBackupsCommand()
@@ -31,6 +32,11 @@ internal sealed class SettingsBackupsCommand : ApiCommand
             "",
             "Asks the object store to encrypt the backups with this AWS KMS key."
         );
+        _resumes = Flags.AddBool(
+            "resume",
+            false,
+            "Resumes the backups that \"praetor init -restore\" has paused. The plan stays the same, so pass no location."
+        );
         _s3 = new S3Flags(Flags, hasCredentials: false);
     }
 
@@ -46,6 +52,7 @@ internal sealed class SettingsBackupsCommand : ApiCommand
                 $ praetor settings backups /var/backups/consul
                 $ praetor settings backups -interval 6h -aws-s3-region eu-west-1 s3://backups/dc1
                 $ praetor settings backups off
+                $ praetor settings backups -resume
             """;
 
     protected override Task<int> ExecuteAsync(
@@ -54,6 +61,19 @@ internal sealed class SettingsBackupsCommand : ApiCommand
         CancellationToken cancellationToken
     )
     {
+        if (_resumes.Value)
+        {
+            return arguments.Count > 0 || OwnFlags.Count(static it => it.IsSet) > 1
+                ? Task.FromResult(
+                    FailWithHelp(context, "Pass -resume without a location and without a plan's options.")
+                )
+                : RequestAsync(
+                    context,
+                    "Error resuming the backups",
+                    client => ResumeAsync(context, client, cancellationToken)
+                );
+        }
+
         if (arguments is not [{ Length: > 0 } location] || (location == "off" && OwnFlags.Any(static it => it.IsSet)))
         {
             return Task.FromResult(
@@ -69,6 +89,17 @@ internal sealed class SettingsBackupsCommand : ApiCommand
                 "Error changing the backup plan",
                 client => StoreAsync(context, client, plan, cancellationToken)
             );
+    }
+
+    private static async Task<int> ResumeAsync(
+        CommandContext context,
+        ApiClient client,
+        CancellationToken cancellationToken
+    )
+    {
+        await client.Settings.SetBackupsPausedAsync(false, cancellationToken);
+        context.Output.WriteLine("Resumed the backups. To see when the last backup succeeded, run `praetor status`.");
+        return ExitCodes.Success;
     }
 
     private static async Task<int> StoreAsync(

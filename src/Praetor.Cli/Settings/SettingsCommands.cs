@@ -14,6 +14,11 @@ internal static class SettingsCommands
             ),
             new("settings backups", "Sets the plan for automatic backups", () => new SettingsBackupsCommand()),
             new("settings journal", "Sets the keys whose old values are kept", () => new SettingsJournalCommand()),
+            new(
+                "settings recovery-key",
+                "Creates or replaces the recovery key",
+                () => new SettingsRecoveryKeyCommand()
+            ),
             new("settings show", "Shows the settings", () => new SettingsShowCommand()),
         ];
 }

@@ -12,8 +12,8 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
 
     protected override string Description =>
         """
-            Shows the cluster's settings for DNS, backups and the journal. This command
-            requires operator:read, and acl:read for the DNS setting.
+            Shows the cluster's settings for DNS, backups, the journal and recovery. This
+            command requires operator:read, and acl:read for the DNS setting.
 
                 $ praetor settings show
             """;
@@ -35,6 +35,11 @@ internal sealed class SettingsShowCommand() : ApiCommand(HttpFlagKinds.Client)
                 context.Output.WriteLine($"DNS:     {await DnsAsync(client, cancellationToken)}");
                 context.Output.WriteLine(SettingsText.Of(backups));
                 context.Output.WriteLine(SettingsText.Of(await client.Settings.JournalAsync(cancellationToken)));
+                context.Output.WriteLine(
+                    backups.RecoveryPublicKey.Length > 0
+                        ? $"Recovery key: set, with the public key {backups.RecoveryPublicKey}"
+                        : "Recovery key: none"
+                );
                 return ExitCodes.Success;
             }
         );

@@ -12,9 +12,11 @@ internal static class SettingsText
         var plan = backups.Plan;
         var kept = plan.Retain == 0 ? "all" : $"the last {plan.Retain}";
         var stored = plan.Location.Length == 0 ? "off" : $"every {plan.Interval} to {plan.Location}, keeping {kept}";
-        return backups.LocalLocation.Length == 0
-            ? $"Backups: {stored}"
-            : $"Backups: {stored}. The leader's configuration overrides this with backups to {backups.LocalLocation}";
+        var line =
+            backups.LocalLocation.Length == 0
+                ? $"Backups: {stored}"
+                : $"Backups: {stored}. The leader's configuration overrides this with backups to {backups.LocalLocation}";
+        return backups.Paused ? $"{line}. Backups are paused until you run `praetor settings backups -resume`" : line;
     }
 
     public static string Of(JournalPrefixes prefixes)

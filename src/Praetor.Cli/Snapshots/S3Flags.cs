@@ -5,7 +5,7 @@ namespace Praetor.Cli.Snapshots;
 
 /// <summary>The flags that say how S3 is reached, under the names that Consul's snapshot agent has for them.</summary>
 /// <param name="hasCredentials">Whether the command accepts an access key.</param>
-internal sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
+public sealed class S3Flags(GoFlagSet flags, bool hasCredentials = true)
 {
     private readonly GoFlag<string> _region = flags.AddString(
         "aws-s3-region",

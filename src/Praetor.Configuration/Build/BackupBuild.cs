@@ -7,14 +7,17 @@ namespace Praetor.Configuration.Build;
 internal static class BackupBuild
 {
     /// <summary>
-    /// Null if the block is missing, or has only the access key for the plan that the cluster stores. Any other block
+    /// Null if the block is missing, or has only <c>enabled</c> or the access key for the stored plan. Any other block
     /// without a place is an error: its operator expects backups.
     /// </summary>
     public static BackupPlan? Read(ConfigReader read, List<ConfigProblem> problems)
     {
         var credentials = CredentialsOf(read);
         var hasPlan = BackupKeys.Group.All.Any(key =>
-            read.IsSet(key) && key != BackupKeys.AccessKeyId && key != BackupKeys.SecretAccessKey
+            read.IsSet(key)
+            && key != BackupKeys.Enabled
+            && key != BackupKeys.AccessKeyId
+            && key != BackupKeys.SecretAccessKey
         );
         if (!hasPlan && credentials.AccessKeyId.Length > 0 == credentials.SecretAccessKey.Length > 0)
         {

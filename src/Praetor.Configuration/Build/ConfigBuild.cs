@@ -90,6 +90,7 @@ internal static class ConfigBuild
             Journal = JournalBuild.Read(read, problems),
             Backups = BackupBuild.Read(read, problems),
             BackupCredentials = BackupBuild.CredentialsOf(read),
+            TakesBackups = read.Get(BackupKeys.Enabled),
             Tls = TlsBuild.Read(read),
             Encryption = EncryptionConfig.Read(read),
             AutoEncrypt = AutoEncryptConfig.Read(read),

@@ -8,6 +8,14 @@ internal static class BackupKeys
 {
     private static readonly KeyGroup Keys = new();
 
+    public static readonly ConfigKey<bool> Enabled = OfServers(
+        Keys.Bool(
+            "backups.enabled",
+            true,
+            "If false, this server neither writes nor deletes backups, even if there is a backup plan."
+        )
+    );
+
     public static readonly ConfigKey<GoDuration> Interval = OfServers(
         Keys.Duration("backups.interval", "1h", "The time between automatic backups.")
     );

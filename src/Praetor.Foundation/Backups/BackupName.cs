@@ -10,12 +10,20 @@ public static class BackupName
 {
     private const string Prefix = "consul-";
     private const string Suffix = ".snap";
+    private const string IdentitySuffix = ".identity";
 
     public static string Of(DateTimeOffset taken) =>
         string.Create(
             CultureInfo.InvariantCulture,
             $"{Prefix}{(taken - DateTimeOffset.UnixEpoch).Ticks * TimeSpan.NanosecondsPerTick:D19}{Suffix}"
         );
+
+    /// <summary>The name of the file that holds the cluster's encrypted identity beside a snapshot.</summary>
+    public static string IdentityOf(string snapshot) => snapshot + IdentitySuffix;
+
+    /// <summary>Like <see cref="TimeOf"/>, but also accepts the name of an identity file.</summary>
+    public static DateTimeOffset? TimeOfAnyFile(string name) =>
+        TimeOf(name.EndsWith(IdentitySuffix, StringComparison.Ordinal) ? name[..^IdentitySuffix.Length] : name);
 
     /// <summary>When the backup was taken; null for any other file, which is never deleted.</summary>
     public static DateTimeOffset? TimeOf(string name) =>

@@ -18,6 +18,8 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
                 ["GET", "PUT"],
                 exchange => exchange.Method == "PUT" ? SetAsync(exchange) : GetAsync(exchange)
             ),
+            new Route("/v1/praetor/backup-plan/pause", ["PUT", "DELETE"], SetPausedAsync),
+            new Route("/v1/praetor/backup-plan/recovery-key", ["PUT"], SetRecoveryKeyAsync),
         ];
 
     private ValueTask GetAsync(ApiExchange exchange) =>
@@ -60,5 +62,33 @@ internal sealed class SettingsEndpoints(ApiAgent agent)
         };
         var result = await agent.Server.CallAsync(SettingsMethods.SetBackupPlan, request, exchange.Aborted);
         await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+
+    private async ValueTask SetPausedAsync(ApiExchange exchange)
+    {
+        var request = new BackupPauseRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            Paused = exchange.Method == "PUT",
+        };
+        var result = await agent.Server.CallAsync(SettingsMethods.SetBackupsPaused, request, exchange.Aborted);
+        await (result.Error is { } error ? exchange.RespondWithErrorAsync(error) : exchange.RespondWithJsonAsync(true));
+    }
+
+    private async ValueTask SetRecoveryKeyAsync(ApiExchange exchange)
+    {
+        var request = new RecoveryKeyRequest
+        {
+            Datacenter = ReadOptions.DatacenterOf(exchange.Query, agent.Datacenter),
+            Token = exchange.Token,
+            PublicKey = exchange.Query.Get("public-key"),
+        };
+        var result = await agent.Server.CallAsync(SettingsMethods.SetRecoveryKey, request, exchange.Aborted);
+        await (
+            result.TryGet(out var key, out var error)
+                ? exchange.RespondWithJsonAsync(key)
+                : exchange.RespondWithErrorAsync(error)
+        );
     }
 }

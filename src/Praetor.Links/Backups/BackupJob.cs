@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Loops;
 using Praetor.Foundation.Storage;
@@ -11,6 +12,7 @@ namespace Praetor.Links.Backups;
 /// <item>The job removes the partial files that killed writers have left.</item>
 /// <item>It streams the snapshot archive into the store.</item>
 /// <item>It reads the archive back and verifies the checksums. If that fails, it deletes the archive.</item>
+/// <item>If the cluster has a recovery key, it writes and verifies the identity file in the same way.</item>
 /// <item>It reports the backup.</item>
 /// <item>It deletes the damaged backups that failed attempts have left.</item>
 /// <item>Only then does it delete the oldest backups.</item>
@@ -22,14 +24,18 @@ namespace Praetor.Links.Backups;
 /// <param name="time">The clock.</param>
 public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource source, TimeProvider time)
 {
+    // Every holder of the gossip key can change the keyring, and must not push out all older backups at once.
+    // After this many early backups in a row, the job waits for a whole interval. A rotation by hand has three steps.
+    private const int EarlyBackupsMax = 5;
+
     // For a store that is very slow without stalling. Enough for 10 GB, written and read at 6 MB/s.
     private static readonly TimeSpan AttemptMax = TimeSpan.FromHours(1);
 
     // For deleting a backup that is not verified, which may delay the stop of a server.
     private static readonly TimeSpan DeletionMax = TimeSpan.FromSeconds(5);
 
-    // The longest pause at once: timers take no more than 49 days.
-    private static readonly TimeSpan PauseMax = TimeSpan.FromDays(1);
+    // How often a waiting job compares the keys. One backup then usually covers all steps of `keyring -rotate`.
+    private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(5);
 
     // The name of the last backup that this job has verified.
     private string? _verified;
@@ -37,6 +43,12 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
     /// <summary>Why the last attempt has failed; empty if it has succeeded. Any thread may read this.</summary>
     public string Failure => _failure;
+
+    /// <summary>Returns the identity file for the snapshot with this SHA-256 hash, or null for no such file.</summary>
+    public Func<byte[], byte[]?> SealIdentity { get; init; } = static _ => null;
+
+    /// <summary>Returns a hash of the cluster's keys. When the hash changes, the next backup is taken early.</summary>
+    public Func<string> HashKeys { get; init; } = static () => "";
 
     /// <summary>
     /// Takes a backup whenever one is due, and repeats one that has failed. The caller makes sure that only one job
@@ -53,9 +65,11 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             TimeSpan.FromTicks(Math.Min(plan.Interval.Ticks, 5 * TimeSpan.TicksPerMinute))
         );
         var due = DueAfter(last);
+        var early = 0;
         for (var failures = 0; failuresMax == 0 || failures < failuresMax; )
         {
-            await WaitUntilAsync(due, cancellationToken);
+            var isEarly = await WaitUntilAsync(due, early < EarlyBackupsMax ? last?.KeysHash : null, cancellationToken);
+            early = isEarly ? early + 1 : 0;
             last = await TryBackUpAsync(abandonedBefore: DateTimeOffset.MaxValue, cancellationToken);
             failures = last is null ? failures + 1 : 0;
             due = last is null ? time.GetUtcNow() + retries.After(failures) : DueAfter(last);
@@ -75,6 +89,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         var began = time.GetUtcNow();
         var name = BackupName.Of(began);
         var cause = "";
+        var keysHash = HashKeys();
 
         // A failure to clean up must not stand in the way of a backup.
         await TryAsync(
@@ -88,7 +103,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         }
 
         _failure = "";
-        var good = new GoodBackup(plan.Place.AddressOf(name), began, plan.Interval);
+        var good = new GoodBackup(plan.Place.AddressOf(name), began, plan.Interval) { KeysHash = keysHash };
         await TryAsync(
             $"The backup succeeded, but {GoodBackup.Key} could not be written",
             () => source.ReportAsync(good, ended.Token)
@@ -124,22 +139,38 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             : time.GetUtcNow();
 
     /// <summary>Reads the wall clock once, so that setting it back does not delay the backup.</summary>
-    private async Task WaitUntilAsync(DateTimeOffset due, CancellationToken cancellationToken)
+    /// <param name="keysHash">The wait ends early if the keys have another hash; null for a full wait.</param>
+    /// <returns>Whether the wait has ended early.</returns>
+    private async Task<bool> WaitUntilAsync(DateTimeOffset due, string? keysHash, CancellationToken cancellationToken)
     {
         for (var rest = due - time.GetUtcNow(); rest > TimeSpan.Zero; rest -= PauseMax)
         {
             await Task.Delay(rest < PauseMax ? rest : PauseMax, time, cancellationToken);
+            if (keysHash is not null && keysHash != HashKeys())
+            {
+                return true;
+            }
         }
 
         cancellationToken.ThrowIfCancellationRequested();
+        return false;
     }
 
     private async Task WriteAndVerifyAsync(string name, CancellationToken cancellationToken)
     {
-        await store.WriteAsync(name, source.WriteArchiveAsync, cancellationToken);
+        byte[] hash = [];
+        await store.WriteAsync(
+            name,
+            async (output, ended) => hash = await WriteAndHashAsync(output, ended),
+            cancellationToken
+        );
         try
         {
             await VerifyAsync(name, cancellationToken);
+            if (SealIdentity(hash) is { } identity)
+            {
+                await WriteIdentityAsync(BackupName.IdentityOf(name), identity, cancellationToken);
+            }
         }
         catch (Exception unverified)
             when (unverified is IOException or SnapshotArchiveException or OperationCanceledException)
@@ -149,7 +180,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             using var late = new CancellationTokenSource(DeletionMax, time);
             try
             {
-                await store.DeleteAsync(name, late.Token);
+                await DeleteAsync(name, late.Token);
             }
             catch (Exception kept) when (kept is IOException or OperationCanceledException)
             {
@@ -160,6 +191,39 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
 
             throw;
         }
+    }
+
+    /// <summary>Hashes what it writes, because an attacker could replace the archive before it is read back.</summary>
+    private async Task<byte[]> WriteAndHashAsync(Stream output, CancellationToken cancellationToken)
+    {
+        using var sum = SHA256.Create();
+        await using (var summed = new CryptoStream(output, sum, CryptoStreamMode.Write, leaveOpen: true))
+        {
+            await source.WriteArchiveAsync(summed, cancellationToken);
+        }
+
+        return sum.Hash!; // Not null: disposing the stream has completed the hash.
+    }
+
+    private async Task WriteIdentityAsync(string name, byte[] content, CancellationToken cancellationToken)
+    {
+        await store.WriteAsync(name, (output, ended) => output.WriteAsync(content, ended).AsTask(), cancellationToken);
+        var stored = await store.ReadAsync(
+            name,
+            file => SHA256.HashDataAsync(new StallLimitedStream(file, time), cancellationToken).AsTask(),
+            cancellationToken
+        );
+        if (!stored.AsSpan().SequenceEqual(SHA256.HashData(content)))
+        {
+            throw new IOException($"{name} differs from what was written");
+        }
+    }
+
+    /// <summary>Deletes the identity file first, because no later attempt would find it without its snapshot.</summary>
+    private async Task DeleteAsync(string name, CancellationToken cancellationToken)
+    {
+        await store.DeleteAsync(BackupName.IdentityOf(name), cancellationToken);
+        await store.DeleteAsync(name, cancellationToken);
     }
 
     private async Task VerifyAsync(string name, CancellationToken cancellationToken) =>
@@ -202,7 +266,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
         _verified = newest;
         foreach (var name in older.Skip(plan.Retain - 1))
         {
-            await store.DeleteAsync(name, cancellationToken);
+            await DeleteAsync(name, cancellationToken);
         }
     }
 
@@ -221,7 +285,7 @@ public sealed class BackupJob(BackupPlan plan, IBackupStore store, IBackupSource
             catch (SnapshotArchiveException damage)
             {
                 source.Warn($"{plan.Place.AddressOf(name)} is damaged, and is removed: {damage.Message}");
-                await store.DeleteAsync(newestFirst.Dequeue(), cancellationToken);
+                await DeleteAsync(newestFirst.Dequeue(), cancellationToken);
             }
         }
     }

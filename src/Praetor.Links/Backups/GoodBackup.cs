@@ -25,6 +25,9 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
 
     private const string IntervalMember = "IntervalSeconds";
 
+    /// <summary>The result of <see cref="BackupJob.HashKeys"/> when the backup started.</summary>
+    public string KeysHash { get; init; } = "";
+
     /// <summary>Whether this record is from <see cref="Pending"/>, and describes no backup.</summary>
     public bool IsPending => Time == default;
 
@@ -47,7 +50,10 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
                 members.GetProperty(nameof(Address)).GetString() ?? "",
                 members.GetProperty(nameof(Time)).GetDateTimeOffset(),
                 TimeSpan.FromSeconds(members.GetProperty(IntervalMember).GetUInt32())
-            );
+            )
+            {
+                KeysHash = members.TryGetProperty(nameof(KeysHash), out var hash) ? hash.GetString() ?? "" : "",
+            };
         }
         catch (Exception other)
             when (other is JsonException or KeyNotFoundException or InvalidOperationException or FormatException)
@@ -58,13 +64,19 @@ public sealed record GoodBackup(string Address, DateTimeOffset Time, TimeSpan In
         }
     }
 
-    public byte[] ToJson() =>
-        Encoding.UTF8.GetBytes(
-            new JsonObject
-            {
-                [nameof(Address)] = Address,
-                [nameof(Time)] = Time,
-                [IntervalMember] = uint.CreateSaturating(Math.Ceiling(Interval.TotalSeconds)),
-            }.ToJsonString()
-        );
+    public byte[] ToJson()
+    {
+        var json = new JsonObject
+        {
+            [nameof(Address)] = Address,
+            [nameof(Time)] = Time,
+            [IntervalMember] = uint.CreateSaturating(Math.Ceiling(Interval.TotalSeconds)),
+        };
+        if (KeysHash.Length > 0)
+        {
+            json[nameof(KeysHash)] = KeysHash;
+        }
+
+        return Encoding.UTF8.GetBytes(json.ToJsonString());
+    }
 }

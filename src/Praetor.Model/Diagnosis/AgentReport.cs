@@ -53,6 +53,12 @@ public sealed partial record AgentReport
     /// </summary>
     public GoTime LastBackup { get; init; }
 
+    /// <summary>Whether this server has a backup plan that is paused.</summary>
+    public bool BackupsPaused { get; init; }
+
+    /// <summary>Whether the cluster's recovery key was created for another CA than that of this server.</summary>
+    public bool RecoveryKeyUnusable { get; init; }
+
     /// <summary>The time between scheduled backups, or zero if no backups are scheduled.</summary>
     public GoDuration BackupInterval { get; init; }
 

@@ -1,4 +1,5 @@
 using Praetor.Foundation.Wire;
+using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 
 namespace Praetor.Model.Settings;
@@ -23,6 +24,16 @@ public static class SettingsMethods
         BackupPlanRequest,
         EmptyReply
     >("Praetor.SetBackupPlan", MethodTraits.Write);
+
+    public static readonly RpcMethod<BackupPauseRequest, EmptyReply> SetBackupsPaused = Family.Add<
+        BackupPauseRequest,
+        EmptyReply
+    >("Praetor.SetBackupsPaused", MethodTraits.Write);
+
+    public static readonly RpcMethod<RecoveryKeyRequest, PublicRecoveryKey> SetRecoveryKey = Family.Add<
+        RecoveryKeyRequest,
+        PublicRecoveryKey
+    >("Praetor.SetRecoveryKey", MethodTraits.Write);
 }
 
 [WireRecord]
@@ -47,4 +58,20 @@ public sealed partial record BackupPlanRequest : WriteRequest, IServerRequest
     public string Datacenter { get; init; } = "";
 
     public StoredBackupPlan Plan { get; init; } = StoredBackupPlan.Empty;
+}
+
+[WireRecord]
+public sealed partial record BackupPauseRequest : WriteRequest, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public bool Paused { get; init; }
+}
+
+[WireRecord]
+public sealed partial record RecoveryKeyRequest : WriteRequest, IServerRequest
+{
+    public string Datacenter { get; init; } = "";
+
+    public string PublicKey { get; init; } = "";
 }

@@ -98,4 +98,10 @@ public sealed partial record BackupSettings
     /// The location in the leader's configuration files. If it is not empty, the leader ignores the stored plan.
     /// </summary>
     public string LocalLocation { get; init; } = "";
+
+    /// <summary>Whether backups are paused, as they are after <c>praetor init -restore</c>.</summary>
+    public bool Paused { get; init; }
+
+    /// <summary>The public half of the recovery key. It is empty if the cluster has no usable recovery key.</summary>
+    public string RecoveryPublicKey { get; init; } = "";
 }

@@ -102,7 +102,7 @@ internal sealed class FolderStore(string folder) : IBackupStore
         {
             if (
                 name.EndsWith(Unfinished, StringComparison.Ordinal)
-                && BackupName.TimeOf(name[..^Unfinished.Length]) < begunBefore
+                && BackupName.TimeOfAnyFile(name[..^Unfinished.Length]) < begunBefore
             )
             {
                 await DeleteAsync(name, cancellationToken);

@@ -90,7 +90,7 @@ internal sealed class S3Store(BackupPlace place) : IBackupStore
                 {
                     if (
                         upload.Key.StartsWith(prefix, StringComparison.Ordinal)
-                        && BackupName.TimeOf(upload.Key[prefix.Length..]) < begunBefore
+                        && BackupName.TimeOfAnyFile(upload.Key[prefix.Length..]) < begunBefore
                     )
                     {
                         await s3.AbortMultipartUploadAsync(

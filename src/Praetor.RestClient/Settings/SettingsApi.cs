@@ -1,5 +1,7 @@
+using System.Security.Cryptography;
 using Praetor.Model.Journal;
 using Praetor.Model.Json;
+using Praetor.Model.Recovery;
 using Praetor.Model.Settings;
 using Praetor.RestClient.Requests;
 
@@ -20,6 +22,23 @@ public sealed class SettingsApi
 
     public Task SetBackupsAsync(StoredBackupPlan plan, CancellationToken cancellationToken) =>
         PutAsync(BackupPath, GoJson.Encode(plan, GoJson.Compact), cancellationToken);
+
+    public async Task SetBackupsPausedAsync(bool isPaused, CancellationToken cancellationToken)
+    {
+        var request = new ApiRequest(isPaused ? HttpMethod.Put : HttpMethod.Delete, $"{BackupPath}/pause");
+        (await _transport.SendAsync(request, cancellationToken)).RequireOk();
+    }
+
+    /// <summary>Replaces the cluster's recovery key. The private half never leaves this process.</summary>
+    public async Task<RecoveryKey> CreateRecoveryKeyAsync(CancellationToken cancellationToken)
+    {
+        var privateKey = RandomNumberGenerator.GetBytes(RecoveryKey.PrivateKeyBytes);
+        var request = ApiRequest
+            .Put($"{BackupPath}/recovery-key")
+            .With("public-key", RecoveryKey.PublicKeyOf(privateKey));
+        var stored = (await _transport.SendAsync(request, cancellationToken)).Record<PublicRecoveryKey>().Value;
+        return new RecoveryKey(privateKey, stored.CAFingerprint);
+    }
 
     /// <summary>The prefixes that apply on the leader.</summary>
     public async Task<JournalPrefixes> JournalAsync(CancellationToken cancellationToken) =>

@@ -1,5 +1,7 @@
+using Microsoft.Extensions.Logging;
 using Praetor.Acl.Authorizer;
 using Praetor.Model.Operations;
+using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
 using Praetor.Server.Commands;
@@ -8,18 +10,22 @@ using Praetor.Server.Requests;
 
 namespace Praetor.Server.Backups;
 
-/// <summary>The methods that read and replace the backup plan that the cluster stores.</summary>
-internal sealed class BackupPlanHandlers(
+/// <summary>The methods that read and replace the stored backup plan, its pause and the recovery key.</summary>
+internal sealed partial class BackupPlanHandlers(
     Proposals proposals,
     BlockingQuery queries,
     ServerDirectory servers,
-    ServerSettings settings
+    BackupIdentity identity,
+    ServerSettings settings,
+    ILogger<BackupPlanHandlers> logger
 )
 {
     public void AddTo(MethodTable table)
     {
         table.Add(SettingsMethods.GetBackupPlan, ServedBy.Leader, GetAsync);
         table.Add(SettingsMethods.SetBackupPlan, ServedBy.Leader, SetAsync);
+        table.Add(SettingsMethods.SetBackupsPaused, ServedBy.Leader, SetPausedAsync);
+        table.Add(SettingsMethods.SetRecoveryKey, ServedBy.Leader, SetRecoveryKeyAsync);
     }
 
     private ValueTask<RpcResult<BackupSettingsReply>> GetAsync(
@@ -40,7 +46,13 @@ internal sealed class BackupPlanHandlers(
                 return new BackupSettingsReply
                 {
                     Index = index,
-                    Settings = new() { Plan = plan, LocalLocation = settings.Backups?.Place.ToString() ?? "" },
+                    Settings = new()
+                    {
+                        Plan = plan,
+                        LocalLocation = settings.Backups?.Place.ToString() ?? "",
+                        Paused = BackupPlans.IsPaused(state, watch: null),
+                        RecoveryPublicKey = identity.PublicKey ?? "",
+                    },
                 };
             },
             cancellationToken
@@ -65,8 +77,69 @@ internal sealed class BackupPlanHandlers(
             return RpcError.Invalid(fault);
         }
 
-        var command = BackupPlans.CommandOf(request.Plan);
-        return servers.RejectionOfSettings()
-            ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
+        return await StoreAsync(BackupPlans.CommandOf(request.Plan), caller, cancellationToken);
     }
+
+    private async ValueTask<RpcResult<EmptyReply>> SetPausedAsync(
+        BackupPauseRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        caller.Permissions.Require(AclResource.Acl, AclAccess.Write)
+        ?? await StoreAsync(BackupPlans.PauseCommandOf(request.Paused), caller, cancellationToken);
+
+    /// <summary>
+    /// The caller chooses who receives the private key of the servers' CA. The caller therefore needs <c>acl:write</c>,
+    /// as for creating a join token for servers, which yields the same key.
+    /// </summary>
+    private async ValueTask<RpcResult<PublicRecoveryKey>> SetRecoveryKeyAsync(
+        RecoveryKeyRequest request,
+        Caller caller,
+        CancellationToken cancellationToken
+    )
+    {
+        if (caller.Permissions.Require(AclResource.Acl, AclAccess.Write) is { } denial)
+        {
+            return denial;
+        }
+
+        if (!RecoveryKey.IsPublicKey(request.PublicKey))
+        {
+            return RpcError.Invalid("the public key must be an X25519 key of 64 lowercase hexadecimal digits");
+        }
+
+        if (identity.CAFingerprint is not { } fingerprint)
+        {
+            return RpcError.Invalid(
+                "only a cluster from `praetor init` can have a recovery key: the leader lacks machines.ca_key_file or a gossip key"
+            );
+        }
+
+        var key = new PublicRecoveryKey { PublicKey = request.PublicKey, CAFingerprint = fingerprint };
+
+        // A client that disconnects must not keep the change out of the log.
+        cancellationToken.ThrowIfCancellationRequested();
+        if ((await StoreAsync(BackupIdentity.CommandOf(key), caller, CancellationToken.None)).Error is { } error)
+        {
+            return error;
+        }
+
+        LogRecoveryKey(logger, key.PublicKey);
+        return key;
+    }
+
+    private async ValueTask<RpcResult<EmptyReply>> StoreAsync(
+        SystemMetadataRequest command,
+        Caller caller,
+        CancellationToken cancellationToken
+    ) =>
+        servers.RejectionOfSettings()
+        ?? await proposals.ProposeAsync(MessageType.SystemMetadata, command, caller.Author, cancellationToken);
+
+    [LoggerMessage(
+        EventId = 5978,
+        Level = LogLevel.Information,
+        Message = "The cluster has a new recovery key: publicKey={PublicKey}"
+    )]
+    private static partial void LogRecoveryKey(ILogger logger, string publicKey);
 }

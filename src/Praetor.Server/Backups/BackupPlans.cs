@@ -16,6 +16,9 @@ internal static class BackupPlans
     // In the KV store, every token with a broad key rule could redirect the backups, which contain all secrets.
     private const string MetadataKey = "praetor-backup-plan";
 
+    // The pause is not a field of the stored plan, because it also applies to a plan in a server's configuration.
+    private const string PausedKey = "praetor-backups-paused";
+
     /// <summary>The plan of the server's configuration, or else the stored plan; null for no backups.</summary>
     public static BackupPlan? Of(ServerSettings settings, StateView state, WatchSet? watch) =>
         settings.Backups ?? StoredIn(state, watch).Plan.ToPlan();
@@ -33,6 +36,16 @@ internal static class BackupPlans
             return (index, StoredBackupPlan.Empty);
         }
     }
+
+    public static bool IsPaused(StateView state, WatchSet? watch) =>
+        state.SystemMetadata(watch, PausedKey).Value is not null;
+
+    public static SystemMetadataRequest PauseCommandOf(bool isPaused) =>
+        new()
+        {
+            Op = isPaused ? "upsert" : "delete",
+            Entry = new() { Key = PausedKey, Value = "true" },
+        };
 
     public static SystemMetadataRequest CommandOf(StoredBackupPlan plan) =>
         new()

@@ -7,7 +7,14 @@ internal static class BackupsFeature
 {
     public static LeaderBackups AddTo(ServerCore core, SnapshotHandlers snapshots)
     {
-        new BackupPlanHandlers(core.Proposals, core.Queries, core.Directory, core.Settings).AddTo(core.Methods);
+        new BackupPlanHandlers(
+            core.Proposals,
+            core.Queries,
+            core.Directory,
+            new BackupIdentity(core.Store, core.Settings, core.Seams),
+            core.Settings,
+            core.Logger<BackupPlanHandlers>()
+        ).AddTo(core.Methods);
         core.Metrics.ObserveBackups(core.Store, core.Settings);
         var backups = new LeaderBackups(
             snapshots,

@@ -85,7 +85,7 @@ internal sealed partial class LeaderBackups(
         {
             Datacenter = settings.Datacenter,
             Op = KvOp.Set,
-            Entry = new DirEntry { Key = GoodBackup.Key, Value = backup.ToJson() },
+            Entry = new DirEntry { Key = GoodBackup.Key, Value = (backup with { KeysHash = "" }).ToJson() },
         };
         if (
             (
@@ -107,9 +107,11 @@ internal sealed partial class LeaderBackups(
         {
             using var watch = new WatchSet();
             using var outdated = CancellationTokenSource.CreateLinkedTokenSource(term);
-            var job = BackupPlans.Of(settings, store.View(), watch) is { } plan
-                ? RunJobAsync(plan, storeOf, outdated)
-                : Task.CompletedTask;
+            var state = store.View();
+            var job =
+                !BackupPlans.IsPaused(state, watch) && BackupPlans.Of(settings, state, watch) is { } plan
+                    ? RunJobAsync(plan, storeOf, outdated)
+                    : Task.CompletedTask;
             await watch.WaitAsync(outdated.Token);
             outdated.Cancel();
             await job;
@@ -129,7 +131,12 @@ internal sealed partial class LeaderBackups(
             _opened = (plan.Place, files);
             LogPlan(logger, plan.Place, GoDuration.From(plan.Interval));
             var last = BackupRecords.Last(settings, store.View());
-            _job = new BackupJob(plan, files, this, seams.Time);
+            var identity = new BackupIdentity(store, settings, seams);
+            _job = new BackupJob(plan, files, this, seams.Time)
+            {
+                SealIdentity = identity.Seal,
+                HashKeys = identity.HashKeys,
+            };
             await _job.RunAsync(last, failuresMax: 0, outdated.Token);
         }
         catch (OperationCanceledException) when (outdated.IsCancellationRequested)

@@ -52,6 +52,8 @@ internal sealed class AgentReportHandler(
                 {
                     Nanoseconds = 0,
                 },
+            BackupsPaused = plan is not null && BackupPlans.IsPaused(store.View(), watch: null),
+            RecoveryKeyUnusable = new BackupIdentity(store, settings, seams).HasUnusableKey,
             BackupInterval = GoDuration.From(
                 plan?.Interval ?? BackupRecords.OfSnapshotAgent(store.View())?.Interval ?? TimeSpan.Zero
             ),

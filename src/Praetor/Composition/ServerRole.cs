@@ -29,6 +29,7 @@ using Praetor.Model.Diagnosis;
 using Praetor.Model.Operations;
 using Praetor.Model.Rpc;
 using Praetor.Platform.Files;
+using Praetor.Platform.Ids;
 using Praetor.Platform.Login;
 using Praetor.Platform.Loops;
 using Praetor.Platform.Network;
@@ -270,7 +271,10 @@ internal sealed class ServerRole : IAgentRole
             Files = new ConfigFiles(),
             AwsLogin = AwsBearerToken.CreateAsync,
             Certificates = new X509Issuer(),
-            BackupStoreOf = place => BackupStores.Of(place.WithKeyOf(config.BackupCredentials)),
+            BackupStoreOf = config.TakesBackups
+                ? place => BackupStores.Of(place.WithKeyOf(config.BackupCredentials))
+                : null,
+            Entropy = new SystemEntropy(),
             Reads = Reads,
             Remote = _outgoing.Connections,
             RemoteSubscriptions = _outgoing.Grpc,

@@ -3,9 +3,12 @@ using System.Security.Cryptography.X509Certificates;
 using Praetor.Certificates.Issuing;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
+using Praetor.Cli.Snapshots;
 using Praetor.Commands;
 using Praetor.Configuration;
+using Praetor.Foundation.Backups;
 using Praetor.Foundation.Flags;
+using Praetor.Foundation.Storage;
 using Praetor.Foundation.Text;
 using Praetor.Model.Machines;
 using Praetor.Platform.Ids;
@@ -28,13 +31,24 @@ internal sealed class InitCommand : SetUpCommand
 
     private readonly RandomIdSource _ids = new();
     private readonly GoFlag<string> _datacenter;
+    private readonly GoFlag<string> _restore;
+    private readonly S3Flags _s3;
 
-    public InitCommand() =>
+    public InitCommand()
+    {
         _datacenter = Flags.AddString(
             "datacenter",
             "",
             "The name of the datacenter. The default is the name in the existing configuration, or dc1."
         );
+        _restore = Flags.AddString(
+            "restore",
+            "",
+            "Rebuilds a cluster from this `backup`, which is the path or the s3:// address of a snapshot. The command "
+                + "reads the recovery key from standard input."
+        );
+        _s3 = new S3Flags(Flags);
+    }
 
     protected override string Usage => "praetor init [options]";
 
@@ -43,9 +57,15 @@ internal sealed class InitCommand : SetUpCommand
             Sets up this machine as the first server of a new cluster. The cluster uses
             TLS, gossip encryption, and ACLs that deny by default. DNS gets a read-only
             token, and the servers serve the web UI over HTTPS on port 8501. The command
-            prints the management token, and the commands that add other machines.
+            prints the management token, the recovery key, and the commands that add other
+            machines.
 
                 $ praetor init -bind 10.0.0.11
+
+            After all servers are lost, -restore rebuilds the cluster from one of the
+            servers' backups. Client agents and ACL tokens from that backup work again.
+
+                $ praetor init -restore /var/backups/consul/consul-1766750400000000000.snap < recovery.key
             """;
 
     protected override async Task WriteAsync(
@@ -61,6 +81,35 @@ internal sealed class InitCommand : SetUpCommand
             throw new CommandException("Should have no non-flag arguments.");
         }
 
+        if (!_restore.IsSet)
+        {
+            await CreateAsync(context, files, present, backup: null, cancellationToken);
+            return;
+        }
+
+        if (_datacenter.IsSet)
+        {
+            throw new CommandException("Do not pass -datacenter with -restore. The backup determines the datacenter.");
+        }
+
+        var address = BackupPlace.IsInS3(_restore.Value) ? _restore.Value : ResolvePath(context, _restore.Value);
+        await using var backup = await VerifiedBackup.OpenAsync(context, address, _s3.Access, cancellationToken);
+        await ClusterRestore.RequireServersLostAsync(backup.Identity, cancellationToken);
+        await CreateAsync(context, files, present, backup, cancellationToken);
+    }
+
+    /// <summary>
+    /// A restore also begins with a new CA and a new gossip key. The old agents therefore cannot talk to the server
+    /// while its state is empty, when it would reject their tokens and report that no service exists.
+    /// </summary>
+    private async Task CreateAsync(
+        CommandContext context,
+        MachineFiles files,
+        AgentConfig present,
+        VerifiedBackup? backup,
+        CancellationToken cancellationToken
+    )
+    {
         using var signal = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         using var signals = context.OnEndSignal(signal.Cancel);
         using var hangUp = ChildProgram.CancelAtHangUp(signal);
@@ -70,10 +119,11 @@ internal sealed class InitCommand : SetUpCommand
         );
         using var key = ca.Certificate.GetECDsaPrivateKey();
         var caCertificates = ca.Certificate.ExportCertificatePem() + "\n";
+        var datacenter = _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter;
         var admission = new Admission
         {
-            Datacenter = _datacenter.Value.Length > 0 ? NameCase.Lower(_datacenter.Value) : present.Node.Datacenter,
-            Domain = present.Node.Domain,
+            Datacenter = backup?.Identity.Datacenter ?? datacenter,
+            Domain = backup?.Identity.Domain ?? present.Node.Domain,
             GossipKey = Convert.ToBase64String(RandomNumberGenerator.GetBytes(GossipKeyBytes)),
             AgentToken = _ids.NewUuid(),
             AuthorityKey = $"{key?.ExportECPrivateKeyPem()}\n",
@@ -81,13 +131,25 @@ internal sealed class InitCommand : SetUpCommand
         try
         {
             await files.WriteAsync(admission, caCertificates);
-            context.Output.WriteLine(await BootstrapAsync(files, admission, caCertificates, signal.Token));
+            var report = await BootstrapAsync(files, admission, caCertificates, backup, signal.Token);
+            if (backup is not null)
+            {
+                await files.ReplaceIdentityAsync(admission, backup.Identity);
+            }
+
+            context.Output.WriteLine(report);
 
             // The attempt fails if the management token cannot be shown.
             context.Output.Flush();
         }
         catch (Exception failure)
-            when (failure is CommandException or ApiException or OperationCanceledException or IOException)
+            when (failure
+                    is CommandException
+                        or ApiException
+                        or OperationCanceledException
+                        or IOException
+                        or StorageException
+            )
         {
             files.DeleteData();
             throw new CommandException(
@@ -104,6 +166,7 @@ internal sealed class InitCommand : SetUpCommand
         MachineFiles files,
         Admission admission,
         string caCertificates,
+        VerifiedBackup? backup,
         CancellationToken cancellationToken
     )
     {
@@ -120,6 +183,8 @@ internal sealed class InitCommand : SetUpCommand
                 ports { http = 8500 }
                 performance { raft_multiplier = 1 }
                 acl { tokens { initial_management = "{{management}}" } }
+                backups { enabled = false }
+                {{(backup is null ? "" : $"encrypt = {GoQuote.QuoteWhole(admission.GossipKey)}")}}
                 """;
             await File.WriteAllTextAsync(path, settings, cancellationToken);
             using var server = new ChildProgram("agent", "-config-dir", files.ConfigFolder, "-config-file", path);
@@ -129,20 +194,56 @@ internal sealed class InitCommand : SetUpCommand
                 () => client.Acl.Tokens.ReadAsync("self", new(), cancellationToken),
                 cancellationToken
             );
+            if (backup is not null)
+            {
+                await ClusterRestore.LoadAsync(backup, server, client, files.Node, cancellationToken);
+            }
+
             var own = MachineTokens.OfMachine(
                 new() { NodeName = files.Node, Datacenter = admission.Datacenter },
                 "Machine that ran init"
             );
             await client.Acl.Tokens.CreateAsync(own with { SecretID = admission.AgentToken }, cancellationToken);
-            await new DnsSetting(client).TurnOnAsync(policy: "", cancellationToken);
-            await client.ConfigEntries.WriteAsync(MeshEntry.ToArray(), index: null, cancellationToken);
-            return await ReportAsync(files, management, new Invitations(client, caCertificates), cancellationToken);
+            var advice = backup is null ? await SetDefaultsAsync(client, cancellationToken) : AdviceAfter(backup);
+            var invitations = new Invitations(client, backup?.Identity.CACertificates ?? caCertificates);
+            return $"{await ReportAsync(files, management, invitations, cancellationToken)}\n\n{advice}";
         }
         finally
         {
             folder.Delete(recursive: true);
         }
     }
+
+    /// <summary>Stores the settings of a new cluster, and returns the end of the command's output.</summary>
+    private static async Task<string> SetDefaultsAsync(ApiClient client, CancellationToken cancellationToken)
+    {
+        await new DnsSetting(client).TurnOnAsync(policy: "", cancellationToken);
+        await client.ConfigEntries.WriteAsync(MeshEntry.ToArray(), index: null, cancellationToken);
+        var key = await client.Settings.CreateRecoveryKeyAsync(cancellationToken);
+        return $"""
+            If all servers are lost, the recovery key and a backup rebuild the cluster.
+            The key is shown only now, so put it in a secret store outside this cluster:
+                {key.Text}
+
+            Next steps:
+                praetor status                                  # check the cluster
+                praetor settings backups /var/backups/consul    # take a backup every hour
+                praetor resolver enable                         # resolve service names on a host
+                praetor services token web -node NODE           # create a token for a service
+                praetor services add web -port 8080 -mesh       # add the service on NODE, with that token
+            """;
+    }
+
+    private static string AdviceAfter(VerifiedBackup backup) =>
+        $"""
+            Restored the backup from {backup.Identity.Time}. Your recovery key stays valid.
+            Do not start an old server again with its old data.
+            Backups are paused, so that a rehearsal cannot delete the backups of the real cluster.
+
+            Next steps:
+                praetor status                      # check the cluster
+                praetor settings backups -resume    # unless this is a rehearsal
+            """;
 
     private static async Task<string> ReportAsync(
         MachineFiles files,
@@ -179,13 +280,6 @@ internal sealed class InitCommand : SetUpCommand
 
             The web UI: {files.WebUiAddress() ?? "turned off by another configuration file"}
             Its certificate is signed by the CA in {Path.Combine(files.ConfigFolder, Invitations.CAFile)}.
-
-            Next steps:
-                praetor status                                  # check the cluster
-                praetor settings backups /var/backups/consul    # take a backup every hour
-                praetor resolver enable                         # resolve service names on a host
-                praetor services token web -node NODE           # create a token for a service
-                praetor services add web -port 8080 -mesh       # add the service on NODE, with that token
             """;
     }
 }

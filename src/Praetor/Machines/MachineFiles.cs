@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Praetor.Agent.Membership;
 using Praetor.Cli.Machines;
 using Praetor.Cli.Running;
 using Praetor.Composition;
@@ -7,6 +8,7 @@ using Praetor.Configuration;
 using Praetor.Configuration.Sources;
 using Praetor.Foundation.Storage;
 using Praetor.Model.Machines;
+using Praetor.Model.Recovery;
 using Praetor.Platform.Files;
 using Praetor.Platform.Ids;
 using Praetor.Platform.Network;
@@ -24,6 +26,7 @@ internal sealed record MachineFiles
     private const string Role = "praetor-role.hcl";
     private const string Secrets = "praetor-secrets.hcl";
     private const string CAKey = "tls/servers-ca-key.pem";
+    private const string Certificate = "server.pem";
 
     private static readonly string[] Names = [Settings, Role, Secrets, CAKey, Invitations.CAFile];
 
@@ -155,6 +158,25 @@ internal sealed record MachineFiles
         }
     }
 
+    /// <summary>Gives a server that is not running the CA and the gossip keys of a backup.</summary>
+    /// <param name="admission">The admission with which the files were written before.</param>
+    public async Task ReplaceIdentityAsync(Admission admission, ClusterIdentity identity)
+    {
+        var keys = identity.GossipKeys ?? [];
+        await WriteAsync(
+            admission with
+            {
+                GossipKey = keys[0],
+                AuthorityKey = identity.CAKey,
+            },
+            identity.CACertificates
+        );
+        var disk = new FileDisk(DataFolder);
+        await AgentPools.SaveKeysAsync(disk, keys, isServer: true);
+        disk.Delete(Certificate);
+        disk.SyncDirectory("");
+    }
+
     /// <summary>The URL of a server's web UI in the written files; null if another file turns it off.</summary>
     public string? WebUiAddress()
     {
@@ -280,13 +302,13 @@ internal sealed record MachineFiles
             tls {
               internal_rpc {
                 # The server writes and renews this file.
-                cert_file       = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
-                key_file        = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
+                cert_file       = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
+                key_file        = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
                 verify_incoming = true
               }
               https {
-                cert_file = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
-                key_file  = {{QuoteWhole(Path.Combine(DataFolder, "server.pem"))}}
+                cert_file = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
+                key_file  = {{QuoteWhole(Path.Combine(DataFolder, Certificate))}}
               }
             }
             # The web UI, the metrics and the rest of the API, for other hosts. ACLs apply to every request.

@@ -18,10 +18,6 @@ namespace Praetor.Machines;
 /// </summary>
 internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
 {
-    // Why this side has rejected the server in a TLS handshake. The link reports that as an unreachable server, which
-    // the caller would retry.
-    private RpcError? _rejection;
-
     /// <inheritdoc cref="MachineRequest.Nonce"/>
     public string Nonce { get; init; } = "";
 
@@ -30,8 +26,7 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         CancellationToken cancellationToken
     )
     {
-        // Anyone may answer this call, so the request is empty.
-        var offer = await LinkWith(trust: null).CallAsync(MachineMethods.CACertificates, new(), cancellationToken);
+        var offer = await RequestCAAsync(token.Datacenter, address, cancellationToken);
         if (!offer.TryGet(out var offered, out var error))
         {
             return error;
@@ -49,30 +44,50 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
             Nonce = Nonce,
             IsServer = token.IsForServers,
         };
-        var response = await LinkWith(trust).CallAsync(MachineMethods.Join, request, cancellationToken);
+
+        // Why this side has rejected the server in the TLS handshake. The link reports that as an unreachable server,
+        // which the caller would retry.
+        RpcError? rejection = null;
+        var link = LinkTo(token.Datacenter, address, trust, reason => rejection = reason);
+        var response = await link.CallAsync(MachineMethods.Join, request, cancellationToken);
         return response.TryGet(out var admission, out error)
             ? RpcResult.Of((admission, offered.Pem))
-            : _rejection ?? error;
+            : rejection ?? error;
     }
 
-    private FirstCallLink LinkWith(CertificateTrust? trust)
+    /// <summary>Does not verify the server. Anyone may respond, so the request is empty.</summary>
+    public static ValueTask<RpcResult<MachineCACertificates>> RequestCAAsync(
+        string datacenter,
+        IPEndPoint address,
+        CancellationToken cancellationToken
+    ) =>
+        LinkTo(datacenter, address, trust: null, static _ => { })
+            .CallAsync(MachineMethods.CACertificates, new(), cancellationToken);
+
+    private static FirstCallLink LinkTo(
+        string datacenter,
+        IPEndPoint address,
+        CertificateTrust? trust,
+        Action<RpcError> rejected
+    )
     {
-        var options = new TlsClient { Trust = trust }.Options(NodeMachine.NameForJoins(token.Datacenter));
+        var options = new TlsClient { Trust = trust }.Options(NodeMachine.NameForJoins(datacenter));
         var tls = new PortTls
         {
             IsRequiredOutgoing = true,
-            Connect = (connection, _, ended) => ConnectAsync(connection, options, ended),
+            Connect = (connection, _, ended) => ConnectAsync(connection, options, rejected, ended),
         };
         return new(
             new ServerDialer(() => tls, TimeProvider.System),
-            new ServerAddress("", token.Datacenter, address.ToString(), UsesTls: true),
+            new ServerAddress("", datacenter, address.ToString(), UsesTls: true),
             TimeProvider.System
         );
     }
 
-    private async ValueTask<SslStream> ConnectAsync(
+    private static async ValueTask<SslStream> ConnectAsync(
         Stream connection,
         SslClientAuthenticationOptions options,
+        Action<RpcError> rejected,
         CancellationToken cancellationToken
     )
     {
@@ -85,8 +100,9 @@ internal sealed class PinnedServer(JoinToken token, IPEndPoint address)
         catch (AuthenticationException refused)
         {
             await tls.DisposeAsync();
-            _rejection = RpcError.Invalid($"TLS handshake failed: {refused.Message}");
-            throw new IOException(_rejection.Text, refused);
+            var rejection = RpcError.Invalid($"TLS handshake failed: {refused.Message}");
+            rejected(rejection);
+            throw new IOException(rejection.Text, refused);
         }
     }
 }

@@ -19,7 +19,7 @@ internal abstract class SetUpCommand : Command
     // The name of the packages' unit, and of its user.
     private const string Service = "consul";
 
-    // Set for the child that writes the files as that user.
+    // Set for the child that writes the files as that user. Its value is the working directory of the parent.
     private const string ChildVariable = "PRAETOR_WRITES_FOR_SERVICE";
 
     private static readonly string[] UnitRoots = ["/etc", "/lib", "/usr/lib"];
@@ -95,6 +95,10 @@ internal abstract class SetUpCommand : Command
         CancellationToken cancellationToken
     );
 
+    /// <summary>Resolves a path against the directory in which the operator has started the command.</summary>
+    protected static string ResolvePath(CommandContext context, string path) =>
+        Path.GetFullPath(Path.Combine(context.Environment(ChildVariable) ?? ".", path));
+
     /// <summary>
     /// The service's user writes the files: it must own them, and root must not follow links in that user's folders.
     /// </summary>
@@ -106,7 +110,7 @@ internal abstract class SetUpCommand : Command
             {
                 UserName = Service,
                 WorkingDirectory = "/",
-                Environment = { [ChildVariable] = "1" },
+                Environment = { [ChildVariable] = Environment.CurrentDirectory },
             },
             cancellationToken
         );

@@ -41,5 +41,6 @@ for host in s1 s2 s3; do at "$host" systemctl start consul; done
 eventually "three empty servers vote" voters 3
 follow s2 'restore backup.snap'
 eventually "the key is restored" kept s3
+not_run 'init -restore'  # The field case init-restore-rebuilds-a-cluster runs this command.
 not_run accept-data-loss # It takes a damaged log, as the tests of Praetor.Consensus make one.
 followed

@@ -167,6 +167,7 @@ internal sealed record KeySample(string Path, string Type, string Note)
     private bool IsOnByDefault =>
         Path
             is "autopilot.cleanup_dead_servers"
+                or "backups.enabled"
                 or "connect.enabled"
                 or "peering.enabled"
                 or "disable_host_node_id"

@@ -25,7 +25,7 @@ class Machine(AclAgent):
             input=input,
         )
 
-    def start(self):
+    def start(self, wait=True):
         self.process = subprocess.Popen(
             [BINARY, "agent", "-config-dir", self.files],
             stdout=open(self.log, "ab"),
@@ -33,15 +33,19 @@ class Machine(AclAgent):
             env={**os.environ, **self.env},
         )
         AGENTS.append(self)
+        if not wait:
+            return
         check(
             until(lambda: self.node in self.cli("catalog", "nodes").out, 0.3),
             f"{self.node} is in the catalog",
             self.output()[-600:],
         )
 
-    def init(self):
+    def init(self, *arguments, input=None):
         """Starts a cluster, whose management token all commands and `manage` then use. Gives the join tokens for servers and for clients."""
-        printed = self.set_up("init").out
+        got = self.set_up("init", *arguments, input=input)
+        check(got.returncode == 0, f"init sets up {self.node}", got.err) or done()
+        self.printed = printed = got.out
         ROOT["X-Consul-Token"] = os.environ["CONSUL_HTTP_TOKEN"] = re.search(r"TOKEN=(\S+)", printed)[1]
         self.start()
         return re.findall(r"`praetor join -`.*\n +(\S+)", printed)

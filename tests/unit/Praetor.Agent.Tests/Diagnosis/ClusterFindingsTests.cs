@@ -151,6 +151,17 @@ public sealed class ClusterFindingsTests
         Assert.Matches("3 requests .queue_timeout.*10.0.0.7", ClusterFindings.Of(status)[1].Problem);
     }
 
+    [Fact]
+    public void Paused_backups_are_not_also_reported_as_missing() =>
+        Assert.Equal(
+            "warning backups-paused",
+            KindsOf(WithLeaderReport(new() { BackupsPaused = true, BackupInterval = GoDuration.FromSeconds(3600) }))
+        );
+
+    [Fact]
+    public void Recovery_key_for_another_CA_is_reported() =>
+        Assert.Equal("warning recovery-key", KindsOf(WithLeaderReport(new() { RecoveryKeyUnusable = true })));
+
     [Theory]
     [InlineData(120, "")]
     [InlineData(121, "warning backup")]

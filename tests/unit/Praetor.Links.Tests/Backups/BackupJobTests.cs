@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Text;
 using Praetor.Foundation.Backups;
 using Praetor.Links.Archives;
@@ -27,6 +28,8 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     private Func<bool> _isAway = static () => false;
     private bool _stallsInReading;
     private Func<bool> _damages = static () => false;
+    private Func<byte[], byte[]?> _sealIdentity = static _ => null;
+    private Func<string> _hashKeys = static () => "";
 
     [Fact]
     public void Newest_backups_and_all_other_files_are_kept()
@@ -38,6 +41,49 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
         Assert.Equal([0, 60, 120, 180], _goodAtMinutes);
         Assert.Equal([NameAt(120), NameAt(180), "consul-1.snap"], _files.Keys);
         Assert.Empty(_warnings);
+    }
+
+    [Fact]
+    public void Identity_file_is_made_for_its_snapshot_and_deleted_with_it()
+    {
+        _sealIdentity = static hash => hash;
+
+        Run(minutes: 130);
+
+        Assert.Equal([NameAt(60), $"{NameAt(60)}.identity", NameAt(120), $"{NameAt(120)}.identity"], _files.Keys);
+        Assert.Equal(SHA256.HashData(_files[NameAt(120)]), _files[$"{NameAt(120)}.identity"]);
+    }
+
+    [Fact]
+    public void Backup_fails_if_the_store_damages_its_identity_file()
+    {
+        _sealIdentity = static hash => hash;
+        _damages = () => _files.Count == 1;
+
+        Run(minutes: 1);
+
+        Assert.Empty(_goodAtMinutes);
+        Assert.Empty(_files);
+    }
+
+    [Fact]
+    public void Rotation_triggers_one_backup()
+    {
+        _hashKeys = () => _world.Now < TimeSpan.FromMinutes(10) ? "old" : "new";
+
+        Run(minutes: 100);
+
+        Assert.Equal([0, 10, 70], _goodAtMinutes);
+    }
+
+    [Fact]
+    public void Endless_rotations_trigger_only_five_backups_in_a_row()
+    {
+        _hashKeys = () => NameAt((int)_world.Now.TotalMinutes);
+
+        Run(minutes: 100);
+
+        Assert.Equal([0, 1, 2, 3, 4, 5, 65, 66, 67, 68, 69, 70], _goodAtMinutes);
     }
 
     [Fact]
@@ -153,7 +199,7 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
     [FuzzTarget(typeof(GoodBackup))]
     public void Decoder_survives_damaged_values_of_the_key()
     {
-        var backup = new GoodBackup("s3://a/b", DateTimeOffset.UnixEpoch, Plan.Interval);
+        var backup = new GoodBackup("s3://a/b", DateTimeOffset.UnixEpoch, Plan.Interval) { KeysHash = "ab" };
         Assert.Equal(backup, GoodBackup.FromJson(backup.ToJson()));
 
         DecoderFuzz.RunTexts(
@@ -213,7 +259,11 @@ public sealed class BackupJobTests : IBackupStore, IBackupSource
             {
                 using var stop = new CancellationTokenSource(TimeSpan.FromMinutes(minutes), _world);
                 await Assert.ThrowsAnyAsync<OperationCanceledException>(() =>
-                    new BackupJob(Plan, this, this, _world).RunAsync(last, 0, stop.Token)
+                    new BackupJob(Plan, this, this, _world)
+                    {
+                        SealIdentity = _sealIdentity,
+                        HashKeys = _hashKeys,
+                    }.RunAsync(last, 0, stop.Token)
                 );
             },
             TimeSpan.FromDays(1)

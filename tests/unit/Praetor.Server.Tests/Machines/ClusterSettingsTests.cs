@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Threading.Channels;
 using Praetor.Foundation.Backups;
 using Praetor.Foundation.Wire;
@@ -7,8 +8,10 @@ using Praetor.Model.Diagnosis;
 using Praetor.Model.Journal;
 using Praetor.Model.Kv;
 using Praetor.Model.Operations;
+using Praetor.Model.Recovery;
 using Praetor.Model.Rpc;
 using Praetor.Model.Settings;
+using Praetor.Platform.Ids;
 using Praetor.Platform.ObjectStores;
 using Praetor.Server.Tests.Running;
 using Xunit;
@@ -28,6 +31,9 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         operator = "write"
         acl = "read"
         """;
+
+    private static readonly byte[] PrivateKey = SHA256.HashData("recovery"u8);
+    private static readonly string PublicKey = RecoveryKey.PublicKeyOf(PrivateKey);
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory();
     private readonly Channel<BackupPlace> _opened = Channel.CreateUnbounded<BackupPlace>();
@@ -92,6 +98,85 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         Assert.NotNull(
             (await _server.TryAsync(SettingsMethods.GetBackupPlan, new() { Token = await AgentAsync("c1") })).Error
         );
+    }
+
+    [Fact]
+    public async Task Token_that_cannot_invite_a_server_can_neither_replace_the_recovery_key_nor_pause_backups()
+    {
+        var broad = (await TokenAsync(WritesAllButAcls)).SecretID;
+
+        Assert.Contains(
+            "acl:write",
+            (await SetRecoveryKeyAsync(PublicKey, broad)).Error?.Text,
+            StringComparison.Ordinal
+        );
+        Assert.Contains("acl:write", (await SetPausedAsync(true, broad))?.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Recovery_key_with_which_anyone_could_decrypt_is_rejected() =>
+        Assert.Contains("X25519", (await SetRecoveryKeyAsync(new('0', 64))).Error?.Text, StringComparison.Ordinal);
+
+    [Fact]
+    public async Task Recovery_key_opens_the_backup_of_the_leader()
+    {
+        var key = new RecoveryKey(PrivateKey, (await SetRecoveryKeyAsync(PublicKey)).Value.CAFingerprint);
+        await ClaimBackupAsync();
+        var read = new KeyRequest { Token = Management, Key = GoodBackup.Key };
+        var claimed = await _server.CallAsync(KvMethods.Get, read);
+
+        Assert.Null(await SetPlanAsync(PlanAt("a")));
+        await _server.CallAsync(KvMethods.Get, read with { MinQueryIndex = claimed.Index });
+
+        var files = Directory
+            .GetFiles(PlanAt("a").Location)
+            .Order(StringComparer.Ordinal)
+            .Take(2)
+            .Select(File.ReadAllBytes)
+            .ToList();
+        Assert.Equal(
+            IdentityOutcome.Opened,
+            IdentityFile.Open(files[1], key, SHA256.HashData(files[0]), out var identity)
+        );
+        Assert.Equal(_server.Lan.Keys, identity.GossipKeys);
+    }
+
+    [Fact]
+    public async Task Recovery_key_from_the_snapshot_of_another_cluster_is_not_used()
+    {
+        await SetRecoveryKeyAsync(PublicKey);
+        using var archive = new MemoryStream();
+        await using (
+            var saved = (await _server.Snapshots.SaveAsync(new() { Token = Management }, CancellationToken.None)).Value
+        )
+        {
+            await saved.WriteArchiveAsync(archive, CancellationToken.None);
+        }
+
+        await _server.DisposeAsync();
+        await StartAsync(RunningServer.Settings, "another CA key");
+        archive.Position = 0;
+        Assert.Null(
+            await _server.Snapshots.RestoreAsync(new() { Token = Management }, archive, CancellationToken.None)
+        );
+
+        Assert.Equal("", (await BackupsAsync()).RecoveryPublicKey);
+        Assert.True(
+            (await _server.CallAsync(StatusMethods.AgentReport, new() { Token = Management })).RecoveryKeyUnusable
+        );
+    }
+
+    [Fact]
+    public async Task Leader_follows_no_plan_until_the_backups_are_resumed()
+    {
+        Assert.Null(await SetPausedAsync(true));
+        Assert.Null(await SetPlanAsync(PlanAt("production")));
+        Assert.True((await _server.CallAsync(StatusMethods.AgentReport, new() { Token = Management })).BackupsPaused);
+        Assert.Null(await SetPlanAsync(PlanAt("rehearsal")));
+
+        Assert.Null(await SetPausedAsync(false));
+
+        Assert.Equal(PlanAt("rehearsal").Location, (await NextOpenedAsync()).Folder);
     }
 
     [Theory]
@@ -201,7 +286,7 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
         _directory.Delete(recursive: true);
     }
 
-    private async Task StartAsync(ServerSettings settings)
+    private async Task StartAsync(ServerSettings settings, string caKey = "the CA key")
     {
         _server = await RunningServer.StartEncryptedAsync(
             settings with
@@ -213,7 +298,14 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
                     InitialManagement = Management,
                 },
             },
-            seams => seams with { BackupStoreOf = Open, MakeReport = static (_, _) => new(new AgentReport()) }
+            seams =>
+                seams with
+                {
+                    BackupStoreOf = Open,
+                    CAKey = caKey,
+                    Entropy = new SystemEntropy(),
+                    MakeReport = static (_, _) => new(new AgentReport()),
+                }
         );
         await _server.AwaitFirstRoundAsync(Management);
     }
@@ -253,6 +345,12 @@ public sealed class ClusterSettingsTests : IAsyncLifetime
 
     private async Task<RpcError?> SetPlanAsync(StoredBackupPlan plan, string token = Management) =>
         (await _server.TryAsync(SettingsMethods.SetBackupPlan, new() { Token = token, Plan = plan })).Error;
+
+    private async Task<RpcResult<PublicRecoveryKey>> SetRecoveryKeyAsync(string key, string token = Management) =>
+        await _server.TryAsync(SettingsMethods.SetRecoveryKey, new() { Token = token, PublicKey = key });
+
+    private async Task<RpcError?> SetPausedAsync(bool isPaused, string token = Management) =>
+        (await _server.TryAsync(SettingsMethods.SetBackupsPaused, new() { Token = token, Paused = isPaused })).Error;
 
     private async Task<RpcError?> SetPrefixesAsync(JournalPrefixes prefixes) =>
         (await _server.TryAsync(JournalMethods.SetPrefixes, new() { Token = Management, Prefixes = prefixes })).Error;

@@ -49,3 +49,37 @@ operations:
     exampleBody: '{"Location": "/var/backups/consul", "Interval": "1h", "Retain": 30}'
     responses:
       200: boolean; The request succeeded. The body is always `true`.
+
+  - id: pauseBackups
+    call: PUT /v1/praetor/backup-plan/pause
+    summary: Pause the backups
+    description: >-
+      Stops the servers from writing and deleting backups, also if the plan is in their configuration. A snapshot agent
+      is not affected. Consul does not have this endpoint.
+    permission: "`acl:write`."
+    uses: [dc]
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.
+
+  - id: resumeBackups
+    call: DELETE /v1/praetor/backup-plan/pause
+    summary: Resume the backups
+    description: Resumes the backups, for example after `praetor init -restore`. Consul does not have this endpoint.
+    permission: "`acl:write`."
+    uses: [dc]
+    responses:
+      200: boolean; The request succeeded. The body is always `true`.
+
+  - id: setRecoveryKey
+    call: PUT /v1/praetor/backup-plan/recovery-key
+    summary: Replace the recovery key
+    description: >-
+      Stores the public key for which the servers encrypt the cluster's identity in each backup. The command
+      `praetor settings recovery-key` generates a key pair and calls this endpoint. Consul does not have this endpoint.
+    permission: "`acl:write`, because the owner of the key can read the private key of the servers' CA from a backup."
+    uses: [dc]
+    example: /v1/praetor/backup-plan/recovery-key?public-key=$PUBLIC_KEY
+    parameters:
+      public-key: required string; An X25519 public key, as 64 lowercase hexadecimal digits.
+    responses:
+      200: PublicRecoveryKey; The stored key.

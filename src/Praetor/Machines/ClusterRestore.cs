@@ -1,0 +1,77 @@
+using System.Net;
+using Praetor.Cli.Running;
+using Praetor.Commands;
+using Praetor.Model.Machines;
+using Praetor.Model.Recovery;
+using Praetor.RestClient;
+
+namespace Praetor.Machines;
+
+/// <summary>The steps that <c>init -restore</c> adds to <c>init</c>: docs/internals/machines.md.</summary>
+internal static class ClusterRestore
+{
+    /// <summary>Client agents would trust the old and the new servers alike, and would see two states.</summary>
+    /// <exception cref="CommandException">A server at an old address has the cluster's CA.</exception>
+    public static async Task RequireServersLostAsync(ClusterIdentity identity, CancellationToken cancellationToken)
+    {
+        var probes = await Task.WhenAll(identity.Servers?.Select(ProbeAsync) ?? []);
+        if (string.Join(", ", probes.OfType<string>()) is { Length: > 0 } running)
+        {
+            throw new CommandException(
+                $"A server of this cluster still responds: {running}. Nothing was changed.\nIf that server has its "
+                    + "data, continue with it as docs/howto/recover-a-cluster.md describes. Otherwise, stop it. To "
+                    + "rehearse a recovery, use a host that cannot reach the cluster."
+            );
+        }
+
+        async Task<string?> ProbeAsync(KeyValuePair<string, string> server)
+        {
+            if (!IPEndPoint.TryParse(server.Value, out var address))
+            {
+                return null;
+            }
+
+            // The server is not verified, because a server whose certificate has expired counts too.
+            var offer = await PinnedServer.RequestCAAsync(identity.Datacenter, address, cancellationToken);
+            return offer.TryGet(out var ca, out _) && ca.Pem.Contains(identity.CACertificates, StringComparison.Ordinal)
+                ? $"{server.Key} at {server.Value}"
+                : null;
+        }
+    }
+
+    /// <summary>Restores the snapshot, pauses backups, and frees the old servers' names.</summary>
+    /// <param name="node">The name of the new server.</param>
+    public static async Task LoadAsync(
+        VerifiedBackup backup,
+        ChildProgram server,
+        ApiClient client,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        await client.Snapshots.RestoreAsync(backup.Snapshot, cancellationToken);
+
+        // The restore has deleted the client's token. The leader creates it again from acl.tokens.initial_management.
+        await ChildProgram.RetryAsync(
+            [server],
+            () => client.Settings.SetBackupsPausedAsync(true, cancellationToken),
+            cancellationToken
+        );
+        foreach (var name in backup.Identity.Servers?.Keys ?? [])
+        {
+            if (await client.Acl.FindTokenAsync(MachineTokens.AccessorOfMachine(name), cancellationToken) is { } token)
+            {
+                await client.Acl.Tokens.DeleteAsync(token.AccessorID, cancellationToken);
+            }
+
+            await client.Catalog.DeregisterAsync(new() { Node = name }, cancellationToken);
+        }
+
+        if (await client.Acl.FindTokenAsync(MachineTokens.AccessorOfMachine(node), cancellationToken) is not null)
+        {
+            throw new CommandException(
+                $"Another node in the backup has the name {node}. Choose another name with -node."
+            );
+        }
+    }
+}

@@ -1,0 +1,118 @@
+using System.Security.Cryptography;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Backups;
+using Praetor.Model.Recovery;
+
+namespace Praetor.Machines;
+
+/// <summary>A backup that the recovery key has authenticated.</summary>
+/// <param name="Snapshot">
+/// A private copy, so that a writer of the backup storage cannot replace the snapshot after its verification.
+/// </param>
+internal sealed record VerifiedBackup(ClusterIdentity Identity, Stream Snapshot) : IAsyncDisposable
+{
+    /// <summary>Reads the recovery key from standard input, and then the backup's two files.</summary>
+    /// <param name="address">The absolute path or the S3 address of the snapshot.</param>
+    /// <param name="access">How to reach S3.</param>
+    /// <exception cref="CommandException">The key is wrong, or the backup is unreadable or damaged.</exception>
+    public static async Task<VerifiedBackup> OpenAsync(
+        CommandContext context,
+        string address,
+        BackupPlace access,
+        CancellationToken cancellationToken
+    )
+    {
+        var name = Path.GetFileName(address);
+        var place = access.At(address[..^name.Length]);
+        var isDirectory = name.Length == 0 || Directory.Exists(address);
+        if ((isDirectory ? "name one backup from the output of `praetor snapshot list`" : place.Fault()) is { } fault)
+        {
+            throw Rejection(fault);
+        }
+
+        var key = await ReadKeyAsync(context, cancellationToken);
+        var store = context.BackupStoreOf(place);
+        var copy = File.Create(Path.GetTempFileName(), bufferSize: 4096, FileOptions.DeleteOnClose);
+        try
+        {
+            var hash = await ReadAsync(name, it => CopyAndHashAsync(it, copy, cancellationToken));
+            var file = await ReadAsync(BackupName.IdentityOf(name), it => ReadIdentityAsync(it, cancellationToken));
+            return FaultOf(IdentityFile.Open(file, key, hash, out var identity)) is { } reason
+                ? throw Rejection(reason)
+                : new VerifiedBackup(identity, copy);
+        }
+        catch
+        {
+            await copy.DisposeAsync();
+            throw;
+        }
+
+        async Task<byte[]> ReadAsync(string file, Func<Stream, Task<byte[]>> read)
+        {
+            try
+            {
+                return await store.ReadAsync(file, read, cancellationToken);
+            }
+            catch (IOException failure)
+            {
+                throw Rejection(
+                    $"reading {file} failed: {failure.Message.TrimEnd('.')}.\nThe user {Environment.UserName} must be "
+                        + "able to read the snapshot and the identity file beside it. The servers write an identity "
+                        + "file only while the cluster has a recovery key"
+                );
+            }
+        }
+
+        CommandException Rejection(string reason) => new($"Cannot restore {address}: {reason}. Nothing was changed.");
+    }
+
+    public ValueTask DisposeAsync() => Snapshot.DisposeAsync();
+
+    private static async Task<RecoveryKey> ReadKeyAsync(CommandContext context, CancellationToken cancellationToken)
+    {
+        if (context.Error.IsTerminal)
+        {
+            context.Error.WriteLine("Reading the recovery key from standard input.");
+            context.Error.Flush();
+        }
+
+        using var input = new StreamReader(context.Input, leaveOpen: true);
+        return RecoveryKey.Parse((await input.ReadLineAsync(cancellationToken))?.Trim() ?? "")
+            ?? throw new CommandException(
+                $"The first line of standard input must be a complete recovery key, which begins with {RecoveryKey.Prefix}"
+            );
+    }
+
+    private static async Task<byte[]> CopyAndHashAsync(
+        Stream stored,
+        FileStream copy,
+        CancellationToken cancellationToken
+    )
+    {
+        await stored.CopyToAsync(copy, cancellationToken);
+        copy.Position = 0;
+        var hash = await SHA256.HashDataAsync(copy, cancellationToken);
+        copy.Position = 0;
+        return hash;
+    }
+
+    private static async Task<byte[]> ReadIdentityAsync(Stream stored, CancellationToken cancellationToken)
+    {
+        var bytes = new byte[IdentityFile.BytesMax];
+        var length = await stored.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellationToken);
+        return bytes[..length];
+    }
+
+    private static string? FaultOf(IdentityOutcome outcome) =>
+        outcome switch
+        {
+            IdentityOutcome.Opened => null,
+            IdentityOutcome.OtherKey =>
+                "the backup needs another recovery key. Use the key that the cluster had when it took the backup",
+            IdentityOutcome.OtherSnapshot =>
+                "the snapshot is damaged, or does not belong to its identity file. Use an earlier backup",
+            IdentityOutcome.Forged =>
+                "the backup was not written by a server of this cluster, or the end of the recovery key is mistyped",
+            _ => "its identity file is damaged. Use an earlier backup",
+        };
+}
