@@ -33,6 +33,12 @@ public sealed record ProxyOptions
 
     /// <summary>Where the proxies send their spans; null turns tracing off.</summary>
     public SpanCollector? Collector { get; init; }
+
+    /// <summary>
+    /// A loop that coordinates with the previous and the next process; null for none. It gets a function that returns
+    /// why the proxies are not ready for traffic, or null if they are ready.
+    /// </summary>
+    public Func<Func<string?>, CancellationToken, Task>? Handover { get; init; }
 }
 
 /// <summary>Runs the built-in proxy; docs/internals/proxy.md has its parts.</summary>
@@ -100,6 +106,11 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         Offer(plan.Admin, pages.ServeAllAsync);
         Offer(plan.Metrics, pages.ServeMetricsAsync);
         Offer(plan.Readiness, pages.ServeReadinessAsync);
+        if (plan.Handover is { } handover)
+        {
+            loops.Run("handover", token => handover(FaultOfAny, token), ended.Token);
+        }
+
         await DrainAsync(proxies, pagePorts, plan.DrainTime, draining, ended.Token)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
@@ -110,6 +121,8 @@ public sealed partial class ProxyProgram(ILoggerFactory loggers, TimeProvider ti
         logged.Cancel();
         await QueuedOutput.AwaitLastLinesAsync(writing, time);
         return !hasFailed;
+
+        string? FaultOfAny() => proxies.Select(static it => it.FaultOf()).FirstOrDefault(static it => it is not null);
 
         void Offer(IPEndPoint? address, RequestDelegate page)
         {

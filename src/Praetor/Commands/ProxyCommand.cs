@@ -391,6 +391,8 @@ internal sealed class ProxyCommand : ApiCommand
         // Envoy ignores it too, and scripts that rotate logs send it. On Windows it is the end of the console, which
         // ends the process anyway.
         using var hangUp = PosixSignalRegistration.Create(PosixSignal.SIGHUP, static signal => signal.Cancel = true);
+        var handover = new ProxyHandover(draining.Cancel, context.Clock, loggers.CreateLogger<ProxyHandover>());
+        plan = plan with { Handover = handover.RunAsync };
         var trimming = new MemoryTrim(context.Clock).RunAsync(stopping.Token);
         var hasDrained = await new ProxyProgram(loggers, context.Clock).RunAsync(plan, draining.Token, stopping.Token);
         stopping.Cancel();
