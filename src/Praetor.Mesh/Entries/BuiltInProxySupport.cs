@@ -8,9 +8,6 @@ namespace Praetor.Mesh.Entries;
 /// <summary>Predicts whether a config entry makes built-in proxies close their listeners. Pure.</summary>
 public static class BuiltInProxySupport
 {
-    // The built-in proxy gives this name as its user agent.
-    private const string Build = "praetor";
-
     /// <summary>The first extension of the entry that only Envoy can run; null if there is none.</summary>
     public static EnvoyExtension? UnsupportedIn(ConfigEntry entry)
     {
@@ -34,7 +31,9 @@ public static class BuiltInProxySupport
         var kind = EnvoyExtensionRules.ArgumentsOf(extension, out _) is LuaArguments { ProxyType: not "" and var type }
             ? type
             : ServiceKinds.ConnectProxy;
-        var count = proxies.Count(it => it.Kind == kind && it.Build.StartsWith(Build, StringComparison.Ordinal));
+        var count = proxies.Count(it =>
+            it.Kind == kind && it.Build.StartsWith(ProxyStatus.BuiltIn, StringComparison.Ordinal)
+        );
         if (count == 0 && isComplete)
         {
             return null;

@@ -32,6 +32,7 @@ public static class FindingKinds
     public const string SidecarsDegraded = "sidecars-degraded";
     public const string NodeWarns = "node-warns";
     public const string Maintenance = "maintenance";
+    public const string ProxyVersion = "proxy-version";
 
     // A cause comes before its symptoms, and an outage comes before a risk. The kinds that are not listed are risks.
     private static readonly string[] Order =

@@ -22,6 +22,9 @@ public sealed partial record ProxyStatus
     /// <summary>It has all that it has asked for.</summary>
     public const string Current = "current";
 
+    /// <summary>The name by which the built-in proxy identifies its program in xDS.</summary>
+    public const string BuiltIn = "praetor";
+
     /// <summary>The service ID of the proxy.</summary>
     public string ID { get; init; } = "";
 
@@ -39,6 +42,10 @@ public sealed partial record ProxyStatus
 
     /// <summary>The program and its version, such as <c>envoy 1.26.6</c>.</summary>
     public string Build { get; init; } = "";
+
+    /// <summary>Whether a built-in proxy has another version than its agent, as after an upgrade.</summary>
+    [JsonField(Ignore = true)]
+    public bool IsOutdated { get; init; }
 
     /// <summary>
     /// The state of the proxy's configuration, which is <c>disconnected</c>, <c>waiting</c>, <c>updating</c>,

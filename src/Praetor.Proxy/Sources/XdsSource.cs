@@ -6,6 +6,7 @@ using Google.Protobuf.WellKnownTypes;
 using Grpc.Core;
 using Grpc.Net.Client;
 using Praetor.Certificates.Connections;
+using Praetor.Model;
 using Praetor.Model.Proxies;
 using Praetor.Proxy.Reporting;
 using Praetor.Proxy.Resources;
@@ -191,7 +192,8 @@ public sealed class XdsSource(string id, string service) : ProxySource(id, servi
         {
             Id = Id,
             Cluster = Service,
-            UserAgentName = "praetor",
+            UserAgentName = ProxyStatus.BuiltIn,
+            UserAgentVersion = Release.Version,
             Metadata = metadata,
         };
     }

@@ -71,6 +71,7 @@ internal sealed class FindingHandlers(
                 .. MeshFindings.OfIdleMesh(registered, traffic, now),
                 .. SigningFindings.Of(view.CAConfiguration?.Provider ?? "", notSigned, registered, now),
                 .. Worst(LossesFor(permissions, view, events)),
+                .. ProxyVersionFindings.Of(registered),
             ],
             Problems = [.. isOfCA[false]],
         };

@@ -2,6 +2,7 @@ using System.Globalization;
 using Grpc.Core;
 using Praetor.Acl.Authorizer;
 using Praetor.Foundation.Text;
+using Praetor.Model;
 using Praetor.Model.Catalog;
 using Praetor.Model.Mesh;
 using Praetor.Model.Proxies;
@@ -36,6 +37,7 @@ internal sealed class ServedProxy : IDisposable
     private readonly Action _wake;
     private readonly string _node;
     private readonly string _build;
+    private readonly bool _isOutdated;
     private readonly Version? _envoyVersion;
     private readonly NodeLease _registrations;
     private ProxyRegistration? _registration;
@@ -57,7 +59,7 @@ internal sealed class ServedProxy : IDisposable
         (_server, _caller, _wake, Id) = (server, caller, wake, node.Id);
         var named = node.Metadata?.Fields.GetValueOrDefault("node_name")?.Text ?? "";
         _node = server.Sessions is null || NameCase.Same(named, server.NodeName) ? "" : named;
-        if (Id.Length + _node.Length + node.UserAgent.Length > NameLengthMax)
+        if (Id.Length + _node.Length + node.UserAgent.Length + node.UserAgentVersion.Length > NameLengthMax)
         {
             throw StreamEnds.LongName;
         }
@@ -78,7 +80,8 @@ internal sealed class ServedProxy : IDisposable
             throw StreamEnds.Denied(caller.Permissions.Denial(AclResource.Service, AclAccess.Write));
         }
 
-        _build = $"{node.UserAgent} {version}".Trim();
+        _build = $"{node.UserAgent} {(version.Length > 0 ? version : node.UserAgentVersion)}".Trim();
+        _isOutdated = node.UserAgent == ProxyStatus.BuiltIn && node.UserAgentVersion != Release.Version;
         _envoyVersion = node.UserAgent == "envoy" && Version.TryParse(version, out var parsed) ? parsed : null;
         _registrations = server.Graph.Follow(new RegisteredProxy(Id, _node), caller.Secret, caller.Permissions, wake);
     }
@@ -186,6 +189,7 @@ internal sealed class ServedProxy : IDisposable
             Service = _described.Service,
             Kind = _described.Kind,
             Build = _build,
+            IsOutdated = _isOutdated,
             SigningKeyID = _acknowledged.SigningKeyId,
             ValidBefore = _acknowledged.Leaf.ValidBefore,
             Traffic = _traffic?.Counts,

@@ -111,13 +111,15 @@ def decode(name, bytes_):
 class Envoy:
     """Follows a proxy's resources, and acknowledges all. `clusters`, `endpoints`, `listeners` and `routes` have them by name."""
 
-    def __init__(self, agent, proxy, node="", token="", source=""):
+    def __init__(self, agent, proxy, node="", token="", source="", program=("", "")):
         self.clusters, self.endpoints, self.listeners, self.routes = {}, {}, {}, {}
         self.received, self.wanted = [], {"endpoints": set(), "routes": set()}
         self.node = text_field(
             1,
             text_field(1, proxy)
-            + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node)))),
+            + text_field(3, text_field(1, text_field(1, "node_name") + text_field(2, text_field(3, node))))
+            + text_field(6, program[0])
+            + text_field(7, program[1]),
         )
         self.connection = socket.create_connection((agent.host, 8502), source_address=(source, 0))
         call = {
