@@ -20,5 +20,6 @@ if [ -d /run/systemd/system ]; then
   if systemctl --quiet is-active consul; then
     # All servers of a cluster may be upgraded at the same moment: the restart is left to the operator.
     echo "The agent still runs the old version. When the cluster is healthy: systemctl restart consul"
+    echo "Then upgrade the sidecars and gateways of this host: praetor services upgrade-proxies"
   fi
 fi

@@ -6,6 +6,7 @@ using Praetor.Cli.Connect;
 using Praetor.Cli.Debugging;
 using Praetor.Cli.Diagnosis;
 using Praetor.Cli.Exec;
+using Praetor.Cli.Gateways;
 using Praetor.Cli.Intentions;
 using Praetor.Cli.Journal;
 using Praetor.Cli.Kv;
@@ -43,6 +44,7 @@ public static class Commands
             .. CatalogCommands.All(Group),
             .. ConfigCommands.All(Group),
             .. ConnectCommands.All(Group),
+            .. GatewayCommands.All(Group),
             .. IntentionCommands.All(Group),
             .. KvCommands.All(Group),
             .. MachineCommands.All(Group),

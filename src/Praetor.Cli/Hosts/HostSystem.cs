@@ -49,7 +49,9 @@ internal sealed record HostSystem
 
     public bool Exists(string path) => Path.Exists(Root + path);
 
-    public bool IsLink(string path) => new FileInfo(Root + path).LinkTarget is not null;
+    public bool IsLink(string path) => LinkTargetOf(path) is not null;
+
+    public string? LinkTargetOf(string path) => new FileInfo(Root + path).LinkTarget;
 
     /// <summary>Null if the file does not exist.</summary>
     public string? Read(string path) => File.Exists(Root + path) ? File.ReadAllText(Root + path) : null;
@@ -70,13 +72,12 @@ internal sealed record HostSystem
     /// <summary>Writes a file that only its owner can read.</summary>
     public void WriteSecret(string path, string text) => Write(path, text, FileModes.Private);
 
+    /// <returns>The standard output.</returns>
     /// <exception cref="CommandException">systemctl has failed.</exception>
-    public async Task SystemctlAsync(params string[] arguments)
+    public async Task<string> SystemctlAsync(params string[] arguments)
     {
-        if ((await RunAsync(["systemctl", .. arguments])).Fault is { } fault)
-        {
-            throw new CommandException(fault);
-        }
+        var run = await RunAsync(["systemctl", .. arguments]);
+        return run.Fault is { } fault ? throw new CommandException(fault) : run.Output;
     }
 
     /// <summary>Tests a condition four times a second; false if it is still false after the timeout.</summary>

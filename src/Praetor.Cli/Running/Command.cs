@@ -65,6 +65,18 @@ public abstract class Command : ICommand
         }
     }
 
+    /// <summary>Parses the flags that follow the first arguments, which Consul's commands do not allow.</summary>
+    private protected int? ExitCodeOfFlagsAfter(int count, CommandContext context, IReadOnlyList<string> arguments)
+    {
+        if (ExitCodeOfFlags(context, [.. arguments.Skip(count)]) is { } exit)
+        {
+            return exit;
+        }
+
+        RefuseMoreThan(count, [.. arguments.Take(count), .. Flags.Arguments]);
+        return null;
+    }
+
     /// <summary>Does the command's work, with its flags read.</summary>
     /// <param name="arguments">What follows the flags.</param>
     /// <exception cref="CommandException">It has failed; the message is printed.</exception>

@@ -1,17 +1,20 @@
 using System.Globalization;
+using System.Net;
 using System.Text;
 using System.Text.Json.Nodes;
+using Praetor.Cli.Running;
+using Praetor.Model.Acl;
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Services;
 
 namespace Praetor.Cli.Services;
 
 /// <summary>A service instance as the flags of <c>services add</c> describe it.</summary>
-internal sealed record NewService
+internal sealed record NewService : INewInstance
 {
-    /// <summary>The key of the metadata that marks a registration as one of <c>services add</c>.</summary>
+    /// <summary>The metadata key that marks the registrations of <c>services add</c> and <c>gateway add</c>.</summary>
     public const string MetaKey = "praetor-services-add";
-
-    // The sidecar's user is mesh-ID, and systemd allows 31 characters.
-    private const int MeshIdLengthMax = 26;
 
     // The longest label in DNS.
     private const int NameLengthMax = 63;
@@ -23,6 +26,9 @@ internal sealed record NewService
 
     public required string Id { get; init; }
 
+    /// <summary>Empty for the address of the node.</summary>
+    public string Address { get; init; } = "";
+
     /// <summary>0 for a service that does not listen.</summary>
     public long Port { get; init; }
 
@@ -32,6 +38,39 @@ internal sealed record NewService
     public bool IsInMesh { get; init; }
 
     public IReadOnlyList<Upstream> Upstreams { get; init; } = [];
+
+    /// <summary>The weights that an update must keep, because the web UI can change them.</summary>
+    public Weights? Weights { get; init; }
+
+    /// <summary>
+    /// The first check of a sidecar connects to its port. The second repeats the health of the service, which may not
+    /// be running yet.
+    /// </summary>
+    public string? ProxyCheckId => IsInMesh ? $"service:{Id}-sidecar-proxy:1" : null;
+
+    public IEnumerable<IPEndPoint> ProxyAddresses =>
+        Upstreams.Select(static it => new IPEndPoint(IPAddress.Loopback, it.Port));
+
+    /// <summary>
+    /// Reads a registered service back, without its check. The agent has merged config entries into the sidecar, so a
+    /// copy of the whole sidecar would override their later changes. The upstreams that they add have no port.
+    /// </summary>
+    public static NewService Of(AgentService service, AgentServiceProxy? sidecar) =>
+        new()
+        {
+            Name = service.Service,
+            Id = service.ID,
+            Address = service.Address,
+            Port = service.Port,
+            Weights = service.Weights,
+            IsInMesh = sidecar is not null,
+            Upstreams =
+            [
+                .. from it in sidecar?.Upstreams ?? []
+                where it.LocalBindPort > 0
+                select new Upstream(it.DestinationName, it.LocalBindPort),
+            ],
+        };
 
     /// <summary>Whether a text can be a service identity, and part of the names of a unit, a user and a file.</summary>
     public static bool IsName(string text) =>
@@ -58,26 +97,44 @@ internal sealed record NewService
             return "-check must be a URL that starts with http:// or https://, or tcp://HOST:PORT.";
         }
 
-        if (IsInMesh && Id.Length > MeshIdLengthMax)
+        if (IsInMesh && Id.Length > ProxyUnit.IdLengthMax)
         {
-            return $"With -mesh, the ID can have at most {MeshIdLengthMax} characters, because it is part of the sidecar's user name. Pass a shorter -id.";
+            return $"With -mesh, the ID can have at most {ProxyUnit.IdLengthMax} characters, because it is part of the sidecar's user name. Pass a shorter -id.";
+        }
+
+        if (IsInMesh && Address.Length > 0)
+        {
+            return "-address cannot be used with -mesh. The mesh reaches an external service through a terminating gateway.";
         }
 
         return FaultOfUpstreams();
     }
 
+    public AclToken TokenFor(string node) =>
+        new()
+        {
+            Description = $"Service {Id} on {node}, for `praetor services add`",
+            ServiceIdentities = [new() { ServiceName = Name }],
+        };
+
+    public IEnumerable<string> Describe(string unit) =>
+        IsInMesh ? [$"  Sidecar:   {unit} is listening", .. Upstreams.Select(DescribeUpstream)] : [];
+
+    public string DescribeUpstream(Upstream upstream) =>
+        $"  Upstream:  {upstream.Service} at 127.0.0.1:{upstream.Port}. To allow the calls, run `praetor intention create {ShellWord.OfArguments(Name, upstream.Service)}`.";
+
     // The keys belong to Consul's API, and must not follow the names of these properties.
 #pragma warning disable CA1507
 
-    /// <summary>The JSON of the registration.</summary>
-    /// <param name="token">The secret with which the agent syncs the service; empty without ACLs.</param>
     public byte[] Definition(string token)
     {
         var definition = new JsonObject
         {
             ["ID"] = Id,
             ["Name"] = Name,
+            ["Address"] = Address,
             ["Port"] = Port,
+            ["Weights"] = WeightsJson(),
             ["Token"] = token,
             ["Meta"] = new JsonObject { [MetaKey] = "true" },
         };
@@ -90,13 +147,17 @@ internal sealed record NewService
         if (IsInMesh)
         {
             var proxy = new JsonObject { ["Upstreams"] = new JsonArray([.. Upstreams.Select(JsonOf)]) };
-            definition["Connect"] = new JsonObject { ["SidecarService"] = new JsonObject { ["Proxy"] = proxy } };
+            var sidecar = new JsonObject { ["Proxy"] = proxy, ["Weights"] = WeightsJson() };
+            definition["Connect"] = new JsonObject { ["SidecarService"] = sidecar };
         }
 
         return Encoding.UTF8.GetBytes(definition.ToJsonString());
     }
 
 #pragma warning restore CA1507
+
+    private JsonObject? WeightsJson() =>
+        Weights is { } it ? new() { ["Passing"] = it.Passing, ["Warning"] = it.Warning } : null;
 
     private static JsonNode JsonOf(Upstream upstream) =>
         new JsonObject { ["DestinationName"] = upstream.Service, ["LocalBindPort"] = upstream.Port };
@@ -127,11 +188,11 @@ internal sealed record NewService
     /// <summary>A service that this one calls, and the local port on which the sidecar accepts those calls.</summary>
     internal sealed record Upstream(string Service, int Port)
     {
-        /// <summary>Reads <c>NAME:PORT</c>; null if the text has another form.</summary>
-        public static Upstream? Of(string text) =>
+        /// <exception cref="CommandException">The text does not have the form <c>NAME:PORT</c>.</exception>
+        public static Upstream Of(string text) =>
             text.Split(':') is [{ Length: > 0 } name, var digits]
             && ushort.TryParse(digits, NumberStyles.None, CultureInfo.InvariantCulture, out var port)
                 ? new Upstream(name, port)
-                : null;
+                : throw new CommandException($"-upstream must have the form NAME:PORT, but is {text}.");
     }
 }

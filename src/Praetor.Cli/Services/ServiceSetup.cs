@@ -4,58 +4,47 @@ using Praetor.Cli.Output;
 using Praetor.Cli.Running;
 using Praetor.Model.Acl;
 using Praetor.Model.Catalog;
-using Praetor.Model.Diagnosis;
 using Praetor.Model.Services;
 using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
 /// <summary>
-/// Creates and removes the three parts of a service instance: its ACL token, its registration and its sidecar. Each
-/// part is found by the instance's ID, so a removal also cleans up after a process that was killed. If the client
-/// has only a service's token, the instance uses that token, and this class neither creates nor deletes a token.
+/// Creates and removes the three parts of a service or gateway instance: its ACL token, its registration and its proxy.
+/// Each part is found by the instance's ID, so a removal also cleans up after a process that was killed. If the client
+/// has only an instance's token, the instance uses that token, and this class neither creates nor deletes a token.
 /// </summary>
-internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
+internal sealed class ServiceSetup(ApiClient client, HostSystem host, SetupKind kind, string id)
 {
-    private const string TokenAdvice =
-        "Run `praetor services token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
+    private readonly ProxyUnit _proxy = new(host, kind, id);
 
-    private readonly SidecarUnit _sidecar = new(host, id);
-
-    /// <summary>How long a sidecar may need to pass its health check, which runs every ten seconds.</summary>
+    /// <summary>How long a proxy may need to pass its health check, which runs every ten seconds.</summary>
     public TimeSpan StartTimeMax { get; init; } = TimeSpan.FromSeconds(60);
+
+    private string TokenAdvice =>
+        $"Run `{kind.Command} token` on a server, and put the token that it prints into CONSUL_HTTP_TOKEN on this host.";
 
     /// <returns>The report for the user.</returns>
     /// <exception cref="CommandException">A step has failed, and the earlier steps were undone.</exception>
-    public Task<string> AddAsync(NewService service, CancellationToken cancellationToken) =>
-        Rollback.RunAsync(rollback => AddAsync(service, rollback, cancellationToken), $"praetor services remove {id}");
+    public Task<string> AddAsync(INewInstance service, CancellationToken cancellationToken) =>
+        Rollback.RunAsync(rollback => AddAsync(service, rollback, cancellationToken), $"{kind.Command} remove {id}");
 
-    /// <summary>Deregisters first, so that clients stop using the instance before its sidecar stops.</summary>
+    /// <summary>Deregisters first, so that clients stop using the instance before its proxy stops.</summary>
     /// <param name="report">Gets a line for each part that was removed.</param>
     /// <param name="cancellationToken">Cancels the requests.</param>
-    public async Task RemoveAsync(Action<string> report, CancellationToken cancellationToken)
+    /// <returns>False if no part exists.</returns>
+    public async Task<bool> RemoveAsync(Action<string> report, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
-
-        // A service can change its own metadata, but not the token that shows who has set the service up.
-        if (
-            found is { Registration: { } other, HasToken: false }
-            && other.Meta?.ContainsKey(NewService.MetaKey) != true
-        )
+        RequireOwn(found);
+        if (found is { Registration: null, HasToken: false } && !_proxy.Exists)
         {
-            throw new CommandException(
-                $"`praetor services add` did not register {id}. Use `praetor services deregister`, or delete the file that defines the service."
-            );
+            return false;
         }
 
-        if (found is { Registration: null, HasToken: false } && !_sidecar.Exists)
+        if (_proxy.Exists)
         {
-            throw new CommandException($"There is no service {id} on {found.Node}.");
-        }
-
-        if (_sidecar.Exists)
-        {
-            host.RequireRoot("stop a sidecar");
+            host.RequireRoot($"stop a {kind.Proxy}");
         }
 
         if (found.Registration is not null)
@@ -64,10 +53,10 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
             report($"Deregistered {id} from {found.Node}.");
         }
 
-        if (_sidecar.Exists)
+        if (_proxy.Exists)
         {
-            await _sidecar.RemoveAsync();
-            report($"Stopped and disabled {_sidecar.Name}.");
+            await _proxy.RemoveAsync();
+            report($"Stopped and disabled {_proxy.Name}.");
         }
 
         if (found.HasToken)
@@ -87,37 +76,49 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
                 $"No ACL token was deleted, because none is labelled for {id} on {found.Node}. A token that was created for another node name or ID is still valid. To find it, run `praetor acl token list`."
             );
         }
+
+        return true;
     }
 
-    private async Task<string> AddAsync(NewService service, Rollback rollback, CancellationToken cancellationToken)
+    /// <summary>Adds the instance as one step of a larger change.</summary>
+    public async Task<string> AddAsync(INewInstance service, Rollback rollback, CancellationToken cancellationToken)
     {
         var found = await FindAsync(cancellationToken);
-        if (found.Registration is not null || found.HasToken || _sidecar.Exists)
+        if (found.Registration is not null || found.HasToken || _proxy.Exists)
         {
             throw new CommandException(
-                $"{id} already has a registration, an ACL token or a sidecar on {found.Node}. To replace them, first run `praetor services remove {id}`. To add another instance, pass -id."
+                $"{id} already has a registration, an ACL token or a proxy on {found.Node}. To replace them, first run `{kind.Command} remove {id}`."
+                    + (kind == SetupKind.Service ? " To add another instance, pass -id." : "")
             );
         }
 
-        if (service.IsInMesh)
+        if (service.ProxyCheckId is not null)
         {
-            _sidecar.Verify(service.Upstreams);
+            _proxy.Verify(service.ProxyAddresses);
         }
 
         // The requests that change something are not cancelled, or they could take effect after their undo.
-        var secret = await SecretOfAsync(service, found, rollback);
+        var secret = found is { SuppliedToken: null, Accessor.Length: > 0 }
+            ? await CreateTokenAsync(service, found, rollback)
+            : ExistingSecretOf(service, found);
         rollback.Add(DeregisterIfPresentAsync);
         await client
             .Agent.RegisterServiceAsync(service.Definition(secret), CancellationToken.None)
-            .OrFailAsync("Error registering the service");
-        if (service.IsInMesh)
+            .OrFailAsync($"Error registering the {kind.Noun}");
+        if (service.ProxyCheckId is { } listens)
         {
-            rollback.Add(_sidecar.RemoveAsync);
-            await _sidecar.StartAsync(secret);
-            if (!await host.WaitUntilAsync(() => IsSidecarUpAsync(cancellationToken), StartTimeMax, cancellationToken))
+            rollback.Add(_proxy.RemoveAsync);
+            await _proxy.StartAsync(secret);
+            if (
+                !await host.WaitUntilAsync(
+                    () => IsPassingAsync(listens, cancellationToken),
+                    StartTimeMax,
+                    cancellationToken
+                )
+            )
             {
                 throw new CommandException(
-                    $"The sidecar did not start to listen. To see why, run `journalctl -u {_sidecar.Name}`."
+                    $"The {kind.Proxy} did not start to listen. To see why, run `journalctl -u {_proxy.Name}`."
                 );
             }
         }
@@ -126,28 +127,75 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         return ReportOf(service, found, check);
     }
 
+    /// <summary>Registers a service again. Its checks keep their results, and its sidecar keeps running.</summary>
+    /// <returns>The report for the user.</returns>
+    public async Task<string> UpdateAsync(ServiceChange change, CancellationToken cancellationToken)
+    {
+        var found = await FindAsync(cancellationToken);
+        RequireOwn(found);
+        var registration =
+            found.Registration ?? throw new CommandException($"There is no service {id} on {found.Node}.");
+        var sidecar = (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault($"{id}-sidecar-proxy");
+        var before = NewService.Of(registration, sidecar?.Proxy);
+        var service = change.ApplyTo(before);
+        if (_proxy.Exists)
+        {
+            _proxy.Verify(service.ProxyAddresses.Except(before.ProxyAddresses));
+        }
+
+        var secret = host.Read(_proxy.TokenFile)?.Trim() ?? ExistingSecretOf(service, found);
+        await client.Agent.RegisterServiceAsync(service.Definition(secret), cancellationToken);
+        List<string> lines =
+        [
+            $"Updated the service {id} on {found.Node}.",
+            .. change.Upstreams.Select(service.DescribeUpstream),
+        ];
+        if (service.Port != before.Port && change.Check.Length == 0)
+        {
+            lines.Add("  Check:     unchanged. If the check uses the old port, also pass -check.");
+        }
+
+        return string.Join('\n', lines);
+    }
+
+    /// <summary>A service can change its own registration, but not the token that shows who has set it up.</summary>
+    private void RequireOwn(Parts found)
+    {
+        if (found is not { Registration: { } other, HasToken: false })
+        {
+            return;
+        }
+
+        if (other.Meta?.ContainsKey(NewService.MetaKey) != true || other.Kind == ServiceKinds.ConnectProxy)
+        {
+            throw new CommandException(
+                $"`{kind.Command} add` did not register {id}. Use `praetor services register` and `praetor services deregister`, or change the file that defines it."
+            );
+        }
+
+        var actual = other.Kind == ServiceKinds.Typical ? SetupKind.Service : SetupKind.Gateway;
+        if (actual != kind)
+        {
+            throw new CommandException($"{id} is a {actual.Noun}. Use `{actual.Command}` instead.");
+        }
+    }
+
     private async Task<Parts> FindAsync(CancellationToken cancellationToken)
     {
         var registration = (await client.Agent.ServicesAsync(cancellationToken)).GetValueOrDefault(id);
         var hasAcls = await client.Acl.IsEnabledAsync(cancellationToken);
-
-        // Without a secret, the agent would describe its own default token.
-        if (hasAcls && client.Transport.Secret.Length > 0)
+        if (hasAcls && await ServiceTokens.FindSuppliedAsync(client, kind, cancellationToken) is { } own)
         {
-            var own = await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
-            if (ServiceTokens.FindService(own) is not null)
-            {
-                // Reading the node's name would need agent:read.
-                return new Parts("this node", registration) { Accessor = own.AccessorID, SuppliedToken = own };
-            }
+            // Reading the node's name would need agent:read.
+            return new Parts("this node", registration) { Accessor = own.AccessorID, SuppliedToken = own };
         }
 
         try
         {
             var agent = (await client.Agent.SelfAsync(cancellationToken)).Config;
-            var accessor = hasAcls ? ServiceTokens.DeriveAccessorId(agent.Datacenter, agent.NodeName, id) : "";
-            var hasToken = hasAcls && await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null;
-            return new Parts(agent.NodeName, registration) { Accessor = accessor, HasToken = hasToken };
+            var accessor = hasAcls ? ServiceTokens.DeriveAccessorId(kind, agent.Datacenter, agent.NodeName, id) : "";
+            var token = hasAcls ? await client.Acl.FindTokenAsync(accessor, cancellationToken) : null;
+            return new Parts(agent.NodeName, registration) { Accessor = accessor, Token = token };
         }
         catch (ApiException denied) when (denied.Status == HttpStatusCode.Forbidden)
         {
@@ -155,30 +203,40 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         }
     }
 
-    /// <summary>The secret that the agent and the sidecar keep; empty without ACLs.</summary>
-    private async Task<string> SecretOfAsync(NewService service, Parts parts, Rollback rollback)
+    /// <summary>The secret that the agent and the proxy keep; empty without ACLs.</summary>
+    private string ExistingSecretOf(INewInstance service, Parts parts)
     {
-        if (parts.SuppliedToken is not { } supplied)
+        if (parts.Accessor.Length == 0)
         {
-            return parts.Accessor.Length > 0 ? await CreateTokenAsync(service, parts, rollback) : "";
+            return "";
         }
 
-        var owner = ServiceTokens.FindService(supplied);
+        if (parts.SuppliedToken is not { } supplied)
+        {
+            // Without a secret, the agent would store the operator's token. Without acl:write, the secret is hidden.
+            return parts.Token is { SecretID: var secret } && Guid.TryParse(secret, out _)
+                ? secret
+                : throw new CommandException(
+                    $"The ACL token of {id} cannot be read. Put that token into CONSUL_HTTP_TOKEN."
+                );
+        }
+
+        var owner = ServiceTokens.FindOwner(kind, supplied);
         if (owner != service.Name)
         {
             throw new CommandException(
-                $"The ACL token is for the service {owner}, not for {service.Name}. {TokenAdvice}"
+                $"The ACL token is for the {kind.Noun} {owner}, not for {service.Name}. {TokenAdvice}"
             );
         }
 
         return supplied.ExpirationTime is { IsZero: false }
             ? throw new CommandException(
-                $"The ACL token expires, and the service would then stop working. {TokenAdvice}"
+                $"The ACL token expires, and the {kind.Noun} would then stop working. {TokenAdvice}"
             )
             : client.Transport.Secret;
     }
 
-    private async Task<string> CreateTokenAsync(NewService service, Parts parts, Rollback rollback)
+    private async Task<string> CreateTokenAsync(INewInstance service, Parts parts, Rollback rollback)
     {
         var token = ServiceTokens.New(parts.Accessor, service, parts.Node);
         rollback.Add(async () =>
@@ -201,20 +259,16 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         }
     }
 
-    /// <summary>
-    /// The first check of a sidecar connects to its port. The second repeats the health of the service, which may not
-    /// be running yet.
-    /// </summary>
-    private async Task<bool> IsSidecarUpAsync(CancellationToken cancellationToken) =>
-        (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault($"service:{id}-sidecar-proxy:1")
-            is { Status: "passing" };
+    private async Task<bool> IsPassingAsync(string checkId, CancellationToken cancellationToken) =>
+        (await client.Agent.ChecksAsync(cancellationToken)).GetValueOrDefault(checkId) is { Status: "passing" };
 
-    private string ReportOf(NewService service, Parts parts, HealthCheck? check)
+    private string ReportOf(INewInstance service, Parts parts, HealthCheck? check)
     {
-        List<string> lines = [$"Added the service {service.Name} on {parts.Node}."];
+        List<string> lines = [$"Added the {kind.Noun} {service.Name} on {parts.Node}."];
         if (parts.Accessor.Length > 0)
         {
-            lines.Add($"  Token:     {parts.Accessor}, with the service identity {service.Name}");
+            var identity = kind == SetupKind.Service ? $", with the service identity {service.Name}" : "";
+            lines.Add($"  Token:     {parts.Accessor}{identity}");
         }
 
         if (check is not null)
@@ -222,16 +276,7 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
             lines.Add($"  Check:     {StateOf(check)}");
         }
 
-        if (service.IsInMesh)
-        {
-            lines.Add($"  Sidecar:   {_sidecar.Name} is listening");
-        }
-
-        lines.AddRange(
-            service.Upstreams.Select(it =>
-                $"  Upstream:  {it.Service} at 127.0.0.1:{it.Port}. To allow the calls, run `praetor intention create {ShellWord.OfArguments(service.Name, it.Service)}`."
-            )
-        );
+        lines.AddRange(service.Describe(_proxy.Name));
         return string.Join('\n', lines);
     }
 
@@ -249,10 +294,12 @@ internal sealed class ServiceSetup(ApiClient client, HostSystem host, string id)
         /// <summary>The accessor that the instance's token has or would have; empty without ACLs.</summary>
         public string Accessor { get; init; } = "";
 
-        /// <summary>Whether the instance has a token that a removal must delete.</summary>
-        public bool HasToken { get; init; }
+        /// <summary>The instance's token, which a removal must delete.</summary>
+        public AclToken? Token { get; init; }
 
-        /// <summary>The client's own token, if it is a service's token.</summary>
+        public bool HasToken => Token is not null;
+
+        /// <summary>The client's own token, if it is an instance's token.</summary>
         public AclToken? SuppliedToken { get; init; }
     }
 }

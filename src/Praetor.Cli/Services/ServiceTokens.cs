@@ -1,32 +1,88 @@
+using Praetor.Cli.Running;
 using Praetor.Foundation.Ids;
 using Praetor.Foundation.Text;
 using Praetor.Model.Acl;
+using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
-/// <summary>The ACL tokens that <c>services token</c> and <c>services add</c> create for service instances.</summary>
+/// <summary>The ACL tokens that the commands <c>token</c> and <c>add</c> create for services and gateways.</summary>
 internal static class ServiceTokens
 {
     /// <summary>The accessor ID is derived, so that each command finds the token that another has created.</summary>
-    public static string DeriveAccessorId(string datacenter, string node, string id) =>
-        UuidText.Derive($"service/{datacenter}/{NameCase.Lower(node)}/{id}");
+    public static string DeriveAccessorId(SetupKind kind, string datacenter, string node, string id) =>
+        UuidText.Derive($"{kind.Noun}/{datacenter}/{NameCase.Lower(node)}/{id}");
 
     /// <summary>The token is global, so that the sidecar can fail over to other datacenters.</summary>
-    public static AclToken New(string accessor, NewService service, string node) =>
-        new()
+    public static AclToken New(string accessor, INewInstance instance, string node) =>
+        instance.TokenFor(node) with
         {
             AccessorID = accessor,
             // Guid.NewGuid uses the system's cryptographic random number generator.
             SecretID = Guid.NewGuid().ToString(),
-            Description = $"Service {service.Id} on {node}, for `praetor services add`",
-            ServiceIdentities = [new() { ServiceName = service.Name }],
         };
 
+    /// <summary>Creates the token of an instance that will be added on another host, and returns its secret.</summary>
+    public static async Task<string> CreateForNodeAsync(
+        ApiClient client,
+        SetupKind kind,
+        string id,
+        INewInstance instance,
+        string node,
+        CancellationToken cancellationToken
+    )
+    {
+        var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
+        var accessor = DeriveAccessorId(kind, datacenter, node, id);
+
+        // The old secret is not printed again, because the operator may want to replace a stolen token.
+        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null)
+        {
+            throw new CommandException(
+                $"{id} on {node} already has an ACL token.\n"
+                    + $"To see its secret, run `praetor acl token read -accessor-id {accessor}`.\n"
+                    + $"To replace it, first run `praetor acl token delete -accessor-id {accessor}`."
+            );
+        }
+
+        var token = New(accessor, instance, node);
+        await client.Acl.Tokens.CreateAsync(token, cancellationToken);
+        return token.SecretID;
+    }
+
+    /// <summary>The client's own token, if it belongs to a service or a gateway. ACLs must be enabled.</summary>
+    public static async Task<AclToken?> FindSuppliedAsync(
+        ApiClient client,
+        SetupKind kind,
+        CancellationToken cancellationToken
+    )
+    {
+        // Without a secret, the agent would describe its own default token.
+        if (client.Transport.Secret.Length == 0)
+        {
+            return null;
+        }
+
+        var own = await client.Acl.Tokens.ReadAsync("self", new(), cancellationToken);
+        return FindOwner(kind, own) is null ? null : own;
+    }
+
     /// <summary>
-    /// The service whose identity is the token's only permission. The result is null for any other token, which may be
-    /// an operator's and must never be stored on an application's host.
+    /// The service or gateway to which a token belongs. The result is null for any other token, which may be an
+    /// operator's and must never be stored on an application's host.
     /// </summary>
-    public static string? FindService(AclToken token) =>
+    public static string? FindOwner(SetupKind kind, AclToken token) =>
+        kind == SetupKind.Gateway ? FindGateway(token) : FindService(token);
+
+    public static string DescribeGateway(string name, string node) =>
+        $"Gateway {name} on {node}, for `praetor gateway add`";
+
+    /// <summary>A gateway's permissions vary, so the description decides. Setting it needs <c>acl:write</c>.</summary>
+    private static string? FindGateway(AclToken token) =>
+        token.Description.Split(' ') is ["Gateway", var name, "on", .., "`praetor", "gateway", "add`"] ? name : null;
+
+    /// <summary>The service whose identity is the token's only permission.</summary>
+    private static string? FindService(AclToken token) =>
         token
             is {
                 ServiceIdentities: [var only],

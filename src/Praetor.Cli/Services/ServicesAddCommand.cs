@@ -8,6 +8,7 @@ namespace Praetor.Cli.Services;
 internal sealed class ServicesAddCommand : ApiCommand
 {
     private readonly GoFlag<string> _id;
+    private readonly GoFlag<string> _address;
     private readonly GoFlag<long> _port;
     private readonly GoFlag<string> _check;
     private readonly GoFlag<bool> _mesh;
@@ -17,6 +18,11 @@ internal sealed class ServicesAddCommand : ApiCommand
         : base(HttpFlagKinds.Client)
     {
         _id = Flags.AddString("id", "", "The ID of the instance. The default is the service name.");
+        _address = Flags.AddString(
+            "address",
+            "",
+            "The IP address or host name of an external service, which runs on a host without an agent."
+        );
         _port = Flags.AddInteger("port", 0, "The port on which the service listens.");
         _check = Flags.AddString(
             "check",
@@ -60,13 +66,11 @@ internal sealed class ServicesAddCommand : ApiCommand
             return FailWithHelp(context, "Pass the name of the service.");
         }
 
-        // Unlike in Consul's commands, the flags may follow the name.
-        if (ExitCodeOfFlags(context, [.. arguments.Skip(1)]) is { } exit)
+        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }
 
-        RefuseMoreThan(1, [arguments[0], .. Flags.Arguments]);
         var service = ServiceOf(arguments[0]);
         if (service.Fault() is { } fault)
         {
@@ -79,7 +83,7 @@ internal sealed class ServicesAddCommand : ApiCommand
             "Error adding the service",
             async client =>
             {
-                var setup = new ServiceSetup(client, HostSystem.Of(context), service.Id);
+                var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Service, service.Id);
                 context.Output.WriteLine(await setup.AddAsync(service, signal.Token));
                 return ExitCodes.Success;
             }
@@ -91,15 +95,10 @@ internal sealed class ServicesAddCommand : ApiCommand
         {
             Name = name,
             Id = _id.Value.Length > 0 ? _id.Value : name,
+            Address = _address.Value,
             Port = _port.Value,
             Check = _check.Value,
             IsInMesh = _mesh.Value,
-            Upstreams =
-            [
-                .. _upstreams.Value.Select(static it =>
-                    NewService.Upstream.Of(it)
-                    ?? throw new CommandException($"-upstream must have the form NAME:PORT, but is {it}.")
-                ),
-            ],
+            Upstreams = [.. _upstreams.Value.Select(NewService.Upstream.Of)],
         };
 }

@@ -23,5 +23,11 @@ internal static class ServicesCommands
             new("services register", "Registers services", () => new ServicesRegisterCommand()),
             new("services remove", "Undoes \"services add\"", () => new ServicesRemoveCommand()),
             new("services token", "Creates the ACL token for \"services add\"", () => new ServicesTokenCommand()),
+            new("services update", "Changes a service's upstreams, port or check", () => new ServicesUpdateCommand()),
+            new(
+                "services upgrade-proxies",
+                "Moves this host's proxies to a new version",
+                () => new ServicesUpgradeProxiesCommand()
+            ),
         ];
 }

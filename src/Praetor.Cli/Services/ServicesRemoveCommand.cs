@@ -32,16 +32,10 @@ internal sealed class ServicesRemoveCommand() : ApiCommand(HttpFlagKinds.Client)
                 "Error removing the service",
                 async client =>
                 {
-                    try
-                    {
-                        var setup = new ServiceSetup(client, HostSystem.Of(context), id);
-                        await setup.RemoveAsync(context.Output.WriteLine, cancellationToken);
-                        return ExitCodes.Success;
-                    }
-                    catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
-                    {
-                        return Fail(context, $"Error removing the service: {failure.Message}");
-                    }
+                    var setup = new ServiceSetup(client, HostSystem.Of(context), SetupKind.Service, id);
+                    return await setup.RemoveAsync(context.Output.WriteLine, cancellationToken)
+                        ? ExitCodes.Success
+                        : Fail(context, $"There is no service {id} on this node.");
                 }
             );
 }

@@ -1,6 +1,5 @@
 using Praetor.Cli.Running;
 using Praetor.Foundation.Flags;
-using Praetor.RestClient;
 
 namespace Praetor.Cli.Services;
 
@@ -43,13 +42,11 @@ internal sealed class ServicesTokenCommand : ApiCommand
             return FailWithHelp(context, "Pass the name of the service.");
         }
 
-        // As in `services add`, the flags may follow the name.
-        if (ExitCodeOfFlags(context, [.. arguments.Skip(1)]) is { } exit)
+        if (ExitCodeOfFlagsAfter(1, context, arguments) is { } exit)
         {
             return exit;
         }
 
-        RefuseMoreThan(1, [name, .. Flags.Arguments]);
         if (_node.Value.Length == 0)
         {
             return Fail(context, "Pass -node with the name of the node on which the service will run.");
@@ -61,34 +58,20 @@ internal sealed class ServicesTokenCommand : ApiCommand
             : await RequestAsync(
                 context,
                 "Error creating the ACL token",
-                client => CreateAsync(context, client, service, cancellationToken)
+                async client =>
+                {
+                    context.Output.WriteLine(
+                        await ServiceTokens.CreateForNodeAsync(
+                            client,
+                            SetupKind.Service,
+                            service.Id,
+                            service,
+                            _node.Value,
+                            cancellationToken
+                        )
+                    );
+                    return ExitCodes.Success;
+                }
             );
-    }
-
-    private async Task<int> CreateAsync(
-        CommandContext context,
-        ApiClient client,
-        NewService service,
-        CancellationToken cancellationToken
-    )
-    {
-        var datacenter = (await client.Agent.SelfAsync(cancellationToken)).Config.Datacenter;
-        var accessor = ServiceTokens.DeriveAccessorId(datacenter, _node.Value, service.Id);
-
-        // The old secret is not printed again, because the operator may want to replace a stolen token.
-        if (await client.Acl.FindTokenAsync(accessor, cancellationToken) is not null)
-        {
-            return Fail(
-                context,
-                $"{service.Id} on {_node.Value} already has an ACL token.\n"
-                    + $"To see its secret, run `praetor acl token read -accessor-id {accessor}`.\n"
-                    + $"To replace it, first run `praetor acl token delete -accessor-id {accessor}`."
-            );
-        }
-
-        var token = ServiceTokens.New(accessor, service, _node.Value);
-        await client.Acl.Tokens.CreateAsync(token, cancellationToken);
-        context.Output.WriteLine(token.SecretID);
-        return ExitCodes.Success;
     }
 }

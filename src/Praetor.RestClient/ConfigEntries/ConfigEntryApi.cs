@@ -46,6 +46,15 @@ public sealed class ConfigEntryApi
             .List<ResolvedExportedService>()
             .Value;
 
+    /// <summary>The protocol that the config entries give a service, according to its discovery chain.</summary>
+    public async Task<string> ProtocolAsync(string service, CancellationToken cancellationToken)
+    {
+        var request = ApiRequest.Get("/v1/discovery-chain/" + GoUrl.Segment(service));
+        var response = await _transport.SendAsync(request, cancellationToken);
+        var chain = response.Read(static body => (JsonTree.ReadFirst(body) as ObjectNode)?.Find("Chain")).Value;
+        return (chain as ObjectNode)?.Find("Protocol") is TextNode protocol ? protocol.Text : "";
+    }
+
     /// <summary>The names of the entries of a kind.</summary>
     public async Task<IReadOnlyList<string>> NamesAsync(
         string kind,

@@ -89,6 +89,8 @@ follow c1 'services add db' "s/\$DB_TOKEN/$(sed -n 1p "$work/tokens")/"
 count 2 . at c1 bash -c 'for pid in /run/consul-sidecar@*.pid; do stat -c %u "/proc/$(cat "$pid")"; done | sort -u'
 follow s1 'intention create'
 eventually "the service is healthy" follow s1 'praetor health web'
+follow c1 'services update'
+eventually "web calls its new upstream" output 'hello from c2' at c1 curl -fs localhost:9191
 followed
 
 guide docs/howto/resolve-consul-names.md

@@ -35,7 +35,7 @@ public sealed class ServiceSetupTests : IDisposable
         _host.System.Write("/usr/lib/systemd/system/consul-sidecar@.service", "");
     }
 
-    private ServiceSetup Setup => new(_client, _host.System, "web") { StartTimeMax = TimeSpan.Zero };
+    private ServiceSetup Setup => new(_client, _host.System, SetupKind.Service, "web") { StartTimeMax = TimeSpan.Zero };
 
     [Fact]
     public async Task Agent_and_sidecar_get_the_token_of_the_service_and_removal_undoes_all()
@@ -169,6 +169,7 @@ public sealed class ServiceSetupTests : IDisposable
 
         await Assert.ThrowsAsync<CommandException>(AddAsync);
         await Assert.ThrowsAsync<CommandException>(RemoveAsync);
+        await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 1 }));
 
         Assert.Same(other, _agent.Registration);
     }
@@ -184,6 +185,61 @@ public sealed class ServiceSetupTests : IDisposable
         AssertNothingIsLeft();
     }
 
+    [Fact]
+    public async Task Gateway_is_not_changed_or_removed_as_a_service()
+    {
+        _agent.Registration = JsonNode.Parse("""{"Kind": "api-gateway", "Meta": {"praetor-services-add": "true"} }""");
+
+        var failure = await Assert.ThrowsAsync<CommandException>(RemoveAsync);
+
+        Assert.Contains("`praetor gateway`", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Update_keeps_the_token_and_the_weights_and_does_not_restart_the_sidecar(bool isInMesh)
+    {
+        var service = Web with
+        {
+            IsInMesh = isInMesh,
+            Weights = new() { Passing = 7, Warning = 1 },
+        };
+        await Setup.AddAsync(service, TestContext.Current.CancellationToken);
+        var expected = _agent.Registration?.DeepClone();
+        expected?["Port"] = 8081;
+        _host.Commands.Clear();
+
+        await UpdateAsync(new() { Port = 8081 });
+
+        Assert.Equal($"{expected}", $"{_agent.Registration}");
+        Assert.Empty(_host.Commands);
+    }
+
+    [Fact]
+    public async Task Update_fails_if_it_cannot_read_the_token_of_the_service()
+    {
+        await Setup.AddAsync(Web with { IsInMesh = false }, TestContext.Current.CancellationToken);
+        _agent.Token?["SecretID"] = "<hidden>";
+
+        await Assert.ThrowsAsync<CommandException>(() => UpdateAsync(new() { Port = 8081 }));
+    }
+
+    [Fact]
+    public void Update_changes_only_the_named_upstreams()
+    {
+        var service = Web with { Upstreams = [new("kept", 2001), new("moved", 2002), new("removed", 2003)] };
+        var change = new ServiceChange
+        {
+            Upstreams = [new("moved", 2004), new("added", 2003)],
+            RemovedUpstreams = ["removed"],
+        };
+
+        Assert.Equal([new("kept", 2001), new("moved", 2004), new("added", 2003)], change.ApplyTo(service).Upstreams);
+        Assert.Throws<CommandException>(() => (change with { RemovedUpstreams = [] }).ApplyTo(service));
+        Assert.Throws<CommandException>(() => new ServiceChange { RemovedUpstreams = ["unknown"] }.ApplyTo(service));
+    }
+
     [Theory]
     [InlineData("../web", "lowercase letters")]
     [InlineData("web -id a.b", "lowercase letters")]
@@ -195,6 +251,7 @@ public sealed class ServiceSetupTests : IDisposable
     [InlineData("web -mesh -upstream db:80", "at least 1024")]
     [InlineData("web -mesh -port 5432 -upstream db:5432", "different ports")]
     [InlineData("a-name-of-more-than-26-letters -mesh", "shorter -id")]
+    [InlineData("web -mesh -address 10.0.0.50", "terminating gateway")]
     [InlineData("web -mesh db", "Too many arguments")]
     public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
     {
@@ -213,7 +270,10 @@ public sealed class ServiceSetupTests : IDisposable
 
     private Task<string> AddAsync() => Setup.AddAsync(Web, TestContext.Current.CancellationToken);
 
-    private Task RemoveAsync() => Setup.RemoveAsync(static _ => { }, TestContext.Current.CancellationToken);
+    private Task<string> UpdateAsync(ServiceChange change) =>
+        Setup.UpdateAsync(change, TestContext.Current.CancellationToken);
+
+    private Task<bool> RemoveAsync() => Setup.RemoveAsync(static _ => { }, TestContext.Current.CancellationToken);
 
     private void AssertNothingIsLeft()
     {
@@ -249,6 +309,20 @@ public sealed class ServiceSetupTests : IDisposable
             };
         }
 
+        private static string ListServices(JsonNode registration)
+        {
+            var service = registration.DeepClone().AsObject();
+            var services = new JsonObject { ["web"] = service };
+            if (service["Connect"]?["SidecarService"] is { } sidecar)
+            {
+                services["web-sidecar-proxy"] = sidecar.DeepClone();
+            }
+
+            service["Service"] = "web";
+            Array.ForEach(["Name", "Token", "Connect"], key => service.Remove(key));
+            return services.ToJsonString();
+        }
+
         private string? Apply(string call, string sent)
         {
             switch (call.Split('/'))
@@ -258,7 +332,7 @@ public sealed class ServiceSetupTests : IDisposable
                 case [.., "token", "self"]:
                     return $$"""{"AccessorID": "own", {{ClientTokenFields}} }""";
                 case [.., "services"]:
-                    return Registration is null ? "{}" : $$"""{"web": {"Meta": {{Registration["Meta"]}} } }""";
+                    return Registration is null ? "{}" : ListServices(Registration);
                 case [.., "checks"]:
                     return Failing == "sidecar" ? "{}" : """{"service:web-sidecar-proxy:1": {"Status": "passing"}}""";
                 case [.., "register"]:

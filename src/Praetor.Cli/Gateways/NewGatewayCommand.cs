@@ -1,0 +1,87 @@
+using Praetor.Cli.Connect.Proxies;
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+using Praetor.Foundation.Flags;
+using Praetor.RestClient;
+
+namespace Praetor.Cli.Gateways;
+
+/// <summary>
+/// The common part of <c>gateway add</c> and <c>gateway token</c>, which reads the flags and creates the gateway's
+/// configuration.
+/// </summary>
+internal abstract class NewGatewayCommand : ApiCommand
+{
+    private readonly GoFlag<long> _port;
+    private readonly GoFlag<IReadOnlyList<string>> _services;
+    private readonly GatewayCertificate.FileFlags _certificate;
+
+    protected NewGatewayCommand()
+        : base(HttpFlagKinds.Client)
+    {
+        _port = Flags.AddInteger("port", 0, "The port on which the gateway listens. Required.");
+        _services = Flags.AddList(
+            "service",
+            "The `name` of the service behind an API gateway or a terminating gateway. May be repeated for a terminating gateway."
+        );
+        _certificate = new(Flags);
+    }
+
+    protected virtual HostAndPort? WanAddress => null;
+
+    protected override async Task<int> ExecuteAsync(
+        CommandContext context,
+        IReadOnlyList<string> arguments,
+        CancellationToken cancellationToken
+    )
+    {
+        if (arguments is not [("api" or "terminating" or "mesh") and var kind, [not '-', ..] name, ..])
+        {
+            return FailWithHelp(context, "Pass the kind of the gateway (api, terminating or mesh), and then its name.");
+        }
+
+        if (ExitCodeOfFlagsAfter(2, context, arguments) is { } exit)
+        {
+            return exit;
+        }
+
+        var gateway = new NewGateway
+        {
+            Kind = $"{kind}-gateway",
+            Name = name,
+            Port = _port.Value,
+            Services = _services.Value,
+            Certificate = _certificate.Read(),
+            WanAddress = WanAddress,
+        };
+        if (FaultOf(gateway) is { } fault)
+        {
+            return Fail(context, fault);
+        }
+
+        using var signal = new EndSignal(context, cancellationToken);
+        return await RequestAsync(
+            context,
+            "Error setting up the gateway",
+            client => Rollback.RunAsync(rollback => SetUpAsync(client, rollback), $"praetor gateway remove {name}")
+        );
+
+        async Task<int> SetUpAsync(ApiClient client, Rollback rollback)
+        {
+            await new GatewayConfig(client, name).EnsureAsync(gateway, rollback, signal.Token);
+            context.Output.WriteLine(await FinishAsync(context, client, gateway, rollback, signal.Token));
+            return ExitCodes.Success;
+        }
+    }
+
+    protected virtual string? FaultOf(NewGateway gateway) => gateway.Fault();
+
+    /// <summary>Runs when the configuration exists, and returns the command's output.</summary>
+    protected abstract Task<string> FinishAsync(
+        CommandContext context,
+        ApiClient client,
+        NewGateway gateway,
+        Rollback rollback,
+        CancellationToken cancellationToken
+    );
+}

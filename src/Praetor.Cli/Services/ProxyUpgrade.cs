@@ -1,0 +1,63 @@
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+
+namespace Praetor.Cli.Services;
+
+/// <summary>
+/// Reloads the systemd units of the host's proxies. A reload makes a proxy hand its ports over to a new process, which
+/// becomes the unit's main process only when it is ready.
+/// </summary>
+/// <param name="executable">The path of the installed executable, without links.</param>
+internal sealed class ProxyUpgrade(HostSystem host, string executable)
+{
+    /// <summary>A new process gives up 30 seconds after it has found its agent.</summary>
+    public TimeSpan HandoverTimeMax { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <param name="report">Gets a line for each proxy.</param>
+    /// <exception cref="CommandException">A handover has failed. The remaining proxies were not changed.</exception>
+    public async Task RunAsync(Action<string> report, CancellationToken cancellationToken)
+    {
+        host.RequireRoot("upgrade proxies");
+        var table = await host.SystemctlAsync(
+            "list-units",
+            "--state=active",
+            "--plain",
+            "--full",
+            "--no-legend",
+            "consul-sidecar@*",
+            "consul-gateway@*"
+        );
+        var rows = table.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        if (rows.Length == 0)
+        {
+            report("No sidecar or gateway is running under systemd on this host.");
+        }
+
+        foreach (var row in rows)
+        {
+            report(await UpgradeAsync(row.Split(' ')[0], cancellationToken));
+        }
+    }
+
+    private async Task<string> UpgradeAsync(string unit, CancellationToken cancellationToken)
+    {
+        // Linux appends " (deleted)" to the link when the executable has been replaced.
+        var old = await MainProcessOfAsync(unit);
+        if (host.LinkTargetOf($"/proc/{old}/exe") == executable)
+        {
+            return $"{unit} already runs the installed executable.";
+        }
+
+        await host.SystemctlAsync("reload", unit);
+        return await host.WaitUntilAsync(IsReplacedAsync, HandoverTimeMax, cancellationToken)
+            ? $"Upgraded {unit}."
+            : throw new CommandException(
+                $"The new process of {unit} has not become ready. To see why, run `journalctl -u {unit}`. Then run this command again."
+            );
+
+        async Task<bool> IsReplacedAsync() => await MainProcessOfAsync(unit) is not "0" and var now && now != old;
+    }
+
+    private async Task<string> MainProcessOfAsync(string unit) =>
+        (await host.SystemctlAsync("show", "--value", "--property=MainPID", unit)).Trim();
+}

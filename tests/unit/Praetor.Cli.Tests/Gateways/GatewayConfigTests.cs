@@ -1,0 +1,168 @@
+using System.Net;
+using System.Text.Json.Nodes;
+using Praetor.Cli.Gateways;
+using Praetor.Cli.Hosts;
+using Praetor.Cli.Running;
+using Praetor.Cli.Tests.Running;
+using Praetor.RestClient;
+using Xunit;
+
+namespace Praetor.Cli.Tests.Gateways;
+
+/// <summary>The gateway commands never replace or delete configuration that someone else depends on.</summary>
+public sealed class GatewayConfigTests : IDisposable
+{
+    private static readonly NewGateway Edge = new()
+    {
+        Kind = "api-gateway",
+        Name = "edge",
+        Port = 8443,
+        Services = ["web"],
+        Certificate = new() { Chain = "chain", Key = "key" },
+    };
+
+    private readonly EntryAgent _agent = new();
+    private readonly ApiClient _client;
+
+    public GatewayConfigTests() => _client = new ApiClient(new ClientSettings(), _agent);
+
+    [Theory]
+    [InlineData("http")]
+    [InlineData("tcp")]
+    public async Task Route_has_the_protocol_of_the_service_and_removal_deletes_all(string protocol)
+    {
+        _agent.Protocol = protocol;
+
+        await EnsureAsync(Edge);
+
+        Assert.Contains($"{protocol}-route", _agent.Entries.Keys);
+        Assert.True(await RemoveAsync());
+        Assert.Empty(_agent.Entries);
+    }
+
+    [Fact]
+    public async Task Config_entry_of_the_operator_is_neither_replaced_nor_deleted()
+    {
+        _agent.Entries["http-route"] = "{}";
+
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge));
+
+        Assert.False(await RemoveAsync());
+        Assert.Equal(["{}"], _agent.Entries.Values);
+    }
+
+    [Fact]
+    public async Task Further_instance_must_fit_the_configuration_and_does_not_change_it()
+    {
+        var egress = Edge with { Kind = "terminating-gateway", Certificate = null };
+        await EnsureAsync(Edge);
+        await EnsureAsync(egress);
+        var before = _agent.Entries.ToList();
+
+        await EnsureAsync(Edge);
+        await EnsureAsync(Edge with { Certificate = null });
+        await EnsureAsync(egress);
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(Edge with { Port = 443 }));
+        await Assert.ThrowsAsync<CommandException>(() =>
+            EnsureAsync(
+                Edge with
+                {
+                    Certificate = new() { Chain = "other", Key = "key" },
+                }
+            )
+        );
+        await Assert.ThrowsAsync<CommandException>(() => EnsureAsync(egress with { Services = ["db"] }));
+
+        Assert.Equal(before, [.. _agent.Entries]);
+    }
+
+    [Theory]
+    [InlineData("""{"Node": "c2"}""", "")]
+    [InlineData("", """{"Description": "Gateway edge on c2, for `praetor gateway add`"}""")]
+    public async Task Configuration_stays_while_an_instance_is_registered_or_has_a_token(string instance, string token)
+    {
+        await EnsureAsync(Edge);
+        _agent.Instance = instance;
+        _agent.Token = token;
+
+        Assert.False(await RemoveAsync());
+        Assert.Equal(3, _agent.Entries.Count);
+    }
+
+    [Theory]
+    [InlineData("add ingress edge -port 1", "kind of the gateway")]
+    [InlineData("add mesh ../edge -port 1", "lowercase letters")]
+    [InlineData("add mesh edge", "Pass -port")]
+    [InlineData("add mesh edge -port 1 -service db", "does not accept -service")]
+    [InlineData("add api edge -port 1", "exactly one -service")]
+    [InlineData("add api edge -port 1 -service web -cert a.pem", "both -cert and -key")]
+    [InlineData("add terminating edge -port 1", "at least one -service")]
+    [InlineData("add terminating edge -port 1 -service *", "another service")]
+    [InlineData("add terminating edge -port 1 -service db -wan-address a:1", "Only a mesh gateway")]
+    [InlineData("token mesh edge -port 1", "Pass -node")]
+    [InlineData("update edge", "Pass -cert")]
+    public async Task Invalid_flags_are_rejected_before_any_request(string line, string error)
+    {
+        var run = await CliRun.OfAsync(["gateway", .. line.Split(' ')]);
+
+        Assert.Contains(error, run.Error, StringComparison.Ordinal);
+        Assert.Empty(run.Agent.Surprises);
+    }
+
+    public void Dispose()
+    {
+        _client.Dispose();
+        _agent.Dispose();
+    }
+
+    private Task<bool> EnsureAsync(NewGateway gateway) =>
+        Rollback.RunAsync(
+            async rollback =>
+            {
+                await new GatewayConfig(_client, "edge").EnsureAsync(
+                    gateway,
+                    rollback,
+                    TestContext.Current.CancellationToken
+                );
+                return true;
+            },
+            cleanup: ""
+        );
+
+    private Task<bool> RemoveAsync() =>
+        new GatewayConfig(_client, "edge").RemoveIfUnusedAsync(static _ => { }, TestContext.Current.CancellationToken);
+
+    /// <summary>An agent that stores one config entry of each kind.</summary>
+    private sealed class EntryAgent : HttpMessageHandler
+    {
+        public SortedDictionary<string, string> Entries { get; } = [];
+
+        public string Protocol { get; set; } = "http";
+
+        public string Instance { get; set; } = "";
+
+        public string Token { get; set; } = "";
+
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request,
+            CancellationToken cancellationToken
+        )
+        {
+            var sent = request.Content is { } content ? await content.ReadAsStringAsync(cancellationToken) : "";
+            var body = $"{request.Method}{request.RequestUri?.AbsolutePath}".Split('/') switch
+            {
+                ["PUT", _, "config"] => Entries.TryAdd($"{JsonNode.Parse(sent)?["Kind"]}", sent) ? "true" : "false",
+                ["GET", _, "config", var kind, _] => Entries.GetValueOrDefault(kind),
+                ["DELETE", _, "config", var kind, _] => Entries.Remove(kind) ? "true" : "false",
+                [.., "discovery-chain", _] => $$"""{"Chain": {"Protocol": "{{Protocol}}"} }""",
+                [.., "service", _] => $"[{Instance}]",
+                [.., "tokens"] => $"[{Token}]",
+                _ => null,
+            };
+            return new(body is null ? HttpStatusCode.NotFound : HttpStatusCode.OK)
+            {
+                Content = new StringContent(body ?? ""),
+            };
+        }
+    }
+}
