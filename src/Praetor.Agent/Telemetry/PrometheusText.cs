@@ -18,9 +18,7 @@ internal sealed class PrometheusText
     public void Add(string name, MetricFamily metric, IEnumerable<MetricSeries> series)
     {
         var flat = NameOf(name);
-        var help = metric.Help.Length > 0 ? metric.Help : name;
-        _text.Append("# HELP ").Append(flat).Append(' ').Append(Escaped(help, quotes: false)).Append('\n');
-        _text.Append("# TYPE ").Append(flat).Append(' ').Append(TypeOf(metric.Kind)).Append('\n');
+        Declare(flat, metric.Kind, metric.Help.Length > 0 ? metric.Help : name);
         foreach (var one in series)
         {
             switch (metric.Kind)
@@ -38,7 +36,25 @@ internal sealed class PrometheusText
         }
     }
 
+    /// <summary>Appends a gauge that has no instrument. The labels come from <see cref="LabelOf"/>.</summary>
+    public void AddGauge(string name, string help, IEnumerable<(string Labels, double Value)> series)
+    {
+        Declare(name, MetricKind.Gauge, help);
+        foreach (var (labels, value) in series)
+        {
+            _text.Append(name).Append('{').Append(labels).Append("} ").Append(TextOf(value)).Append('\n');
+        }
+    }
+
+    public static string LabelOf(string name, string text) => $"{name}=\"{Escaped(text, quotes: true)}\"";
+
     public override string ToString() => _text.ToString();
+
+    private void Declare(string name, MetricKind kind, string help)
+    {
+        _text.Append("# HELP ").Append(name).Append(' ').Append(Escaped(help, quotes: false)).Append('\n');
+        _text.Append("# TYPE ").Append(name).Append(' ').Append(TypeOf(kind)).Append('\n');
+    }
 
     private void AppendSummary(string name, MetricSeries series)
     {
@@ -58,7 +74,7 @@ internal sealed class PrometheusText
         var separator = '{';
         foreach (var (label, text) in series.Labels)
         {
-            _text.Append(separator).Append(NameOf(label)).Append("=\"").Append(Escaped(text, quotes: true)).Append('"');
+            _text.Append(separator).Append(LabelOf(NameOf(label), text));
             separator = ',';
         }
 

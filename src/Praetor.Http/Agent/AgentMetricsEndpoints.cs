@@ -13,7 +13,7 @@ namespace Praetor.Http.Agent;
 /// <summary>What the agent measures of itself: <c>/v1/agent/metrics</c>.</summary>
 internal sealed class AgentMetricsEndpoints(ApiAgent agent)
 {
-    private const string PrometheusType = "text/plain; version=0.0.4; charset=utf-8";
+    public const string PrometheusType = "text/plain; version=0.0.4; charset=utf-8";
     private const string PrometheusDisabled = "Prometheus is not enabled since its retention time is not positive";
 
     private static readonly byte[] LineEnd = "\n"u8.ToArray();

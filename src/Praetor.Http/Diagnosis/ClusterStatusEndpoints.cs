@@ -1,4 +1,6 @@
+using Microsoft.AspNetCore.Http;
 using Praetor.Acl.Authorizer;
+using Praetor.Agent.Diagnosis;
 using Praetor.Http.Agent;
 using Praetor.Http.Exchanges;
 using Praetor.Http.Requests;
@@ -27,10 +29,18 @@ internal sealed class ClusterStatusEndpoints(ApiAgent agent)
         }
 
         var result = await agent.Process.SurveyAsync(exchange.Token, permissions, exchange.Aborted);
-        await (
-            result.TryGet(out var status, out var error)
-                ? exchange.RespondWithJsonAsync(status)
-                : exchange.RespondWithErrorAsync(error)
-        );
+        if (!result.TryGet(out var status, out var error))
+        {
+            await exchange.RespondWithErrorAsync(error);
+        }
+        else if (exchange.Query.Get("format") == "prometheus")
+        {
+            var text = await MetricSurvey.RunAsync(agent.Agent, status, exchange.Token, exchange.Aborted);
+            await exchange.RespondWithTextAsync(StatusCodes.Status200OK, text, AgentMetricsEndpoints.PrometheusType);
+        }
+        else
+        {
+            await exchange.RespondWithJsonAsync(status);
+        }
     }
 }

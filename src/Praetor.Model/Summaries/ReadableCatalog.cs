@@ -17,7 +17,7 @@ public sealed class ReadableCatalog(
 )
 {
     // About half a megabyte, which a console reads four times a second. The search finds the other rows.
-    private const int RowsMax = 2000;
+    public const int RowsMax = 2000;
     private const int SearchLengthMax = 256;
 
     // More than a row can show. The page of the service has all tags, and the whole output.

@@ -12,8 +12,12 @@ operations:
       Examines the agent's own datacenter, and returns each problem with a remedy. `praetor status` prints this
       report.
     permission: "`agent:read` on the agent's node. The reports of the servers also need `operator:read`."
+    parameters:
+      format: >-
+        string; With `prometheus`, the response has the findings, the health of the services and the traffic of the mesh
+        as Prometheus metrics.
     responses:
-      200: ClusterStatus; The report.
+      200: ClusterStatus or text/plain; The report.
 
   - id: listFindings
     call: GET /v1/praetor/findings

@@ -1,0 +1,75 @@
+using Praetor.Links;
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Mesh;
+using Praetor.Model.Rpc;
+using Praetor.Model.Summaries;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>
+/// Reads the health of the services and their traffic for <see cref="StatusMetrics"/>. The servers remove what the
+/// client's token may not read. From any thread.
+/// </summary>
+public static class MetricSurvey
+{
+    // The status takes nine seconds if a server hangs, and the guide gives a scrape 25 seconds.
+    private static readonly TimeSpan ResponseTimeMax = TimeSpan.FromSeconds(5);
+
+    /// <summary>Returns the text for Prometheus. A failed read becomes a finding, and hides no other finding.</summary>
+    public static async ValueTask<string> RunAsync(
+        LocalAgent agent,
+        ClusterStatus status,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        if (!StatusMetrics.HasLeader(status) || agent.Pools.HasConsulServer)
+        {
+            return StatusMetrics.Of(status, CatalogSummary.Empty, []);
+        }
+
+        var result = await CallDeadline.RunAsync(
+            ended => ReadAsync(agent.Server, status, token, ended),
+            ResponseTimeMax,
+            agent.Time,
+            cancellationToken
+        );
+        if (result.TryGet(out var text, out var error))
+        {
+            return text;
+        }
+
+        List<Finding> findings = [.. status.Findings ?? [], ClusterFindings.OfUnexaminedServices(error.Text)];
+        return StatusMetrics.Of(status with { Findings = findings }, CatalogSummary.Empty, []);
+    }
+
+    private static async ValueTask<RpcResult<string>> ReadAsync(
+        IServerLink server,
+        ClusterStatus status,
+        string token,
+        CancellationToken cancellationToken
+    )
+    {
+        var services = new CatalogSummaryRequest
+        {
+            Datacenter = status.Datacenter,
+            Token = token,
+            Services = ReadableCatalog.RowsMax,
+        };
+        var summarized = await server.CallAsync(CatalogMethods.Summary, services, cancellationToken);
+        if (!summarized.TryGet(out var catalog, out var error))
+        {
+            return error;
+        }
+
+        var calls = new DCSpecificRequest { Datacenter = status.Datacenter, Token = token };
+        var listed = await server.CallAsync(TopologyMethods.ListTraffic, calls, cancellationToken);
+        if (!listed.TryGet(out var traffic, out error))
+        {
+            return error;
+        }
+
+        return StatusMetrics.Of(status, catalog.Summary, traffic.Edges ?? []);
+    }
+}

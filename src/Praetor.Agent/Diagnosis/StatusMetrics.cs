@@ -1,0 +1,140 @@
+using System.Text;
+using Praetor.Agent.Telemetry;
+using Praetor.Model.Catalog;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Mesh;
+using Praetor.Model.Summaries;
+
+namespace Praetor.Agent.Diagnosis;
+
+/// <summary>Writes the status of a datacenter as the gauges of docs/reference/alerts.md. Pure.</summary>
+/// <remarks>
+/// These gauges are not instruments of <see cref="AgentTelemetry"/>. Instruments would show service names to every
+/// token with <c>agent:read</c>, and would keep a series for a while after its finding has disappeared.
+/// </remarks>
+internal sealed class StatusMetrics
+{
+    // As many as the topology has. The pairs with the fewest failed and denied calls are omitted and counted.
+    private const int PairsMax = 10_000;
+
+    // Twice the length of a DNS label. Longer names are cut, because clients choose them.
+    private const int LabelLengthMax = 128;
+
+    private readonly PrometheusText _text = new();
+    private readonly string _datacenter;
+
+    private StatusMetrics(string datacenter) => _datacenter = datacenter;
+
+    public static bool HasLeader(ClusterStatus status) => (status.Agents ?? []).Any(static it => it.Leader);
+
+    public static string Of(ClusterStatus status, CatalogSummary catalog, IReadOnlyList<EdgeTraffic> traffic)
+    {
+        var metrics = new StatusMetrics(status.Datacenter);
+        metrics.AddFindings(status);
+        metrics.AddDisks(status);
+        metrics.AddServices(catalog);
+        metrics.AddTraffic(traffic);
+        return metrics._text.ToString();
+    }
+
+    private void AddFindings(ClusterStatus status)
+    {
+        var hasLeader = HasLeader(status);
+        Add("has_leader", "1 if the datacenter has a leader, otherwise 0.", [Series(hasLeader ? 1 : 0)]);
+
+        // A server that is cut off has an outdated catalog, which must not keep the alert of a repaired service firing.
+        Add(
+            "findings",
+            "The number of findings of praetor status.",
+            from it in status.Findings ?? []
+            where hasLeader || (it.Service.Length == 0 && it.Cause is null)
+            select Series(
+                1,
+                ("kind", it.Kind),
+                ("severity", it.Severity),
+                ("service_name", it.Service),
+                ("source", it.Source)
+            )
+        );
+    }
+
+    private void AddDisks(ClusterStatus status) =>
+        Add(
+            "server_disk_free_bytes",
+            "The free space for the data directory of a server.",
+            from it in status.Agents ?? []
+            let report = it.Report ?? AgentReport.Empty
+            where it.Server && report.DiskBytes > 0
+            select Series(report.DiskBytesFree, ("server", it.Node))
+        );
+
+    private void AddServices(CatalogSummary catalog)
+    {
+        var rows = (catalog.Services ?? []).Where(static it => it.SidecarOf.Length == 0).ToList();
+        Add(
+            "service_instances",
+            "The number of instances of a service that have a health status.",
+            from row in rows
+            from it in ByStatus(row.Instances)
+            select Series(it.Count, ("service_name", row.Name), ("status", it.Status))
+        );
+        Add(
+            "services_omitted",
+            "The number of services that have no series because there are too many services.",
+            [Series(ByStatus(catalog.ServiceCounts).Sum(static it => it.Count) - rows.Count)]
+        );
+    }
+
+    private static (string Status, int Count)[] ByStatus(StateCounts counts) =>
+        [
+            (HealthStatus.Passing, counts.Passing),
+            (HealthStatus.Warning, counts.Warning),
+            (HealthStatus.Critical, counts.Critical),
+            ("maintenance", counts.Maintenance),
+        ];
+
+    private void AddTraffic(IReadOnlyList<EdgeTraffic> traffic)
+    {
+        var pairs = traffic.OrderByDescending(static it => it.FailedRate + it.DeniedRate).Take(PairsMax).ToList();
+        AddRate("mesh_calls_per_second", "All HTTP requests and new TCP connections.", static it => it.Rate);
+        AddRate("mesh_failed_calls_per_second", "The calls that failed.", static it => it.FailedRate);
+        AddRate("mesh_denied_calls_per_second", "The calls that the destination denied.", static it => it.DeniedRate);
+        Add(
+            "mesh_pairs_omitted",
+            "The number of pairs of services that have no series because there are too many pairs.",
+            [Series(traffic.Count - pairs.Count)]
+        );
+
+        void AddRate(string name, string help, Func<EdgeTraffic, double> rateOf) =>
+            Add(
+                name,
+                help,
+                pairs.Select(it => Series(rateOf(it), ("service_name", it.Destination), ("source", it.Source)))
+            );
+    }
+
+    /// <summary>Sums the values that have the same labels, because Prometheus rejects a repeated series.</summary>
+    private void Add(string name, string help, IEnumerable<(string Labels, double Value)> series) =>
+        _text.AddGauge(
+            $"praetor_{name}",
+            help,
+            series
+                .GroupBy(static it => it.Labels, StringComparer.Ordinal)
+                .Select(static same => (same.Key, same.Sum(static it => it.Value)))
+        );
+
+    private (string Labels, double Value) Series(double value, params (string Name, string Text)[] labels)
+    {
+        var written =
+            from label in labels.Prepend((Name: "datacenter", Text: _datacenter))
+            where label.Text.Length > 0
+            select PrometheusText.LabelOf(label.Name, Shortened(label.Text));
+        return (string.Join(',', written), value);
+    }
+
+    /// <summary>Also replaces invalid Unicode, for which Prometheus would reject the whole response.</summary>
+    private static string Shortened(string text) =>
+        text.Length <= LabelLengthMax && Ascii.IsValid(text)
+            ? text
+            : string.Concat(text.EnumerateRunes().Take(LabelLengthMax));
+}

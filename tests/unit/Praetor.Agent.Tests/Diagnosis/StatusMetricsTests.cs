@@ -1,0 +1,130 @@
+using Praetor.Agent.Diagnosis;
+using Praetor.Model.Diagnosis;
+using Praetor.Model.Mesh;
+using Praetor.Model.Summaries;
+using Xunit;
+
+namespace Praetor.Agent.Tests.Diagnosis;
+
+public sealed class StatusMetricsTests
+{
+    private static readonly ClusterStatus Healthy = new() { Datacenter = "dc1", Agents = [new() { Leader = true }] };
+
+    [Fact]
+    public void Findings_of_any_kind_are_counted_without_a_series_for_each_node()
+    {
+        var finding = new Finding
+        {
+            Kind = "new",
+            Severity = "warning",
+            Service = "api",
+            Source = "web",
+        };
+        var status = Healthy with { Findings = [finding with { Node = "a" }, finding with { Node = "b" }] };
+
+        Assert.Equal(
+            ["""{datacenter="dc1",kind="new",severity="warning",service_name="api",source="web"} 2"""],
+            SeriesOf("findings", StatusMetrics.Of(status, CatalogSummary.Empty, []))
+        );
+    }
+
+    [Fact]
+    public void Server_without_a_leader_omits_the_findings_of_its_outdated_catalog()
+    {
+        var status = Healthy with
+        {
+            Agents = [],
+            Findings =
+            [
+                new() { Kind = "disk" },
+                new() { Kind = FindingKinds.ServiceLost, Service = "api" },
+                new() { Kind = FindingKinds.NodeDown, Cause = new() },
+            ],
+        };
+
+        var text = StatusMetrics.Of(status, CatalogSummary.Empty, []);
+
+        Assert.Equal(["""{datacenter="dc1"} 0"""], SeriesOf("has_leader", text));
+        Assert.Equal(["""{datacenter="dc1",kind="disk"} 1"""], SeriesOf("findings", text));
+    }
+
+    [Fact]
+    public void Service_names_cannot_break_the_format_or_repeat_a_series()
+    {
+        var longest = new string('x', 128);
+        string[] names = ["a\"\n\\", longest + "1", longest + "2", "\udc80", "\udc81"];
+        var status = Healthy with { Findings = [.. names.Select(static it => new Finding { Service = it })] };
+
+        Assert.Equal(
+            [
+                """{datacenter="dc1",service_name="a\"\n\\"} 1""",
+                $$"""{datacenter="dc1",service_name="{{longest}}"} 2""",
+                "{datacenter=\"dc1\",service_name=\"\ufffd\"} 2",
+            ],
+            SeriesOf("findings", StatusMetrics.Of(status, CatalogSummary.Empty, []))
+        );
+    }
+
+    [Fact]
+    public void Service_has_four_series_and_its_sidecars_have_none()
+    {
+        var catalog = new CatalogSummary
+        {
+            ServiceCounts = new() { Warning = 1, Passing = 7 },
+            Services =
+            [
+                new()
+                {
+                    Name = "api",
+                    Instances = new()
+                    {
+                        Passing = 500,
+                        Warning = 2,
+                        Critical = 1,
+                    },
+                },
+                new() { Name = "api-sidecar-proxy", SidecarOf = "api" },
+            ],
+        };
+
+        var text = StatusMetrics.Of(Healthy, catalog, []);
+
+        Assert.Equal(
+            [
+                """{datacenter="dc1",service_name="api",status="passing"} 500""",
+                """{datacenter="dc1",service_name="api",status="warning"} 2""",
+                """{datacenter="dc1",service_name="api",status="critical"} 1""",
+                """{datacenter="dc1",service_name="api",status="maintenance"} 0""",
+            ],
+            SeriesOf("service_instances", text)
+        );
+        Assert.Equal(["""{datacenter="dc1"} 7"""], SeriesOf("services_omitted", text));
+    }
+
+    [Fact]
+    public void Limit_on_pairs_keeps_the_pair_whose_calls_fail()
+    {
+        const string Labels = """{datacenter="dc1",service_name="api",source="web"}""";
+        var idle = Enumerable.Range(0, 10_000).Select(static it => new EdgeTraffic { Source = $"s{it}" });
+        var failing = new EdgeTraffic
+        {
+            Source = "web",
+            Destination = "api",
+            Rate = 9,
+            FailedRate = 2.5,
+            DeniedRate = 1,
+        };
+
+        var text = StatusMetrics.Of(Healthy, CatalogSummary.Empty, [.. idle, failing]);
+
+        Assert.Contains($"{Labels} 9", SeriesOf("mesh_calls_per_second", text));
+        Assert.Contains($"{Labels} 2.5", SeriesOf("mesh_failed_calls_per_second", text));
+        Assert.Contains($"{Labels} 1", SeriesOf("mesh_denied_calls_per_second", text));
+        Assert.Equal(["""{datacenter="dc1"} 1"""], SeriesOf("mesh_pairs_omitted", text));
+    }
+
+    private static IEnumerable<string> SeriesOf(string name, string text) =>
+        from line in text.Split('\n')
+        where line.StartsWith($"praetor_{name}{{", StringComparison.Ordinal)
+        select line[$"praetor_{name}".Length..];
+}
