@@ -22,6 +22,8 @@ share=$files/usr/share
 add_common_files() {
   install -D -m 0644 -t "$files/usr/lib/systemd/system" deploy/systemd/*.service
   install -D -m 0644 -t "$share/praetor" deploy/package/{consul.hcl,after-install.sh,before-remove.sh}
+  install -m 0644 deploy/prometheus/alerts.yml "$share/praetor/praetor-alerts.yml"
+  install -m 0644 deploy/grafana/praetor.json "$share/praetor/praetor-dashboard.json"
   install -D -m 0644 LICENSE "$share/doc/praetor/copyright"
   # Log lines and `praetor status` refer to pages by their paths, such as docs/howto/recover-a-cluster.md.
   cp -r --no-preserve=mode docs "$share/doc/praetor/"

@@ -55,6 +55,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
   deploy)
     need shellcheck shellcheck
     need systemd-analyze systemd
+    need promtool prometheus
     # It only recommends the Docker daemon, which is therefore not installed.
     need docker-compose docker-compose
     need_npm tests/end-to-end/Praetor.EndToEnd

@@ -132,12 +132,13 @@ stage_console() {
   suite eng/console.sh
 }
 
-# The files for systemd and containers.
+# The files for systemd, containers and Prometheus.
 stage_deploy() {
   require_namespaces --net
   eng/setup.sh deploy
   use_executable
   check eng/lint-deploy.sh
+  check promtool test rules tests/end-to-end/packages/alerts.test.yml
   if is_full; then
     eng/setup.sh workflows
     check artifacts/programs/actionlint/bin/actionlint

@@ -42,6 +42,14 @@ dns:
   # A fixed address for the DNS service. By default, Kubernetes chooses the address.
   clusterIP: ""
 
+monitoring:
+  # Creates a PodMonitor and alert rules for the Prometheus Operator, and a ConfigMap with the Grafana dashboard.
+  enabled: false
+  # The Secret that you create for the ACL token of Prometheus. Key: token
+  tokenSecret: praetor-metrics
+  # The labels by which your Prometheus selects these objects, such as {release: kube-prometheus-stack}.
+  labels: {}
+
 # Additional agent settings, such as {log_level: debug}. They override the chart's settings.
 extraConfig: {}
 # Sources of environment variables for the servers, such as [{secretRef: {name: s3-credentials}}].

@@ -23,6 +23,7 @@ check "bash completes commands" output '^get$' host bash -c '. /usr/share/bash-c
 check "the man page of the program refers to its commands" manual consul 'praetor\-kv (1)'
 check "the man page of a subcommand has its flags" manual praetor-acl-token-create '\-expires\-ttl'
 check "the man page of a command has its examples" manual praetor-init '$ praetor init \-bind'
+check "the alert rules and the dashboard are installed" host ls /usr/share/praetor/praetor-{alerts.yml,dashboard.json}
 check "the pages that messages refer to are installed" host test -s /usr/share/doc/praetor/docs/howto/recover-a-cluster.md
 for unit in consul consul-sidecar@web consul-gateway@edge; do
   check "systemd rates the exposure of $unit at 3.0 or less" host systemd-analyze security --threshold=30 "$unit"

@@ -108,7 +108,8 @@ follow "$all" '# /etc/consul.d/metrics.hcl'
 restart
 eventually "the cluster is healthy" healthy
 follow s1 'policy create'
-follow c1 '# /etc/prometheus/prometheus.yml'
-follow c1 'restart prometheus'
-eventually "Prometheus reads all four agents" count 4 '=> 1 ' follow c1 'promtool query'
+follow c1 '# /etc/prometheus/prometheus.yml' 's/servers-ca.pem/consul-agent-ca.pem, server_name: localhost/'
+at c1 cp "$root/deploy/prometheus/alerts.yml" praetor-alerts.yml
+follow c1 'restart prometheus' 's/servers-ca/consul-agent-ca/'
+eventually "Prometheus reads both jobs of the three servers" count 6 '=> 1 ' follow c1 'promtool query'
 followed

@@ -22,6 +22,9 @@ acl:
     initial_management: $(MANAGEMENT_TOKEN)
     agent: $(AGENT_TOKEN)
 machines: {restrict_remote_checks: true, use_cluster_dns_token: true}
+{{- if .Values.monitoring.enabled }}
+telemetry: {prometheus_retention_time: 1m, disable_hostname: true}
+{{- end }}
 {{- if .Values.backups.enabled }}
 backups:
   interval: {{ quote .Values.backups.interval }}

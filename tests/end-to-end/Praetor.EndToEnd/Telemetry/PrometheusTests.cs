@@ -90,6 +90,9 @@ public sealed partial class PrometheusTests : IAsyncLifetime
             );
         }
 
+        var status = await _server.Http.GetStringAsync("/v1/praetor/status?format=prometheus");
+        measured.UnionWith(Help().Matches(status).Select(static help => help.Groups[1].Value));
+
         var dashboard = JsonNode.Parse(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "deploy/grafana/praetor.json"))
         )!;
@@ -114,7 +117,7 @@ public sealed partial class PrometheusTests : IAsyncLifetime
     [GeneratedRegex(@"^# HELP (\S+) (.*)$", RegexOptions.Multiline)]
     private static partial Regex Help();
 
-    [GeneratedRegex(@"\b(consul|process|go)_[A-Za-z0-9_:]+")]
+    [GeneratedRegex(@"\b(consul|praetor|process|go)_[A-Za-z0-9_:]+")]
     private static partial Regex Name();
 
     [GeneratedRegex("_(sum|count)$")]
