@@ -3774,10 +3774,16 @@ public sealed partial class MeshService
     /// <summary>The name of the service.</summary>
     public string Name { get => field ?? ""; init; }
 
-    /// <summary>The number of the service's sidecar proxies.</summary>
+    /// <summary>The kind of a gateway, such as <c>api-gateway</c>. Other services have no kind.</summary>
+    public string Kind { get => field ?? ""; init; }
+
+    /// <summary>The terminating gateways through which the mesh reaches the service.</summary>
+    public IReadOnlyList<string> Gateways { get => field ?? []; init; }
+
+    /// <summary>The number of the service's sidecar proxies, or of the gateway's instances.</summary>
     public int Sidecars { get; init; }
 
-    /// <summary>The number of sidecar proxies that have no critical check.</summary>
+    /// <summary>The number of sidecar proxies or gateway instances that have no critical check.</summary>
     public int Healthy { get; init; }
 }
 
@@ -3817,7 +3823,7 @@ public sealed partial class MeshTlsParameters : ApiObject
 /// <summary>The type of the response of <c>GET /v1/praetor/mesh/topology</c>.</summary>
 public sealed partial class MeshTopology
 {
-    /// <summary>The services that have a sidecar proxy or belong to an edge, sorted by name.</summary>
+    /// <summary>The gateways and the services that have a proxy or belong to an edge, sorted by name.</summary>
     public IReadOnlyList<MeshService> Services { get => field ?? []; init; }
 
     /// <summary>

@@ -21,6 +21,14 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
     // Without a leader the call would wait for seven seconds.
     private static readonly TimeSpan TrafficWaitMax = TimeSpan.FromSeconds(2);
 
+    private static readonly string[] GatewayKinds =
+    [
+        ServiceKinds.ApiGateway,
+        ServiceKinds.IngressGateway,
+        ServiceKinds.MeshGateway,
+        ServiceKinds.TerminatingGateway,
+    ];
+
     private readonly AgentPermissions _permissions = new(agent);
 
     public IEnumerable<Route> Routes =>
@@ -102,6 +110,22 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             return error;
         }
 
+        var dumped = await ReadProxiesAsync(exchange, datacenter);
+        if (!dumped.TryGet(out var proxies, out error))
+        {
+            return error;
+        }
+
+        var traffic =
+            datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
+                ? []
+                : await ReadTrafficAsync(exchange, datacenter);
+        return GraphOf(intentions.Intentions ?? [], permissions).Of(proxies, datacenter, traffic);
+    }
+
+    /// <summary>Reads one kind at a time, because the rest of the catalog can be far larger than the mesh.</summary>
+    private async ValueTask<RpcResult<ServiceDump>> ReadProxiesAsync(ApiExchange exchange, string datacenter)
+    {
         var dump = new ServiceDumpRequest
         {
             Datacenter = datacenter,
@@ -111,16 +135,28 @@ internal sealed class MeshOverviewEndpoints(ApiAgent agent)
             ServiceKind = ServiceKinds.ConnectProxy,
         };
         var dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, dump, exchange.Aborted);
-        if (!dumped.TryGet(out var sidecars, out error))
+        if (!dumped.TryGet(out var sidecars, out var error))
         {
             return error;
         }
 
-        var traffic =
-            datacenter == agent.Datacenter && agent.Agent.Pools.HasConsulServer
-                ? []
-                : await ReadTrafficAsync(exchange, datacenter);
-        return GraphOf(intentions.Intentions ?? [], permissions).Of(sidecars, datacenter, traffic);
+        List<CheckServiceNode> instances = [.. sidecars.Nodes ?? []];
+        foreach (var kind in GatewayKinds)
+        {
+            var ofKind = dump with { ServiceKind = kind, NodesOnly = true };
+            dumped = await agent.Server.CallAsync(CatalogMethods.ServiceDump, ofKind, exchange.Aborted);
+            if (!dumped.TryGet(out var gateways, out error))
+            {
+                return error;
+            }
+
+            instances.AddRange(gateways.Nodes ?? []);
+        }
+
+        return sidecars with
+        {
+            Nodes = instances,
+        };
     }
 
     private CallGraph GraphOf(IReadOnlyList<Intention> intentions, Authorizer permissions) =>

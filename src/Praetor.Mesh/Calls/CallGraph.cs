@@ -24,13 +24,9 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
         .Where(static it => it.SourcePeer.Length == 0)
         .ToLookup(static it => (it.SourceName, it.DestinationName));
 
-    public MeshTopology Of(ServiceDump sidecars, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
+    public MeshTopology Of(ServiceDump proxies, string datacenter, IReadOnlyList<EdgeTraffic> traffic)
     {
-        var byService = (sidecars.Nodes ?? []).ToLookup(
-            static it => it.Service?.Proxy.DestinationServiceName ?? "",
-            StringComparer.Ordinal
-        );
-        var declared = DeclaredIn(sidecars, datacenter).ToHashSet();
+        var declared = DeclaredIn(proxies, datacenter).ToHashSet();
         var observed = traffic.ToLookup(static it => (it.Source, it.Destination));
         var pairs = declared
             .Union(_byEnds.Select(static it => it.Key))
@@ -48,19 +44,9 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
                 }
             )
             .ToList();
-        var services = byService
-            .Select(static it => it.Key)
-            .Union(edges.SelectMany(static it => new[] { it.Source, it.Destination }), StringComparer.Ordinal)
-            .Order(StringComparer.Ordinal)
-            .Select(name => new MeshService
-            {
-                Name = name,
-                Sidecars = byService[name].Count(),
-                Healthy = byService[name].Count(InstanceFilter.IsNotCritical),
-            });
         return new MeshTopology
         {
-            Services = [.. services],
+            Services = [.. ServicesOf(proxies, edges)],
             Edges = edges,
             Truncated = edges.Count < pairs.Count,
         };
@@ -69,6 +55,47 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     /// <summary>Whether the deciding intention looks at each request: its path, method, headers or JWT.</summary>
     internal static bool IsConditional(Intention? deciding) =>
         deciding is { Permissions.Count: > 0 } or { Action: "allow", Jwt: not null };
+
+    private static IEnumerable<MeshService> ServicesOf(ServiceDump proxies, List<MeshEdge> edges)
+    {
+        var instances = (proxies.Nodes ?? []).ToLookup(
+            static it => NameOf(it.Service ?? NodeService.Empty),
+            StringComparer.Ordinal
+        );
+        var links = (proxies.Gateways ?? []).Where(static it => it.Service.Name != Any).ToList();
+        var terminating = links
+            .Where(static it => it.GatewayKind == ServiceKinds.TerminatingGateway)
+            .ToLookup(static it => it.Service.Name, static it => it.Gateway.Name, StringComparer.Ordinal);
+
+        // A gateway without instances is known only from its config entry.
+        var configured = links.ToLookup(
+            static it => it.Gateway.Name,
+            static it => it.GatewayKind,
+            StringComparer.Ordinal
+        );
+        return instances
+            .Select(static it => it.Key)
+            .Concat(terminating.SelectMany(static it => it.Append(it.Key)))
+            .Union(edges.SelectMany(static it => new[] { it.Source, it.Destination }), StringComparer.Ordinal)
+            .Order(StringComparer.Ordinal)
+            .Select(name => new MeshService
+            {
+                Name = name,
+                Kind =
+                    instances[name]
+                        .Select(static it => it.Service?.Kind)
+                        .Concat(configured[name])
+                        .FirstOrDefault(static it => it != ServiceKinds.ConnectProxy)
+                    ?? "",
+                Gateways = terminating.Contains(name) ? [.. terminating[name]] : null,
+                Sidecars = instances[name].Count(),
+                Healthy = instances[name].Count(InstanceFilter.IsNotCritical),
+            });
+    }
+
+    /// <summary>A sidecar appears under the name of its service, and a gateway under its own name.</summary>
+    private static string NameOf(NodeService proxy) =>
+        proxy.Proxy.DestinationServiceName is { Length: > 0 } service ? service : proxy.Service;
 
     /// <summary>
     /// Leaves out the edges of the services that have most, so that one service cannot displace those of others.
@@ -90,18 +117,18 @@ public sealed class CallGraph(IReadOnlyList<Intention> intentions, bool allowsBy
     }
 
     private static IEnumerable<(string Source, string Destination)> DeclaredIn(
-        ServiceDump sidecars,
+        ServiceDump proxies,
         string datacenter
     ) =>
         (
-            from instance in sidecars.Nodes ?? []
+            from instance in proxies.Nodes ?? []
             let proxy = (instance.Service ?? NodeService.Empty).Proxy
             from upstream in proxy.Upstreams ?? []
             where upstream is { DestinationPeer: "", DestinationType: "" or "service", CentrallyConfigured: false }
             where upstream.Datacenter.Length == 0 || upstream.Datacenter == datacenter
             select (proxy.DestinationServiceName, upstream.DestinationName)
         ).Concat(
-            from link in sidecars.Gateways ?? []
+            from link in proxies.Gateways ?? []
             where link.GatewayKind != ServiceKinds.TerminatingGateway
             select (link.Gateway.Name, link.Service.Name)
         );

@@ -8,7 +8,7 @@ namespace Praetor.Model.Mesh;
 [JsonRecord]
 public sealed partial record MeshTopology
 {
-    /// <summary>The services that have a sidecar proxy or belong to an edge, sorted by name.</summary>
+    /// <summary>The gateways and the services that have a proxy or belong to an edge, sorted by name.</summary>
     public IReadOnlyList<MeshService>? Services { get; init; }
 
     /// <summary>
@@ -28,10 +28,18 @@ public sealed partial record MeshService
     /// <summary>The name of the service.</summary>
     public string Name { get; init; } = "";
 
-    /// <summary>The number of the service's sidecar proxies.</summary>
+    /// <summary>The kind of a gateway, such as <c>api-gateway</c>. Other services have no kind.</summary>
+    [JsonField(OmitEmpty = true)]
+    public string Kind { get; init; } = "";
+
+    /// <summary>The terminating gateways through which the mesh reaches the service.</summary>
+    [JsonField(OmitEmpty = true)]
+    public IReadOnlyList<string>? Gateways { get; init; }
+
+    /// <summary>The number of the service's sidecar proxies, or of the gateway's instances.</summary>
     public int Sidecars { get; init; }
 
-    /// <summary>The number of sidecar proxies that have no critical check.</summary>
+    /// <summary>The number of sidecar proxies or gateway instances that have no critical check.</summary>
     public int Healthy { get; init; }
 }
 

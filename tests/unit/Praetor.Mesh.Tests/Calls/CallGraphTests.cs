@@ -7,6 +7,38 @@ namespace Praetor.Mesh.Tests.Calls;
 
 public sealed class CallGraphTests
 {
+    [Fact]
+    public void Gateways_have_their_kind_and_external_services_name_their_terminating_gateway()
+    {
+        var proxies = new ServiceDump
+        {
+            Nodes =
+            [
+                new()
+                {
+                    Service = new() { Service = "edge", Kind = ServiceKinds.ApiGateway },
+                },
+            ],
+            Gateways =
+            [
+                new()
+                {
+                    Gateway = new() { Name = "egress" },
+                    Service = new() { Name = "db" },
+                    GatewayKind = ServiceKinds.TerminatingGateway,
+                },
+            ],
+        };
+
+        var services = new CallGraph([], allowsByDefault: true, static _ => true).Of(proxies, "dc1", []).Services ?? [];
+
+        Assert.Equal(
+            [("db", "", 0), ("edge", ServiceKinds.ApiGateway, 1), ("egress", ServiceKinds.TerminatingGateway, 0)],
+            services.Select(static it => (it.Name, it.Kind, it.Healthy))
+        );
+        Assert.Equal(["egress"], services[0].Gateways ?? []);
+    }
+
     /// <summary>Bug: 20 registrations made an answer of a gigabyte.</summary>
     [Theory]
     [InlineData(3, 9000, false)]
