@@ -25,7 +25,17 @@ export interface Service {
   TaggedAddresses?: Record<string, { Address: string; Port: number }>;
   Meta: Record<string, string> | null;
   Weights?: { Passing: number; Warning: number } | null;
-  Proxy?: { DestinationServiceID?: string };
+  Proxy?: { DestinationServiceID?: string; Upstreams?: Upstream[] };
+}
+
+export interface Upstream {
+  DestinationName: string;
+  DestinationType?: string;
+  DestinationPeer?: string;
+  Datacenter?: string;
+  LocalBindAddress?: string;
+  LocalBindPort?: number;
+  LocalBindSocketPath?: string;
 }
 
 export interface CatalogNode {

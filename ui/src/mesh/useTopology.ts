@@ -2,6 +2,10 @@ import { useLive } from '../live/useLive';
 
 export interface MeshService {
   Name: string;
+  Kind?: `${'api' | 'ingress' | 'mesh' | 'terminating'}-gateway`;
+  /** The terminating gateways through which the mesh reaches the service. */
+  Gateways?: string[];
+  /** For a gateway, its instances. */
   Sidecars: number;
   Healthy: number;
 }

@@ -49,6 +49,14 @@ export function InstanceList({ dc, instances, beside }: { dc: string; instances:
   );
 }
 
+/** The instances without a search and filters. */
+export function InstanceTable({ dc, label, instances }: { dc: string; label: string; instances: Instance[] }) {
+  const columns = useColumns(dc, 'node');
+  return (
+    <Table label={label} rows={instances.map(rowOf)} columns={columns} keyOf={({ key }) => key} sortedBy="state" />
+  );
+}
+
 function rowOf(instance: Instance) {
   const { Node, Service, Checks } = instance;
   return {

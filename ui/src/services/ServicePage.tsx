@@ -20,6 +20,7 @@ import { HowToRegister } from './HowToRegister';
 import { InstanceList } from './InstanceList';
 import { useText } from './messages';
 import { ServiceHealth } from './ServiceHealth';
+import { ServiceMesh } from './ServiceMesh';
 import { TopologyLink } from './TopologyLink';
 
 export function ServicePage({ dc, name }: { dc: string; name: string }) {
@@ -57,12 +58,13 @@ export function ServicePage({ dc, name }: { dc: string; name: string }) {
                   <DnsNames dc={dc} name={name} tags={tags} />
                 </div>
                 <InstanceList dc={dc} instances={instances} beside="node" />
-                {hasMetrics && <Traffic dc={dc} service={name} />}
-                <Readers kind="service" name={name} />
               </>
             )
           }
         </Loaded>
+        {live.data && fitsInPath(name) && <ServiceMesh dc={dc} name={name} instances={live.data} />}
+        {total > 0 && hasMetrics && <Traffic dc={dc} service={name} />}
+        {total > 0 && <Readers kind="service" name={name} />}
       </WithHistory>
     </Page>
   );

@@ -3,15 +3,16 @@ import { path } from '../api/url';
 import { serversService } from '../catalog/instances';
 import { LoadedCatalog } from '../catalog/LoadedCatalog';
 import { distinct } from '../catalog/search';
-import { countsOf, rowsMax, type ServiceRow, useSummary } from '../catalog/summary';
+import { countsOf, rowsMax, type ServiceRow, type StateCounts, useSummary } from '../catalog/summary';
 import { Filter, NoMatch, SearchField } from '../design/Filters';
 import { Page } from '../design/Page';
 import { type Column, Table } from '../design/Table';
 import { Tags } from '../design/Tags';
-import { reasonOf, stateOfService, totalOf } from '../health/health';
+import { compareStates, reasonOf, stateOfService, totalOf } from '../health/health';
 import { StateBar } from '../health/StateBar';
 import { OnlyWorst, StateFilter, useStateColumn } from '../health/stateControls';
 import { compareNames, formatNumber } from '../i18n/format';
+import { sum } from '../mesh/traffic';
 import { Register } from '../registration/Register';
 import { Link } from '../routing/Link';
 import { useSearchParam } from '../routing/location';
@@ -55,8 +56,12 @@ function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
   const [source, setSource] = useSearchParam('source');
   const [kind, setKind] = useSearchParam('kind');
   const [group, setGroup] = useSearchParam('group');
-  const columns = useColumns(dc, group);
-  const rows = useMemo(() => services.map((service) => rowOf(service, group)), [services, group]);
+  const columns = useColumns(
+    dc,
+    group,
+    services.some(({ SidecarOf }) => SidecarOf),
+  );
+  const rows = useMemo(() => rowsOf(services, group), [services, group]);
   const all = (field: 'Tags' | 'Sources' | 'Kinds') => distinct(rows.flatMap((row) => row[field]));
   const metaKeys = distinct(rows.flatMap(({ Meta }) => Meta.flatMap((pair) => pair.split('=', 1))));
   const shown = rows.filter(
@@ -76,7 +81,7 @@ function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
         <Filter label={t.kind} value={kind} onChange={setKind} choices={['service', ...all('Kinds')]} />
         <Filter label={t.groupBy} unset={t.groupBy} value={group} onChange={setGroup} choices={metaKeys} />
       </div>
-      <OnlyWorst count={rows.length} />
+      <OnlyWorst count={services.length} />
       <div className="card">
         {shown.length === 0 ? (
           <NoMatch />
@@ -94,13 +99,34 @@ function ServiceList({ dc, services }: { dc: string; services: ServiceRow[] }) {
   );
 }
 
-function rowOf(service: ServiceRow, groupKey: string) {
-  const counts = countsOf(service.Instances);
-  const group = service.Meta.find((pair) => pair.startsWith(`${groupKey}=`))?.slice(groupKey.length + 1) ?? '';
-  return { ...service, counts, group, state: stateOfService(counts) };
+function rowsOf(services: ServiceRow[], groupKey: string) {
+  const sidecars = new Map<string, ServiceRow[]>();
+  for (const row of services)
+    if (row.SidecarOf) sidecars.set(row.SidecarOf, [...(sidecars.get(row.SidecarOf) ?? []), row]);
+  return services
+    .filter(({ SidecarOf }) => !SidecarOf)
+    .map((service) => rowOf(service, sidecars.get(service.Name) ?? [], groupKey));
 }
 
-function useColumns(dc: string, groupKey: string): Column<Row>[] {
+/** Sidecars have no rows, so their failures count for their service. */
+function rowOf(service: ServiceRow, proxies: ServiceRow[], groupKey: string) {
+  const counts = countsOf(service.Instances);
+  const group = service.Meta.find((pair) => pair.startsWith(`${groupKey}=`))?.slice(groupKey.length + 1) ?? '';
+  const count = (state: keyof StateCounts) => sum(proxies.map(({ Instances }) => Instances[state]));
+  const sidecars = {
+    critical: count('Critical'),
+    warning: count('Warning'),
+    maintenance: count('Maintenance'),
+    passing: count('Passing'),
+  };
+  const [own, ofSidecars] = [stateOfService(counts), stateOfService(sidecars)];
+  // Maintenance fails the alias check of a sidecar, which is no outage.
+  const isWorse = sidecars.critical + sidecars.warning > counts.maintenance && compareStates(ofSidecars, own) < 0;
+  const Cause = isWorse ? proxies[0]?.Cause : service.Cause;
+  return { ...service, counts, sidecars, group, Cause, state: isWorse ? ofSidecars : own };
+}
+
+function useColumns(dc: string, groupKey: string, hasSidecars: boolean): Column<Row>[] {
   const t = useText();
   const group: Column<Row> = {
     id: 'group',
@@ -108,6 +134,14 @@ function useColumns(dc: string, groupKey: string): Column<Row>[] {
     width: 140,
     compare: (a, b) => Number(!a.group) - Number(!b.group) || compareNames(a.group, b.group),
     cell: (row) => row.group,
+  };
+  const proxies: Column<Row> = {
+    id: 'sidecars',
+    title: t.sidecars,
+    width: 100,
+    only: 'wide',
+    cell: ({ sidecars }) =>
+      totalOf(sidecars) > 0 && `${formatNumber(sidecars.passing)}/${formatNumber(totalOf(sidecars))}`,
   };
   return [
     {
@@ -134,6 +168,7 @@ function useColumns(dc: string, groupKey: string): Column<Row>[] {
         </>
       ),
     },
+    ...(hasSidecars ? [proxies] : []),
     {
       id: 'details',
       title: t.reasonOrTags,

@@ -29,13 +29,13 @@ export function IntentionsPage({ dc }: { dc: string }) {
   const [isCreating, setCreating] = useState(false);
   const [view, setView] = useSearchParam('view');
   const edges = useTopology(dc).data?.Edges ?? [];
-  const View = view === 'matrix' ? Matrix : List;
+  const View = view === 'matrix' ? Matrix : IntentionList;
   return (
     <>
       <div className="row">
         <SearchField label={t.search} value={search} onChange={setSearch} />
-        <button type="button" className="button" onClick={() => setView(View === List ? 'matrix' : '')}>
-          {View === List ? t.showMatrix : t.showList}
+        <button type="button" className="button" onClick={() => setView(View === IntentionList ? 'matrix' : '')}>
+          {View === IntentionList ? t.showMatrix : t.showList}
         </button>
         <button type="button" className="button primary" onClick={() => setCreating(true)}>
           {t.create}
@@ -44,7 +44,7 @@ export function IntentionsPage({ dc }: { dc: string }) {
       <Loaded live={live}>
         {(all) => (
           <div className="card">
-            {all.length === 0 && View === List ? (
+            {all.length === 0 && View === IntentionList ? (
               <Empty icon={ArrowRightLeft} title={t.empty}>
                 {t.emptyAdvice}
               </Empty>
@@ -59,7 +59,7 @@ export function IntentionsPage({ dc }: { dc: string }) {
   );
 }
 
-function List({ dc, intentions, edges, search }: ComponentProps<typeof Matrix>) {
+export function IntentionList({ dc, intentions, edges, search }: ComponentProps<typeof Matrix>) {
   const t = { ...useMeshText(), ...useText() };
   const hits = (format: (hits: Hits) => string) => (intention: Intention) => {
     const found = hitsOf(intention, edges);

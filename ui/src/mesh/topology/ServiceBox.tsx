@@ -15,7 +15,7 @@ interface Props {
 /** A service in the graph or in the list of a large mesh. A click shows only its neighbours. */
 export function ServiceBox({ dc, service, isSelected, style }: Props) {
   const t = useText();
-  const { Name, Healthy, Sidecars, inboundErrors, outboundErrors, inboundRate, subsets } = service;
+  const { Name, Kind, Healthy, Sidecars, inboundErrors, outboundErrors, inboundRate, subsets } = service;
   function traffic() {
     if (inboundErrors > 0 && inboundErrors >= outboundErrors) return t.inboundErrors(formatShare(inboundErrors));
     if (outboundErrors > 0) return t.outboundErrors(formatShare(outboundErrors));
@@ -25,20 +25,21 @@ export function ServiceBox({ dc, service, isSelected, style }: Props) {
     <Link
       to={meshPath(dc, 'topology', { focus: Name })}
       title={Name}
-      className={`mesh-service ${toneOfService(service)}`}
+      className={`mesh-service ${toneOfService(service)} ${Kind ? 'is-gateway' : ''}`}
       aria-current={isSelected || undefined}
       style={style}
     >
+      {Kind && <small>{t[Kind]}</small>}
       <strong className="name">{Name}</strong>
       <small>
-        {Sidecars > 0 && (
+        {(Sidecars > 0 || Kind) && (
           <span>
             <i className={`dot ${toneOfHealth(service)}`} /> {Healthy}/{Sidecars}
           </span>
         )}
         {traffic()}
       </small>
-      {subsets.length > 0 && <Subsets subsets={subsets} />}
+      {!Kind && subsets.length > 0 && <Subsets subsets={subsets} />}
     </Link>
   );
 }

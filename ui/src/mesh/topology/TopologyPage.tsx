@@ -14,6 +14,7 @@ import { ServiceField } from '../ServiceField';
 import { errorsOf, formatLatency, formatRate, formatShare, rateOf, toneOfFailures } from '../traffic';
 import { type MeshEdge, nameOfEdge, type Topology, useTopology } from '../useTopology';
 import { Graph } from './Graph';
+import { callsOf, throughGateways } from './gateways';
 import { Legend } from './Legend';
 import { around } from './layout';
 import { useText } from './messages';
@@ -48,13 +49,16 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
   const [chosenHops, setHops] = useSearchParam('hops');
   const [view, setView] = useSearchParam('view');
   const hops = Math.min(Number(chosenHops) || 1, 3);
-  const topology = useMemo(() => around(whole, focus, hops), [whole, focus, hops]);
+  const routed = useMemo(() => throughGateways(whole), [whole]);
+  const topology = useMemo(() => around(routed, focus, hops), [routed, focus, hops]);
   // The colour of a service depends on all of its traffic, including the edges that are not shown.
   const services = useMemo(() => {
     const shown = new Set(topology.Services.map(({ Name }) => Name));
-    return observe(whole).filter(({ Name }) => shown.has(Name));
-  }, [whole, topology]);
-  const isFocused = topology !== whole;
+    return observe(routed).filter(({ Name }) => shown.has(Name));
+  }, [routed, topology]);
+  const isFocused = topology !== routed;
+  // The table keeps the two ends of each call, because intentions and the diagnosis refer to them.
+  const calls = [...new Set([...around(whole, focus, hops).Edges, ...callsOf(whole, focus)])];
   const isLarge = !isFocused && services.length > drawnMax;
   const isList = isLarge && view !== 'graph';
   return (
@@ -75,7 +79,7 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
       </div>
       {whole.Truncated && <p className="notice warning">{t.truncated}</p>}
       <div className="wide-only">
-        <Card title={t.counts(services.length, topology.Edges.length)} aside={isList && t.choose}>
+        <Card title={t.counts(services.length, calls.length)} aside={isList && t.choose}>
           {isList ? (
             <ServiceList dc={dc} services={services.filter(({ Name }) => Name.includes(focus))} />
           ) : (
@@ -92,7 +96,9 @@ function Mesh({ dc, whole }: { dc: string; whole: Topology }) {
           )}
         </Card>
       </div>
-      <Connections dc={dc} edges={topology.Edges} />
+      <div className="card">
+        <Connections dc={dc} edges={calls} />
+      </div>
     </>
   );
 }
@@ -112,7 +118,7 @@ function ServiceList({ dc, services }: { dc: string; services: ObservedService[]
   );
 }
 
-function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
+export function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
   const t = { ...useMeshText(), ...useText() };
   const columns: Column<MeshEdge>[] = [
     {
@@ -161,11 +167,7 @@ function Connections({ dc, edges }: { dc: string; edges: MeshEdge[] }) {
       cell: (edge) => (edge.Declared ? t.declared : t[edge.Traffic ? 'observed' : 'intended']),
     },
   ];
-  return (
-    <div className="card">
-      <Table label={t.calls} rows={edges} columns={columns} keyOf={nameOfEdge} sortedBy="decision" />
-    </div>
-  );
+  return <Table label={t.calls} rows={edges} columns={columns} keyOf={nameOfEdge} sortedBy="decision" />;
 }
 
 function Rates({ edge }: { edge: MeshEdge }) {

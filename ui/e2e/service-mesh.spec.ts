@@ -1,0 +1,67 @@
+import { until } from './estate/Estate';
+import { callApi, withTraffic } from './estate/mesh';
+import { expect, expectAccessible, test } from './fixtures';
+import { card, firstColumn, link, row } from './locators';
+
+const node = { Node: 'border', Address: '10.0.0.9' };
+
+test.use({ baseURL: ({ estate }, use) => use(`${estate.mesh.url}/ui/dc1/`) });
+
+test.afterEach(async ({ estate: { mesh } }) => {
+  await mesh.put('/v1/catalog/deregister', { Node: node.Node });
+  for (const entry of ['terminating-gateway/egress', 'ingress-gateway/edge'])
+    await mesh.send('DELETE', `/v1/config/${entry}`);
+});
+
+test('a service shows its sidecars, upstreams, traffic and intentions', async ({ page, estate: { mesh } }) => {
+  await until('web reaches api', async () => (await callApi(mesh)) === 'v1');
+  await page.goto('services/web');
+  await expect(card(page, 'Sidecars')).toContainText('web-1-sidecar-proxy');
+  await expect(card(page, 'Upstreams')).toContainText(/api[\d.]+:9100/);
+  await expect(card(page, 'Intentions').locator('.name')).toHaveText(['web → api', 'web → db', '* → api']);
+  await withTraffic(mesh, '/', () =>
+    expect(card(page, 'Mesh traffic')).toContainText(/web → apiAllowed[1-9][\d.]*\/s/),
+  );
+  await expectAccessible(page);
+
+  await card(page, 'Upstreams').getByRole('link', { name: 'api' }).click();
+  await expect(card(page, 'Sidecars').locator('.name')).toHaveCount(2);
+});
+
+test('a failing sidecar appears in the row of its service', async ({ page, estate: { mesh } }) => {
+  await mesh.put('/v1/catalog/register', {
+    ...node,
+    Service: { Service: 'web-proxy', Kind: 'connect-proxy', Port: 1, Proxy: { DestinationServiceName: 'web' } },
+    Check: { Name: 'Listening', ServiceID: 'web-proxy', Status: 'critical', Output: 'connection refused' },
+  });
+  await page.goto('services');
+  await expect(page.getByText('3 services in dc1')).toBeVisible();
+  await expect(firstColumn(page)).toHaveText(['web', 'api', 'consul']);
+  await expect(row(page, 'web')).toContainText(/Degraded.*1\/2.*connection refused/);
+});
+
+test('the topology draws gateways, and leads calls through a terminating gateway', async ({
+  page,
+  estate: { mesh },
+}) => {
+  for (const [Service, kind] of Object.entries({ edge: 'ingress', egress: 'terminating', public: 'api', wan: 'mesh' }))
+    await mesh.put('/v1/catalog/register', { ...node, Service: { Service, Kind: `${kind}-gateway`, Port: 8443 } });
+  await mesh.put('/v1/config', { Kind: 'terminating-gateway', Name: 'egress', Services: [{ Name: 'db' }] });
+  const Listeners = [{ Port: 80, Protocol: 'http', Services: [{ Name: 'web' }] }];
+  await mesh.put('/v1/config', { Kind: 'ingress-gateway', Name: 'edge', Listeners });
+  await page.goto('mesh/topology');
+  await expect(page.locator('.mesh-service.is-gateway')).toHaveText([
+    /Ingress gatewayedge 1\/1/,
+    /Terminating gatewayegress 1\/1/,
+    /API gatewaypublic/,
+    /Mesh gatewaywan/,
+  ]);
+  await expectAccessible(page);
+
+  await page.getByTitle('egress').click();
+  await expect(page.locator('.mesh-service .name')).toHaveText(['api', 'db', 'egress', 'web']);
+  await expect(firstColumn(page)).toHaveText(['web → db', 'api → db']);
+
+  await page.goto('services/db');
+  await expect(card(page, 'Terminating gateways').filter({ has: link(page, 'egress') })).toBeVisible();
+});
