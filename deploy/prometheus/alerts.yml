@@ -13,7 +13,7 @@ groups:
           runbook: docs/howto/runbook.md#the-cluster-has-no-leader
 
       - alert: PraetorMetricsMissing
-        expr: absent(praetor_has_leader) or max without (instance, pod) (up{job="praetor-status"}) == 0
+        expr: max without (instance, pod) (up{job="praetor-status"}) == 0 or on () absent(praetor_has_leader)
         for: 2m
         labels: {severity: critical}
         annotations:

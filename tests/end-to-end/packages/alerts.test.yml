@@ -22,6 +22,16 @@ tests:
         exp_samples:
           - {labels: '{alertname="PraetorMetricsMissing",severity="critical"}', value: 1}
 
+  - name: A job whose targets are all down fires once
+    interval: 1m
+    input_series:
+      - {series: 'up{job="praetor-status"}', values: 0+0x2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="PraetorMetricsMissing",severity="critical"}', value: 1}
+
   - name: A healthy cluster does not hide other clusters without a leader or without metrics
     interval: 1m
     input_series:
