@@ -173,13 +173,14 @@ stage_native() {
   check artifacts/publish/praetor version
 }
 
-# The .deb package under real systemd.
+# The .deb package and the runbook under real systemd.
 stage_packages() {
-  eng/setup.sh packages
+  eng/setup.sh packages clients
   use_systemd
   use_native_executable
   eng/package.sh "$run/packages" "$PRAETOR_BINARY"
   suite tests/end-to-end/packages/deb.sh "$run"/packages/*.deb
+  check tests/end-to-end/packages/runbook.sh "$run"/packages/*.deb
 }
 
 # The files that eng/release.sh has built into the directory PRAETOR_RELEASE. It runs only when it is named.

@@ -15,28 +15,42 @@ mount -t cgroup2 none /sys/fs/cgroup
 source "$here/../walkthroughs/guides.bash"
 source "$here/checks.bash"
 
-# boot NAME=ADDRESS...: starts hosts, each with a fresh copy of the root. They see $work/files as /files.
+# boot NAME=ADDRESS...: creates a network, and starts its hosts. They see $work/files as /files.
 boot() {
   local host
   hosts "$@"
   for host in "${@%%=*}"; do
-    mkdir "$TMPDIR/$host" "/sys/fs/cgroup/$host"
-    tar -xf "$PRAETOR_SYSTEMD_ROOT" -C "$TMPDIR/$host"
-    echo "$host" >"$TMPDIR/$host/etc/hostname"
-    # Each systemd needs a control group of its own.
-    (
-      echo "$BASHPID" >"/sys/fs/cgroup/$host/cgroup.procs"
-      exec nsenter --net="/run/netns/$prefix-$host" env -u TMPDIR systemd-nspawn --boot --directory "$TMPDIR/$host" \
-        --register=no --keep-unit --console=pipe --link-journal=no --bind-ro "$work/files:/files"
-    ) </dev/null >"$work/$host.log" 2>&1 &
-    started+=($!)
-    echo $! >"$work/$host.pid"
-    disown
     ip -n "$prefix-$host" route add default dev eth0
-    eventually "$host has booted" at "$host" systemctl is-active multi-user.target
-    at "$host" journalctl --follow >"$work/$host-journal.log" 2>&1 &
-    disown
+    create_host "$host"
   done
+}
+
+# create_host HOST: starts a host with a fresh copy of the root. A test can change the copy in `prepare_root HOST DIRECTORY`.
+create_host() {
+  mkdir -p "$TMPDIR/$1"
+  mount -t tmpfs -o mode=755 tmpfs "$TMPDIR/$1"
+  tar -xf "$PRAETOR_SYSTEMD_ROOT" -C "$TMPDIR/$1"
+  echo "$1" >"$TMPDIR/$1/etc/hostname"
+  if declare -F prepare_root >/dev/null; then prepare_root "$1" "$TMPDIR/$1"; fi
+  # Each systemd needs a control group of its own.
+  mkdir "/sys/fs/cgroup/$1"
+  (
+    echo "$BASHPID" >"/sys/fs/cgroup/$1/cgroup.procs"
+    exec nsenter --net="/run/netns/$prefix-$1" env -u TMPDIR SYSTEMD_NSPAWN_LOCK=0 systemd-nspawn --boot --directory "$TMPDIR/$1" \
+      --register=no --keep-unit --console=pipe --link-journal=no --resolv-conf=off --bind-ro "$work/files:/files"
+  ) </dev/null >>"$work/$1.log" 2>&1 &
+  echo $! >"$work/$1.pid"
+  disown
+  eventually "$1 has booted" at "$1" systemctl is-active multi-user.target
+  at "$1" journalctl --follow --output short-unix >>"$work/$1-journal.log" 2>&1 &
+  disown
+}
+
+# destroy_host HOST: kills all processes of a host, and deletes its files.
+destroy_host() {
+  echo 1 >"/sys/fs/cgroup/$1/cgroup.kill"
+  eventually "$1 is off" find "/sys/fs/cgroup/$1" -depth -type d -delete
+  umount --recursive --lazy "$TMPDIR/$1"
 }
 
 # at HOST COMMAND...: runs a command in the root shell of a host, which keeps its variables from call to call.

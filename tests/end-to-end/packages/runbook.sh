@@ -1,0 +1,98 @@
+#!/usr/bin/env bash
+# Runs all commands of docs/howto/runbook.md as one sequence, on one cluster under real systemd.
+# Usage: runbook.sh PACKAGE.deb. The stage `packages` runs it.
+source "$(dirname "$0")/operations.bash"
+
+# verify TASK: after each task, calls succeed and status reports no problem.
+verify() {
+  eventually "$1: web calls api" output hello on c1 curl -fsS localhost:9191
+  eventually "$1: the status is healthy" admin praetor status
+}
+calls_gateway() { output hello on c1 curl -fsS --noproxy '*' --cacert "$work/files/shop.pem" https://10.0.0.23:8443/; }
+calls_database() { on c1 curl -fsS localhost:5432; }
+instances() { on c1 dig +short @127.0.0.1 -p 8600 api.service.consul; }
+sidecar_pids() { at c1 systemctl show -p MainPID consul-sidecar@web && at c2 systemctl show -p MainPID consul-sidecar@api; }
+
+# without_failed_calls COMMAND...: runs the command beside 20 HTTP calls a second, half of them on a connection that stays open.
+without_failed_calls() {
+  local kind
+  for kind in keep-alive close; do
+    : >"$work/$kind.log"
+    launch c1 $kind curl -s -m 10 --rate 10/s -H "Connection: $kind" -o /dev/null -w '%{stderr}%{http_code}\n' 'localhost:9191/[1-100000]'
+  done
+  "$@"
+  sleep 3
+  for kind in keep-alive close; do signal TERM $kind; done
+  sort "$work"/{keep-alive,close}.log | uniq -c
+  [ "$(sort -u "$work"/{keep-alive,close}.log)" = 200 ]
+}
+
+create_cluster "${1:?usage: runbook.sh PACKAGE.deb}" db=10.0.0.50
+verify "set-up"
+
+add_client c3
+replace_server s3
+verify "a new host and a new server"
+
+follow c2 'maint -enable'
+eventually "a drained node is not in DNS" count 0 . instances
+follow c2 'maint -disable'
+rename_client c2 app-2
+eventually "the service is on the renamed node" output '^api$' admin praetor catalog services -node app-2
+verify "maintenance and a new name"
+
+add_api_gateway
+eventually "the API gateway serves api" calls_gateway
+launch db database python3 -m http.server 5432 --directory "$(mktemp -d)"
+follow s1 'gateway token terminating' >"$work/tokens"
+at c3 export "DB_TOKEN=$(sed -n 2p "$work/tokens")" "EGRESS_TOKEN=$(sed -n 3p "$work/tokens")"
+follow c3 'gateway add terminating'
+without_failed_calls follow c1 'services update'
+eventually "web reaches the database" calls_database
+verify "gateways"
+
+sidecar_pids >"$work/old-sidecars"
+upgrade_cluster c3
+follow "c1 c2" 'apt-get install'
+verify "upgraded agents"
+without_failed_calls follow "c1 c2" upgrade-proxies
+[ -z "$(paste "$work/old-sidecars" <(sidecar_pids) | awk '$1 == $2')" ]
+
+team=$(follow s1 team-shop | field SecretID)
+admin praetor kv put -token "$team" shop/key kept
+fails admin praetor kv put -token "$team" other/key denied
+admin praetor status -token "$team"
+management_token=$(follow "$(find_leader)" acl-bootstrap-reset | field SecretID)
+for host in $servers; do at "$host" export "CONSUL_HTTP_TOKEN=$management_token"; done
+rotate_api_token
+verify "new tokens"
+
+without_failed_calls rotate_gossip_key
+without_failed_calls rotate_ca
+follow s1 'praetor health'
+eventually "troubleshoot finds no problem" follow s1 'troubleshoot call'
+
+take_backup
+admin praetor kv delete shop/key
+restore_backup
+output '^kept$' admin praetor kv get shop/key
+verify "restore"
+
+at c3 env "CONSUL_HTTP_TOKEN=$management_token" sh -c 'praetor gateway remove edge && praetor gateway remove egress && praetor services remove db'
+as_service c1 web praetor services update web -remove-upstream db
+remove_client c3
+dismiss_losses
+verify "a removed host"
+
+# The server s3 has joined after the backup plan and the recovery key were stored.
+[ "$(find_leader)" = s3 ] || admin praetor operator raft transfer-leader -id "$(cat "$TMPDIR/s3/opt/consul/node-id")"
+eventually "s3 is the leader" output s3 find_leader
+take_backup
+recover_servers
+eventually "an old token works at an old client agent" output '^kept$' at c1 praetor kv get -token "$team" shop/key
+eventually "DNS works again" output '^10.0.0.22$' instances
+verify "recovery"
+
+for host in $servers c1 c2; do at "$host" systemctl restart consul 'consul-sidecar@*'; done
+verify "a restart of everything"
+followed
