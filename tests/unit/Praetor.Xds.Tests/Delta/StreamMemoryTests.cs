@@ -34,9 +34,9 @@ public sealed class StreamMemoryTests
     [Fact]
     public void Full_server_has_room_for_one_proxy_with_any_number_of_upstreams()
     {
-        const long heapBytes = 384 << 20;
-        var queue = new FairQueue(processors: 1, new MemoryAccount(heapBytes, buffersMax: 0), TimeProvider.System);
-        queue.Rebalance(MemoryShares.State.ToBytes(heapBytes), restoringBytes: 0);
+        const long HeapBytes = 384 << 20;
+        var queue = new FairQueue(processors: 1, new MemoryAccount(HeapBytes, buffersMax: 0), TimeProvider.System);
+        queue.Rebalance(MemoryShares.State.ToBytes(HeapBytes), restoringBytes: 0);
         using var memory = new StreamMemory(queue.ClientOf("", address: null));
 
         memory.Resize(upstreams: 10_000);
