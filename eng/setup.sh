@@ -113,6 +113,7 @@ for group in "${@:?usage: eng/setup.sh GROUP...}"; do
     dashboard=artifacts/programs/aspire-dashboard
     ;;
   consul) programs+=(consul) ;;
+  vault) programs+=(vault) ;;
   clocks) need faketime faketime ;;
   s3) programs+=(seaweedfs) ;;
   firewalls)

@@ -36,6 +36,7 @@ stage_field() {
   if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
   suite tests/end-to-end/field/run "$PRAETOR_BINARY"
+  check python3 -B -m unittest discover tests/end-to-end/trial
 }
 
 # Traffic through the built-in proxy. CI runs the scenarios that need no long wait and no large transfer.
@@ -234,6 +235,16 @@ stage_overload() {
   eng/setup.sh clients
   use_executable
   suite tests/end-to-end/overload/run "$PRAETOR_BINARY"
+}
+
+# The production trial of docs/reliability.md. It takes half an hour, so it runs only when it is named.
+stage_trial() {
+  eng/setup.sh packages clients vault
+  once build
+  use_systemd
+  use_native_executable
+  eng/package.sh "$run/trial" "$PRAETOR_BINARY"
+  suite tests/end-to-end/trial/run "$run"/trial/*.deb
 }
 
 # The image and the Helm chart on a real Kubernetes node. It needs version 1 of control groups, so it runs only when it is named.

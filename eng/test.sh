@@ -83,7 +83,7 @@ run_in_background() {
 for stage in "${stages[@]}"; do
   # These stages keep all cores busy, so they run alone. Beside `end-to-end`, agents of `field` have missed deadlines of 8 seconds.
   # Beside `console`, proxies of `traffic` have needed more than 30 seconds to start.
-  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|traffic|overload|kubernetes)$ ]]; then
+  if [ "${#stages[@]}" -eq 1 ] || [[ $stage =~ ^(quick|native|end-to-end|field|traffic|overload|trial|kubernetes)$ ]]; then
     wait
     echo "== $stage"
     run "$stage"

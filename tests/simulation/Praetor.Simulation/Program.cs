@@ -8,6 +8,7 @@ const string Usage = """
     --scenario gossip-speed
     --scenario gossip-fuzz [--count COUNT] [--seed SEED]
     --scenario pool [--members N] [--bind FIRST] [--port PORT] [--join ADDRESS:PORT] [--minutes N] [--pid MEASURED]
+    --history FILE
     """;
 switch (args)
 {
@@ -22,6 +23,8 @@ switch (args)
     case ["--scenario", "pool", .. var rest] when PoolRun.TryParse(rest) is { } run:
         await run.RunAsync(Console.Out);
         return 0;
+    case ["--history", var path]:
+        return HistoryFile.Check(await File.ReadAllLinesAsync(path), Console.Out) ? 0 : 1;
     case [..] when Hunt.TryParse(args) is { } hunt:
         var outcome = hunt.Run();
         Console.WriteLine(outcome.ToString(CultureInfo.InvariantCulture));

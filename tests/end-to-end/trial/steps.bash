@@ -1,0 +1,105 @@
+# shellcheck shell=bash
+# The steps of the trial. The step `freeze-leader` calls `step_freeze HOST SECONDS`. The table in docs/reliability.md lists all steps.
+
+step_restart() { at "$1" systemctl restart consul; }
+step_upgrade() { upgrade_cluster "$clients"; }
+step_replace() { replace_server "$1"; }
+step_rename() { rename_client "$1" "$1-$SECONDS"; }
+step_rotate-gossip-key() { rotate_gossip_key; }
+step_rotate-ca() { rotate_ca; }
+step_rotate-token() { rotate_api_token; }
+
+step_add-and-remove-host() {
+  add_client c4
+  sleep 10
+  remove_client c4
+}
+
+step_deploy-and-remove-service() {
+  add_service c3 canary
+  sleep 10
+  remove_service c3 canary
+}
+
+step_restore() { rewind restore_backup; }
+step_recover() { rewind recover_servers; }
+
+# rewind OPERATION: a restore loses writes on purpose, so the applications use new keys after it.
+rewind() {
+  take_backup
+  echo restoring >"$work/epoch"
+  "$1"
+  echo "$SECONDS" >"$work/epoch"
+  restart_vault
+}
+
+step_kill() {
+  record kill "$1"
+  kill -KILL "$(agent_pid "$1")"
+  eventually "systemd has noticed the kill" fails at "$1" systemctl is-active consul
+  at "$1" systemctl stop consul
+  sleep "$2"
+  at "$1" systemctl start consul
+}
+
+# systemd starts the servers again.
+step_kill-all-servers() {
+  local host
+  for host in $servers; do
+    record kill "$host"
+    kill -KILL "$(agent_pid "$host")"
+  done
+}
+
+step_freeze() {
+  kill -STOP "$(agent_pid "$1")"
+  sleep "$2"
+  kill -CONT "$(agent_pid "$1")"
+}
+
+# The link stays up, so the packets vanish without an error.
+step_partition() {
+  ip -n "$prefix-bridge" link set dev "$1" nomaster
+  sleep "$2"
+  ip -n "$prefix-bridge" link set dev "$1" master bridge
+}
+
+step_stall-disk() {
+  # 124 is the exit code after a timeout.
+  timeout "$2" strace -qf -o /dev/null -e trace=fsync,fdatasync -e "inject=fsync,fdatasync:delay_enter=${2}s" -p "$(agent_pid "$1")" || [ $? = 124 ]
+}
+
+step_fill-disk() {
+  local file=$TMPDIR/$1/opt/consul/filler end=$((SECONDS + $2))
+  # Each attempt takes all free blocks, including those that the agent has just freed.
+  while [ "$SECONDS" -lt "$end" ]; do
+    fails fallocate --length 4G "$file" 2>/dev/null
+    sleep 1
+  done
+  rm "$file"
+}
+
+step_silence-name-server() {
+  signal STOP name-server
+  sleep "$2"
+  signal CONT name-server
+}
+
+# The instances still pass their health checks. Rule 5 needs a failure of more than a minute.
+step_hang-application() {
+  touch "$work/hang"
+  sleep 80
+  rm "$work/hang"
+}
+
+step_read-burst() {
+  local token
+  token="X-Consul-Token: $(cat "$work/burst.token")"
+  head -c 400000 /dev/urandom | on "$1" curl -fsS -X PUT -H "$token" --data-binary @- 'localhost:8500/v1/kv/burst/[1-5]'
+  on "$1" wrk --threads 1 --connections 150 --duration 20s --timeout 20s -H "$token" 'http://127.0.0.1:8500/v1/kv/burst/?recurse'
+}
+
+step_write-burst() {
+  head -c 500000 /dev/urandom |
+    on c3 curl -fsS --fail-early -X PUT -H "X-Consul-Token: $(cat "$work/large.token")" --data-binary @- 'localhost:8500/v1/kv/large/0?flags=[1-950]' >/dev/null
+}
