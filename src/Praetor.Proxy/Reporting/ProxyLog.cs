@@ -129,7 +129,7 @@ internal sealed partial class ProxyLog(string proxy, ILogger logger, TimeProvide
         EventId = 22006,
         Level = LogLevel.Warning,
         Message = "Another process listens on {Address} with the same proxy ID, and receives some of the connections. "
-            + "Stop the older process: proxy={Proxy}"
+            + "This is normal during a reload. Otherwise, stop the older process: proxy={Proxy}"
     )]
     private static partial void LogSharesPort(ILogger logger, EndPoint address, string proxy);
 

@@ -95,6 +95,20 @@ public sealed partial class RepositoryRules
     }
 
     [Fact]
+    public void Each_alert_names_a_section_of_the_runbook()
+    {
+        var sections = Repository
+            .Lines("docs/howto", "runbook.md")
+            .Where(it => it.Line.StartsWith("### ", StringComparison.Ordinal))
+            .Select(it => $"runbook: docs/howto/runbook.md#{it.Line[4..].ToLowerInvariant().Replace(' ', '-')}\n")
+            .ToList();
+        var alerts = Repository.Files("deploy/prometheus", "alerts.yml").Single().Text.Split("- alert:")[1..];
+
+        Assert.NotEmpty(alerts);
+        Assert.All(alerts, alert => Assert.Contains(sections, alert.Contains));
+    }
+
+    [Fact]
     public void Nothing_refers_to_the_workplace()
     {
         var wrong =
