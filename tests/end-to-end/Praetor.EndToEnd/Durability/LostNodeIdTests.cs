@@ -34,11 +34,8 @@ public sealed class LostNodeIdTests
 
     private static async Task<string> ErrorOfStartAsync(AgentProcess agent)
     {
-        await using var process = Program.Start(
-            Repository.Binary,
-            ["agent", "-config-dir", agent.ConfigFolder],
-            agent.Folder
-        );
+        agent.Start();
+        var process = agent.Process;
         await process.ExitedAsync(TimeSpan.FromSeconds(30));
         Assert.Equal(1, process.ExitCode);
         return process.Errors;

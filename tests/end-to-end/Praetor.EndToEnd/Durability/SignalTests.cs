@@ -16,11 +16,8 @@ public sealed class SignalTests
         for (var steps = 0; steps < 8; steps++)
         {
             await using var agent = new AgentProcess();
-            await using var process = Program.Start(
-                Repository.Binary,
-                ["agent", "-config-dir", agent.ConfigFolder],
-                agent.Folder
-            );
+            agent.Start();
+            var process = agent.Process;
             // The first signal comes as soon as the agent begins to start, the next ones a little later each time.
             await Eventually.HoldsAsync(
                 "the agent locks its data directory",

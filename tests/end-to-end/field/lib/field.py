@@ -115,23 +115,13 @@ class Agent:
         """A command that runs the agent's command line, for example with a memory limit."""
         return []
 
-    def start(self, wait=True):
+    def arguments(self):
         own = ["-bind", self.host, "-client", self.host] if self.bind else []
+        return [*self.role, "-node", self.node, "-data-dir", self.data, "-config-dir", self.files, *own, *self.flags]
+
+    def start(self, wait=True):
         self.process = subprocess.Popen(
-            [
-                *self.launcher(),
-                BINARY,
-                "agent",
-                *self.role,
-                "-node",
-                self.node,
-                "-data-dir",
-                self.data,
-                "-config-dir",
-                self.files,
-                *own,
-                *self.flags,
-            ],
+            [*self.launcher(), BINARY, "agent", *self.arguments()],
             stdout=open(self.log, "ab"),
             stderr=subprocess.STDOUT,
             env={**os.environ, **(self.env or {})},

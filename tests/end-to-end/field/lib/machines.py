@@ -25,13 +25,11 @@ class Machine(AclAgent):
             input=input,
         )
 
+    def arguments(self):
+        return ["-config-dir", self.files]
+
     def start(self, wait=True):
-        self.process = subprocess.Popen(
-            [BINARY, "agent", "-config-dir", self.files],
-            stdout=open(self.log, "ab"),
-            stderr=subprocess.STDOUT,
-            env={**os.environ, **self.env},
-        )
+        super().start(wait=False)
         AGENTS.append(self)
         if not wait:
             return
