@@ -36,6 +36,8 @@ stage_field() {
   if is_full; then eng/setup.sh other-tools firewalls; fi
   use_executable
   suite tests/end-to-end/field/run "$PRAETOR_BINARY"
+  # The trial takes too long for CI, but the tests of its rules do not.
+  once build
   check python3 -B -m unittest discover tests/end-to-end/trial
 }
 

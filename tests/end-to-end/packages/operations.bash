@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The operations of docs/howto/runbook.md, on hosts with real systemd. runbook.sh and the production trial share them.
-# Each function runs the page's own commands, so the page and the tests cannot differ.
+# `follow` runs the page's own commands, so the page and the tests cannot differ.
 source "$(dirname "${BASH_SOURCE[0]}")/systemd.bash"
 guide docs/howto/runbook.md
 servers="s1 s2 s3"
@@ -75,16 +75,20 @@ replace_server() {
   await_voters
 }
 
-# upgrade_cluster CLIENTS: installs the same executable as a new file, in a package of a higher version.
-upgrade_cluster() {
+# Installs the same executable as a new file, in a package of a higher version.
+upgrade_servers() {
   local host leader
   build_next_package
   leader=$(find_leader)
-  for host in ${servers/$leader/} $leader $1; do
+  for host in ${servers/$leader/} $leader; do
     follow "$host" 'apt-get install'
-    [[ $host == s* ]] || follow "$host" upgrade-proxies
     await_voters
   done
+}
+
+upgrade_client() {
+  follow "$1" 'apt-get install'
+  follow "$1" upgrade-proxies
 }
 
 rotate_gossip_key() { follow s1 'keyring -rotate'; }
@@ -121,7 +125,7 @@ dismiss_losses() {
   for id in $(admin praetor status | sed -n 's/.*status -dismiss //p'); do admin praetor status -dismiss "$id"; done
 }
 
-# Waits for a new backup of the leader, and copies its files to the directory that all hosts see.
+# Waits for a new backup of the leader, and copies its files to the directory that all hosts see. Sets `backup` to its path.
 take_backup() {
   local earliest
   earliest=/var/backups/consul/consul-$(date +%s%N)

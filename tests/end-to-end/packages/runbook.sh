@@ -52,7 +52,8 @@ eventually "web reaches the database" calls_database
 verify "gateways"
 
 sidecar_pids >"$work/old-sidecars"
-upgrade_cluster c3
+upgrade_servers
+upgrade_client c3
 follow "c1 c2" 'apt-get install'
 verify "upgraded agents"
 without_failed_calls follow "c1 c2" upgrade-proxies

@@ -54,6 +54,7 @@ destroy_host() {
 }
 
 # at HOST COMMAND...: runs a command in the root shell of a host, which keeps its variables from call to call.
+# It replaces the function of guides.bash, so that `follow` runs its commands in the containers.
 at() {
   local init
   init=$(pgrep -P "$(cat "$work/$1.pid")" -x systemd) || return

@@ -19,10 +19,11 @@ from pathlib import Path
 import psycopg2
 from client import TIMEOUT_SECONDS, WORK, Client, Failure, connect_agent, need
 from events import record
-from history import Kv
+from kv import Kv
 from plan import APPLICATIONS
 
-UNKNOWN, PAIR = object(), ("10.0.0.21", "10.0.0.22")
+UNKNOWN = object()
+PAIR = ("10.0.0.21", "10.0.0.22")
 
 
 def need_soon(condition, text):
@@ -50,7 +51,8 @@ class Queries:
     pause = 2
 
     def __init__(self, host):
-        self.agent, self.seen = connect_agent("queries"), [None] * 1000
+        self.agent = connect_agent("queries")
+        self.seen = [None] * 1000
         for key in range(100):
             self.agent.call("PUT", f"/v1/kv/queries/{key}", "0")
         for n in range(len(self.seen)):
@@ -58,7 +60,8 @@ class Queries:
 
     def watch(self, n):
         # By default, an agent accepts 200 connections from one address.
-        agent, index = connect_agent("queries", timeout=330, source_address=(f"127.0.1.{1 + n % 10}", 0)), 0
+        agent = connect_agent("queries", timeout=330, source_address=(f"127.0.1.{1 + n % 10}", 0))
+        index = 0
         while True:
             try:
                 entries, index = agent.call("GET", f"/v1/kv/queries/{n % 100}?index={index}")
@@ -67,7 +70,8 @@ class Queries:
                 time.sleep(random.uniform(2, 8))  # Libraries retry too. `run` notices if a value is late.
 
     def run(self):
-        key, value = random.randrange(100), str(time.time())
+        key = random.randrange(100)
+        value = str(time.time())
         self.agent.call("PUT", f"/v1/kv/queries/{key}", value)
         need_soon(lambda: set(self.seen[key::100]) == {value}, f"a query did not get the new value of key {key}")
 
@@ -76,7 +80,8 @@ class Templates:
     pause = 2
 
     def __init__(self, host):
-        self.agent, self.file = connect_agent("templates"), Path(os.environ["TMPDIR"], host, "srv/clock")
+        self.agent = connect_agent("templates")
+        self.file = Path(os.environ["TMPDIR"], host, "srv/clock")
 
     def run(self):
         value = str(time.time())
@@ -105,7 +110,8 @@ class Secrets:
 
     def run(self):
         vault = Client(find_active(8200, "/v1/sys/health"), 8200, self.token)
-        path, secret = f"/v1/kv/{random.randrange(100)}", {"value": str(time.time())}
+        path = f"/v1/kv/{random.randrange(100)}"
+        secret = {"value": str(time.time())}
         vault.call("PUT", path, secret)
         need(vault.call("GET", path).json["data"] == secret, "Vault returned another secret")
 
@@ -118,12 +124,13 @@ class Vault:
 
     def run(self):
         logs = [(WORK / f"{it}-vault.log").read_text() for it in ("c1", "c2")]
-        before, self.terms = self.terms, sum(it.count("enabling active operation") for it in logs)
+        before = self.terms
+        self.terms = sum(it.count("enabling active operation") for it in logs)
         need(
             any(it.rfind("post-unseal setup complete") > it.rfind("pre-seal teardown") for it in logs),
             "no server is active",
         )
-        need(before == self.terms, "Vault has failed over")
+        need(before in (None, self.terms), "Vault has failed over")
 
 
 class Patroni:
@@ -145,8 +152,9 @@ class Patroni:
             cursor = database.cursor()
             cursor.execute("create table if not exists beats (at timestamp); insert into beats values (now())")
             cursor.execute("select left(pg_walfile_name(pg_current_wal_lsn()), 8)")
-            before, self.timeline = self.timeline, cursor.fetchone()
-        need(before == self.timeline, "Patroni has promoted a primary")
+            before = self.timeline
+            self.timeline = cursor.fetchone()
+        need(before in (None, self.timeline), "Patroni has promoted a primary")
 
 
 class Lock:
@@ -155,18 +163,21 @@ class Lock:
     pause = 5
 
     def __init__(self, host):
-        self.agent, self.key, self.session = connect_agent("lock", timeout=60), f"/v1/kv/lock/{host}", None
+        self.agent = connect_agent("lock", timeout=60)
+        self.key = f"/v1/kv/lock/{host}"
+        self.session = None
 
     def run(self):
         if not self.session:
             session = self.agent.call("PUT", "/v1/session/create", {"TTL": "15s"}).json["ID"]
             need(self.agent.call("PUT", f"{self.key}?acquire={session}").json, "the lock is not free")
-            self.session, self.confirmed = session, time.monotonic()
+            self.session = session
+            self.confirmed = time.monotonic()
         try:
             self.agent.call("PUT", f"/v1/session/renew/{self.session}")
             holder = self.agent.call("GET", f"{self.key}?consistent").json[0].get("Session")
         except Failure as failure:
-            if failure.status in (0, 500) and time.monotonic() < self.confirmed + 30:
+            if failure.status in (0, 500) and time.monotonic() < self.confirmed + 15:
                 return UNKNOWN
             self.session = None
             raise
@@ -207,7 +218,7 @@ class Checks:
         try:
             checks = self.agent.call("GET", "/v1/health/checks/checks?stale").json
         except Failure:
-            return UNKNOWN
+            return UNKNOWN  # The group "requests" reports failed requests. Rule 4 notices if this one keeps failing.
         passing = sum(it["Status"] == "passing" for it in checks)
         need(passing == 100, f"{passing} of 100 checks are passing")
 
@@ -235,8 +246,8 @@ def repeat(name, application):
         try:
             if application.run() is not UNKNOWN:
                 record("ok", name)
-        except (Failure, OSError, psycopg2.Error) as error:
-            record("error", name, str(error))
+        except Exception as error:  # An unexpected response must not stop the application.
+            record("error", name, f"{type(error).__name__}: {error}")
         time.sleep(getattr(application, "pause", 1))
 
 
@@ -245,8 +256,10 @@ def read_verdict(agent):
         findings = agent.call("GET", "/v1/praetor/status").json["Findings"]
     except Failure as failure:
         return f"unavailable: {failure}"
-    problems = [f"{it['Severity']}: {it['Problem']}" for it in findings if it["Severity"] in ("critical", "warning")]
-    return min(problems, default="green")
+    if critical := [it["Problem"] for it in findings if it["Severity"] == "critical"]:
+        return f"critical: {critical[0]}"
+    warnings = sorted({it["Kind"] for it in findings if it["Severity"] == "warning"})
+    return f"warning: {' '.join(warnings)}" if warnings else "green"
 
 
 def main(host):

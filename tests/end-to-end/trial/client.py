@@ -29,7 +29,8 @@ class Client:
 
     def __init__(self, host, port, headers=None, timeout=TIMEOUT_SECONDS, **options):
         kind = http.client.HTTPSConnection if "context" in options else http.client.HTTPConnection
-        self.connect, self.headers = lambda: kind(host, port, timeout=timeout, **options), headers or {}
+        self.connect = lambda: kind(host, port, timeout=timeout, **options)
+        self.headers = headers or {}
 
     def call(self, method, path, body=None, accept=(200, 204)):
         connection = self.connect()

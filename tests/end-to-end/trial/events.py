@@ -3,7 +3,7 @@
 kind            name          text
 begin, end      a step        the step's host, if it has one
 ok, error       application   the error
-status          host          green, unavailable, or the severity and the problem of the worst finding
+status          host          green, unavailable, the first critical problem, or the kinds of the warnings
 memory          host          the agent's anonymous memory in MiB
 kill            host          (the trial kills the agent)
 abort, finish   trial         (`abort` means that the run could not continue)

@@ -56,6 +56,9 @@ limit_memory() {
   printf 'Environment=DOTNET_GCTotalPhysicalMemory=%x DOTNET_GCHeapHardLimit=%x\n' "$3" $(($3 * 3 / 4))
 }
 
+# await_sidecars SERVICE COUNT: the applications alone would not notice if one of two instances stayed away.
+await_sidecars() { eventually "$1 has $2 healthy sidecars" count "$2" '^10' on c1 dig +short @127.0.0.1 -p 8600 "$1.connect.consul"; }
+
 agent_pid() { grep -m 1 . "/sys/fs/cgroup/$1/payload/system.slice/consul.service/cgroup.procs"; }
 
 sample_memory() {

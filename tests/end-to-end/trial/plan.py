@@ -29,7 +29,8 @@ APPLICATIONS = {
 def read_table():
     """Returns the groups that each step may disturb on any host, and on its own host. The published page is the source."""
     page = (Path(__file__).resolve().parents[3] / "docs/reliability.md").read_text()
-    rows = re.findall(r"^\| (`.*?) \|.*\|(.*)\|(.*)\|$", page, re.M)
+    section = page.partition("## What each step may disturb")[2].partition("\n## ")[0]
+    rows = re.findall(r"^\| (`.*?) \|.*\|(.*)\|(.*)\|$", section, re.M)
     return {
         step: (anywhere, on_host) for steps, anywhere, on_host in rows for step in re.findall(r"`([a-z-]+)`", steps)
     }
@@ -41,9 +42,10 @@ TABLE = read_table()
 def may_disturb(step, host, name):
     if step == "set-up":
         return True
-    (anywhere, on_host), application = TABLE[step], APPLICATIONS[name]
-    words = re.findall(r"\w+", f"{anywhere} {on_host if host in application.hosts else ''}".lower())
-    return application.group in words or "everything" in words
+    anywhere, on_host = TABLE[step]
+    application = APPLICATIONS[name]
+    allowed = f"{anywhere},{on_host}" if host in application.hosts else anywhere
+    return any(it.strip().lower() in (application.group, "everything") for it in allowed.split(","))
 
 
 def print_plan(seed, fixed):

@@ -1,21 +1,11 @@
 #!/usr/bin/env python3
 """Checks the record of a run against the five rules, and writes its timeline. Usage: RESULTS=DIRECTORY report.py SEED"""
 
-import subprocess
 import sys
-from pathlib import Path
 
 import rules
 import timeline
 from events import read_events, result_path
-
-CHECKER = Path(__file__).resolve().parents[3] / "artifacts/bin/Praetor.Simulation/debug/Praetor.Simulation.dll"
-
-
-def check_history():
-    checked = subprocess.run(["dotnet", CHECKER, "--history", result_path("history")], capture_output=True, text=True)
-    return [checked.stdout + checked.stderr] if checked.returncode else []
-
 
 events = read_events()
 finish = next(it.time for it in events if it.kind == "finish")
@@ -24,19 +14,21 @@ journals = {it.name.split("-")[0]: it.read_text(errors="replace") for it in resu
 last_lines = "\n".join(result_path("steps.log").read_text().splitlines()[-15:])
 checks = {
     "All steps were completed": [last_lines for it in events if it.kind == "abort"],
-    "Rule 1: writes and locks are linearizable": check_history(),
-    "Rule 2: no process exits": rules.find_exits(events, journals),
+    "Rule 1: writes and locks are linearizable": rules.find_anomalies(result_path("history")),
+    "Rule 2: no process fails": rules.find_exits(events, journals),
     "Rule 3: a step harms only what depends on it": rules.find_harm(events),
     "Rule 4: applications recover within two minutes": rules.find_slow_recoveries(events),
     "Rule 5: status agrees with the applications": rules.find_wrong_verdicts(events),
 }
-lines, failed = [], 0
+lines = []
+failed = 0
 for rule, found in checks.items():
     violations = list(dict.fromkeys(found))
     failed += bool(violations)
     lines += [f"{'[FAIL]' if violations else 'ok    '} {rule}", *(f"       {it}" for it in violations)]
 
-seed, summary = sys.argv[1], "\n".join(lines)
+seed = sys.argv[1]
+summary = "\n".join(lines)
 result_path("timeline.html").write_text(timeline.render(f"Production trial, seed {seed}", events, summary))
 print(summary)
 print(f"The seed was {seed}. The logs and timeline.html are in {result_path('')}.")

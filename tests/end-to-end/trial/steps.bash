@@ -2,12 +2,30 @@
 # The steps of the trial. The step `freeze-leader` calls `step_freeze HOST SECONDS`. The table in docs/reliability.md lists all steps.
 
 step_restart() { at "$1" systemctl restart consul; }
-step_upgrade() { upgrade_cluster "$clients"; }
 step_replace() { replace_server "$1"; }
 step_rename() { rename_client "$1" "$1-$SECONDS"; }
 step_rotate-gossip-key() { rotate_gossip_key; }
-step_rotate-ca() { rotate_ca; }
-step_rotate-token() { rotate_api_token; }
+
+step_upgrade() {
+  local host
+  upgrade_servers
+  for host in $clients; do
+    upgrade_client "$host"
+    await_sidecars api 2
+  done
+}
+
+# The agents spread their renewals over 30 seconds.
+step_rotate-ca() {
+  rotate_ca
+  sleep 30
+}
+
+# The agents cache the deleted token for 30 seconds.
+step_rotate-token() {
+  rotate_api_token
+  sleep 30
+}
 
 step_add-and-remove-host() {
   add_client c4
@@ -17,8 +35,9 @@ step_add-and-remove-host() {
 
 step_deploy-and-remove-service() {
   add_service c3 canary
-  sleep 10
+  await_sidecars canary 1
   remove_service c3 canary
+  await_sidecars canary 0
 }
 
 step_restore() { rewind restore_backup; }
@@ -26,9 +45,13 @@ step_recover() { rewind recover_servers; }
 
 # rewind OPERATION: a restore loses writes on purpose, so the applications use new keys after it.
 rewind() {
+  local marker=before-$SECONDS
+  admin praetor kv put marker "$marker"
   take_backup
+  admin praetor kv put marker after
   echo restoring >"$work/epoch"
   "$1"
+  output "^$marker\$" admin praetor kv get marker
   echo "$SECONDS" >"$work/epoch"
   restart_vault
 }
@@ -73,7 +96,7 @@ step_fill-disk() {
   local file=$TMPDIR/$1/opt/consul/filler end=$((SECONDS + $2))
   # Each attempt takes all free blocks, including those that the agent has just freed.
   while [ "$SECONDS" -lt "$end" ]; do
-    fails fallocate --length 4G "$file" 2>/dev/null
+    output 'No space left' fails fallocate --length 4G "$file" >/dev/null
     sleep 1
   done
   rm "$file"
@@ -96,9 +119,11 @@ step_read-burst() {
   local token
   token="X-Consul-Token: $(cat "$work/burst.token")"
   head -c 400000 /dev/urandom | on "$1" curl -fsS -X PUT -H "$token" --data-binary @- 'localhost:8500/v1/kv/burst/[1-5]'
+  on "$1" curl -fsS -o /dev/null -H "$token" 'localhost:8500/v1/kv/burst/?recurse'
   on "$1" wrk --threads 1 --connections 150 --duration 20s --timeout 20s -H "$token" 'http://127.0.0.1:8500/v1/kv/burst/?recurse'
 }
 
+# The log grows beyond the servers' heap, while the state stays small. The range of flags makes curl repeat the request.
 step_write-burst() {
   head -c 500000 /dev/urandom |
     on c3 curl -fsS --fail-early -X PUT -H "X-Consul-Token: $(cat "$work/large.token")" --data-binary @- 'localhost:8500/v1/kv/large/0?flags=[1-950]' >/dev/null

@@ -1,5 +1,6 @@
 """Each rule of the trial must report a violation, and must accept its nearest legal case."""
 
+import tempfile
 import unittest
 
 import rules
@@ -17,13 +18,21 @@ class RuleTests(unittest.TestCase):
     def assert_found(self, count, violations):
         self.assertEqual(count, len(found := list(violations)), found)
 
+    def test_lost_write_and_second_lock_holder_are_not_linearizable(self):
+        acquired = "call a 1 key acquire one\nreturn a 2 True\n"
+        for action, result, count in ("read", "a one", 0), ("read", "- -", 1), ("acquire", "True", 1):
+            with tempfile.NamedTemporaryFile("w", buffering=1) as history:
+                history.write(f"{acquired}call b 3 key {action} two\nreturn b 4 {result}\n")
+                self.assert_found(count, rules.find_anomalies(history.name))
+
     def test_one_kill_by_the_trial_excuses_only_one_exit(self):
         killed = "2.5 s1 systemd[1]: consul.service: Main process exited, code=killed, status=9/KILL\n"
         events = run("kill-leader", "s1", (1, "kill", "s1"))
         self.assert_found(0, rules.find_exits(events, {"s1": killed}))
         self.assert_found(1, rules.find_exits(events, {"s1": killed * 2}))
-        self.assert_found(1, rules.find_exits(events, {"s1": killed.replace("9/KILL", "6/ABRT")}))
-        self.assert_found(1, rules.find_exits(events, {"s2": killed}))
+        self.assert_found(2, rules.find_exits(events, {"s1": killed.replace("9/KILL", "6/ABRT")}))
+        self.assert_found(2, rules.find_exits(events, {"s2": killed}))
+        self.assert_found(1, rules.find_exits(events, {}))
 
     def test_lock_may_be_lost_only_with_its_own_agent(self):
         lost = (5, "error", "lock@c1")
@@ -48,6 +57,11 @@ class RuleTests(unittest.TestCase):
         for at, verdict, count in (60, "green", 0), (62, "green", 1), (62, "warning: x", 0):
             events = run("hang-application", "", (1, "error", "mesh@c1"), (at, "status", "c1", verdict))
             self.assert_found(count, rules.find_wrong_verdicts(events))
+
+    def test_warning_from_an_earlier_step_does_not_explain_a_failure(self):
+        earlier = (-9, "begin", "upgrade"), (-1, "status", "c1", "warning: x")
+        events = run("hang-application", "", *earlier, (1, "error", "mesh@c1"), (62, "status", "c1", "warning: x"))
+        self.assert_found(1, rules.find_wrong_verdicts(events))
 
     def test_status_must_report_no_outage_after_two_calm_minutes(self):
         for at, verdict, count in (219, "critical: x", 0), (221, "critical: x", 1), (221, "warning: x", 0):

@@ -19,7 +19,10 @@ class Chart:
     """Collects SVG elements, row by row."""
 
     def __init__(self, begin, end):
-        self.begin, self.end, self.y, self.parts = begin, end, TOP, []
+        self.begin = begin
+        self.end = end
+        self.y = TOP
+        self.parts = []
 
     def x(self, time):
         return round(LEFT + WIDTH * (min(time, self.end) - self.begin) / (self.end - self.begin), 1)
@@ -33,13 +36,15 @@ class Chart:
         runs = [(colour, [it for _, it in run]) for colour, run in itertools.groupby(marks, lambda it: it[0])]
         ends = [run[0].time for _, run in runs[1:]] + [self.end]
         for (colour, run), end in sorted(zip(runs, ends), key=lambda it: it[0][0] != GREEN):
-            x, title = self.x(run[0].time), escape(f"{run[0].time:.0f} {run[0].text}")
+            x = self.x(run[0].time)
+            title = escape(f"{run[0].time:.0f} {run[0].text}")
             size = f'width="{max(2, self.x(end) - x):.1f}" height="{ROW - 3}"'
             self.parts.append(f'<rect x="{x}" y="{self.y}" {size} fill="{colour}"><title>{title}</title></rect>')
         self.add_label(label, ROW)
 
     def add_memory(self, host, samples):
-        limit, bottom = 512 if host.startswith("s") else 200, self.y + MEMORY_ROW
+        limit = 512 if host.startswith("s") else 200
+        bottom = self.y + MEMORY_ROW
         points = " ".join(f"{self.x(it.time)},{bottom - MEMORY_ROW * int(it.text) / limit:.1f}" for it in samples)
         self.parts.append(f'<path d="M{LEFT} {bottom}h{WIDTH}" stroke="#ccc"/>')
         self.parts.append(f'<polyline points="{points}" fill="none" stroke="#2563eb"/>')
@@ -65,7 +70,8 @@ def choose_colour(step, event):
 
 
 def render(title, events, summary):
-    chart, steps = Chart(events[0].time, events[-1].time), list(split_steps(events))
+    chart = Chart(events[0].time, events[-1].time)
+    steps = list(split_steps(events))
     for name in APPLICATIONS:
         chart.add_row(name, [(choose_colour(step, it), it) for step in steps for it in step.events if it.name == name])
     chart.y += ROW

@@ -3,7 +3,7 @@ using Praetor.TestKit.Histories;
 
 namespace Praetor.Simulation;
 
-/// <summary>Checks the history that the production trial records (tests/end-to-end/trial/history.py).</summary>
+/// <summary>Checks the history that the production trial records (tests/end-to-end/trial/kv.py).</summary>
 /// <remarks>
 /// A line is <c>call ID TIME KEY ACTION SESSION</c> or <c>return ID TIME RESULT</c>. A write stores its own ID. The
 /// result of a read is the value and the lock holder, with <c>-</c> for none.

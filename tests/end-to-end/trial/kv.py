@@ -13,7 +13,10 @@ class Kv:
     """All hosts compete for one register and one lock. Each host also writes keys once, and reads them much later."""
 
     def __init__(self, host):
-        self.host, self.agent, self.numbers, self.rounds = host, connect_agent("kv"), itertools.count(), 0
+        self.host = host
+        self.agent = connect_agent("kv")
+        self.numbers = itertools.count()
+        self.rounds = 0
         # This node has no agent and no check, so nothing invalidates the session.
         self.agent.call("PUT", "/v1/catalog/register", {"Node": "kv", "Address": "10.0.0.99"})
         session = {"Node": "kv", "NodeChecks": [], "LockDelay": "0s"}
@@ -27,12 +30,13 @@ class Kv:
         self.send(random.choice(["acquire", "release", "read"]), "lock")
 
     def send(self, action, name):
-        epoch, id = read_epoch(), f"{self.host}-{next(self.numbers)}"
+        epoch = read_epoch()
+        id = f"{self.host}-{next(self.numbers)}"
         key = f"kv/{epoch}/{name}"
         # The call is recorded first, because a write can take effect although its client never sees a response.
         append("history", f"call {id} {time.monotonic_ns()} {key} {action} {self.session}")
         result = self.read(key) if action == "read" else self.write(action, key, id)
-        if epoch == read_epoch() != "restoring":
+        if epoch != "restoring" and epoch == read_epoch():
             append("history", f"return {id} {time.monotonic_ns()} {result}")
 
     def read(self, key):
