@@ -1,6 +1,6 @@
 namespace Praetor.Consensus;
 
-/// <summary>An election term: at most one leader each. Zero is before the first.</summary>
+/// <summary>An election term, which has at most one leader. The first term is 1.</summary>
 public readonly record struct Term(ulong Value) : IComparable<Term>
 {
     public Term Next => new(Value + 1);
@@ -23,7 +23,7 @@ public readonly record struct LogIndex(ulong Value) : IComparable<LogIndex>
 {
     public LogIndex Next => new(Value + 1);
 
-    /// <summary>The index before; only where there is one.</summary>
+    /// <summary>Throws an <c>OverflowException</c> for index zero.</summary>
     public LogIndex Previous => new(checked(Value - 1));
 
     public static bool operator <(LogIndex left, LogIndex right) => left.Value < right.Value;
@@ -38,7 +38,7 @@ public readonly record struct LogIndex(ulong Value) : IComparable<LogIndex>
 
     public static LogIndex Max(LogIndex left, LogIndex right) => left > right ? left : right;
 
-    /// <summary>The index a number of entries further.</summary>
+    /// <summary>Adds a number of entries, which may be negative.</summary>
     public LogIndex Plus(long entries) => new(checked((ulong)((long)Value + entries)));
 
     public int CompareTo(LogIndex other) => Value.CompareTo(other.Value);
@@ -46,10 +46,9 @@ public readonly record struct LogIndex(ulong Value) : IComparable<LogIndex>
     public override string ToString() => Value.ToString(System.Globalization.CultureInfo.InvariantCulture);
 }
 
-/// <summary>A server's identity for life; its address may change.</summary>
+/// <summary>A server's permanent identity, which stays the same when its address changes.</summary>
 public readonly record struct ServerId(string Value)
 {
-    /// <summary>By the code points of the text.</summary>
     public static IComparer<ServerId> Ordinal { get; } =
         Comparer<ServerId>.Create(static (left, right) => string.CompareOrdinal(left.Value, right.Value));
 

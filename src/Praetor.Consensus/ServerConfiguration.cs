@@ -1,29 +1,29 @@
 namespace Praetor.Consensus;
 
-/// <summary>Whether a server's voice counts. The numbers are HashiCorp Raft's.</summary>
+/// <summary>Whether a server counts towards the quorum. The numbers are HashiCorp Raft's.</summary>
 public enum Suffrage : byte
 {
     /// <summary>Votes, and its durable entries count towards commitment.</summary>
     Voter = 0,
 
-    /// <summary>Receives the log and never counts.</summary>
+    /// <summary>Receives the log, but does not count towards the quorum.</summary>
     NonVoter = 1,
 
-    /// <summary>Deprecated by HashiCorp Raft, still read: as a non-voter.</summary>
+    /// <summary>Deprecated in HashiCorp Raft, and treated as a non-voter.</summary>
     Staging = 2,
 }
 
-/// <summary>A member of the group.</summary>
-/// <param name="Id">Who it is, for life.</param>
+/// <summary>A server in the Raft configuration.</summary>
+/// <param name="Id">The server's permanent ID.</param>
 /// <param name="Address">Where it was last known to listen, host:port.</param>
-/// <param name="Suffrage">Whether it counts.</param>
+/// <param name="Suffrage">Whether the server votes.</param>
 public sealed record RaftServer(ServerId Id, string Address, Suffrage Suffrage);
 
-/// <summary>The members of the group, in the order in which they were added. Immutable.</summary>
+/// <summary>The Raft peers, in the order in which they were added. Immutable.</summary>
 /// <param name="Servers">All members; ids are unique.</param>
 public sealed record ServerConfiguration(IReadOnlyList<RaftServer> Servers)
 {
-    /// <summary>No servers: the group has not been founded, as far as this server knows.</summary>
+    /// <summary>The configuration of a server that has neither bootstrapped nor joined a cluster.</summary>
     public static ServerConfiguration Empty { get; } = new([]);
 
     /// <summary>The member of that id, or null.</summary>

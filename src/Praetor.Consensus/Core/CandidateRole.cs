@@ -3,7 +3,7 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>A server that asks for votes: first whether it would get them, then for them.</summary>
+/// <summary>A server that runs an election: first a pre-vote, then the real vote.</summary>
 internal sealed class CandidateRole : RoleState
 {
     private readonly RaftCore _core;
@@ -16,8 +16,10 @@ internal sealed class CandidateRole : RoleState
     private ulong _ownVoteSequence;
     private TimeSpan _giveUpAt;
 
-    /// <param name="isPreVote">Only asks; the term stays until a majority would vote for us (thesis, 9.6).</param>
-    /// <param name="isTransfer">The leader asked us to campaign: there is no need to ask first.</param>
+    /// <param name="isPreVote">
+    /// In a pre-vote, the term stays unchanged until a majority would vote for this server (thesis, 9.6).
+    /// </param>
+    /// <param name="isTransfer">The leader requested this election, so no pre-vote is needed.</param>
     /// <param name="attempt">How often this server has lost an election since it last knew a leader.</param>
     public CandidateRole(RaftCore core, bool isPreVote, bool isTransfer, int attempt = 0)
     {
@@ -42,7 +44,7 @@ internal sealed class CandidateRole : RoleState
         }
         else
         {
-            // Our own vote is a vote: it counts, and the others are asked, when it is on disk.
+            // The candidate counts its own vote, and sends its requests, only when that vote is on disk.
             _core.SaveState(new HardState(_core.Term.Next, _core.Self));
             _ownVoteSequence = _core.LastSequence;
         }
@@ -85,7 +87,7 @@ internal sealed class CandidateRole : RoleState
                 Refused(reply.From);
                 break;
             case RaftMessage.AppendEntries or RaftMessage.Heartbeat:
-                // Another has won this term.
+                // Another server has won the election of this term.
                 _core.BecomeFollower(message.Term, message.From);
                 _core.Role.Receive(message);
                 break;
@@ -103,9 +105,8 @@ internal sealed class CandidateRole : RoleState
     }
 
     /// <summary>
-    /// When those that can still grant their votes are no majority, waiting for them is of no use: it is tried again
-    /// soon, and later each time. So two servers that campaign at once cost the group some milliseconds, not an
-    /// election timeout.
+    /// Schedules an early retry, with backoff, if the remaining voters cannot form a majority. A split vote then costs
+    /// milliseconds instead of an election timeout.
     /// </summary>
     private void Refused(ServerId voter)
     {
@@ -134,7 +135,8 @@ internal sealed class CandidateRole : RoleState
 
     /// <summary>
     /// A voter that has lost its data may have held the only other copy of a committed entry, and would elect a server
-    /// that lacks it. Its vote counts only when every voter has granted its own: then no newer log is left anywhere.
+    /// that lacks it. Its vote therefore counts only in a unanimous election, which proves that no voter has a newer
+    /// log.
     /// </summary>
     private bool IsElected() =>
         CommitRule.IsMajority(_core.Configuration, id => _granted.Contains(id) && !_withoutLog.Contains(id))

@@ -1,17 +1,16 @@
 namespace Praetor.Consensus.Core;
 
-/// <summary>What a majority is, and what it agrees on. Pure formulas over the voters of a configuration.</summary>
+/// <summary>Quorum calculations over the voters of a configuration.</summary>
 internal static class CommitRule
 {
-    /// <summary>How many of a number of voters are a majority.</summary>
+    /// <summary>The quorum size for a number of voters.</summary>
     public static int Majority(int voters) => voters / 2 + 1;
 
     /// <summary>
-    /// The largest value that a majority of the voters has reached: the majority-th largest over all voters, those that
-    /// never answered included (as zero).
+    /// The largest value that a majority of the voters has reached. A voter that never responded counts as zero.
     /// </summary>
     /// <param name="configuration">The latest configuration in the log; non-voters in it do not count.</param>
-    /// <param name="reached">What each voter has reached: a durable match index, a round.</param>
+    /// <param name="reached">Returns a voter's value, such as its match index or its heartbeat round.</param>
     /// <returns>Zero when there is no voter.</returns>
     public static ulong ReachedByMajority(ServerConfiguration configuration, Func<ServerId, ulong> reached)
     {
@@ -40,7 +39,8 @@ internal static class CommitRule
         ReachedByMajority(configuration, id => agrees(id) ? 1UL : 0UL) == 1;
 
     /// <summary>
-    /// Whether a log is at least as new as another: the last term decides, the last index only between equals (5.4.1).
+    /// Whether a log is at least as up to date as another. The last terms are compared first, then the last indexes
+    /// (Raft paper, 5.4.1).
     /// </summary>
     public static bool IsUpToDate(Term lastTerm, LogIndex lastIndex, Term otherLastTerm, LogIndex otherLastIndex) =>
         lastTerm > otherLastTerm || (lastTerm == otherLastTerm && lastIndex >= otherLastIndex);

@@ -10,7 +10,7 @@ namespace Praetor.Consensus.Core;
 /// </summary>
 internal static class ConfigurationCodec
 {
-    // A server takes at least 20 bytes; a group of more than some dozens is of no use.
+    // A server takes at least 20 bytes. No useful cluster has more than a few dozen servers.
     private const int ServersMax = 1024;
 
     public static ReadOnlyMemory<byte> Encode(ServerConfiguration configuration)
@@ -34,7 +34,9 @@ internal static class ConfigurationCodec
         return output.WrittenMemory;
     }
 
-    /// <summary>The first entry of a group's log, the same on each server that founds it.</summary>
+    /// <summary>
+    /// The first log entry of a cluster. Every server that bootstraps the cluster writes the same entry.
+    /// </summary>
     public static LogEntry FirstEntry(ServerConfiguration configuration) =>
         new()
         {
@@ -64,7 +66,7 @@ internal static class ConfigurationCodec
         return output.WrittenSpan.ToArray();
     }
 
-    /// <exception cref="WireFormatException">The bytes are no configuration.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid configuration.</exception>
     public static ServerConfiguration Decode(ReadOnlySpan<byte> bytes)
     {
         var reader = new MsgPackReader(bytes);

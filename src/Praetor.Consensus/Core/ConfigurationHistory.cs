@@ -3,15 +3,15 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The configurations of the log that a truncation could still bring back. The latest is in force, committed or not
-/// (Ongaro's thesis, 4.1): applied later, two leaders in one term are possible.
+/// Keeps the configurations that a log truncation could bring back. The latest one takes effect even before it is
+/// committed, because otherwise a term could have two leaders (Ongaro's thesis, 4.1).
 /// </summary>
 internal sealed class ConfigurationHistory
 {
     private readonly List<(LogIndex Index, ServerConfiguration Configuration)> _entries = [];
 
-    /// <param name="based">What the snapshot says, or the empty configuration at index zero.</param>
-    /// <param name="entries">Those of the log after it, ascending.</param>
+    /// <param name="based">The snapshot's configuration, or the empty configuration at index zero.</param>
+    /// <param name="entries">The configurations in the log, in ascending order.</param>
     public ConfigurationHistory(
         (LogIndex Index, ServerConfiguration Configuration) based,
         IEnumerable<(LogIndex Index, ServerConfiguration Configuration)> entries
@@ -26,8 +26,8 @@ internal sealed class ConfigurationHistory
     public LogIndex LatestIndex => _entries[^1].Index;
 
     /// <summary>
-    /// Whether a server may campaign: it is a voter in a configuration that may still be the group's. One whose own
-    /// demotion is not committed must, or no server whose log is as new as its own could be elected (thesis, 4.2.2).
+    /// Whether a server may start an election, because it is a voter in any configuration that may still apply. This
+    /// includes a server whose demotion is uncommitted, which may have the only log that can win (thesis, 4.2.2).
     /// </summary>
     public bool MayLead(ServerId id)
     {
@@ -59,7 +59,7 @@ internal sealed class ConfigurationHistory
         Invariant.Check(LatestIndex < index || _entries.Count == 1, "A committed configuration is never truncated.");
     }
 
-    /// <summary>Forgets what a committed entry has made final.</summary>
+    /// <summary>Drops the configurations that a committed configuration has replaced.</summary>
     public void CommittedTo(LogIndex commit)
     {
         while (_entries.Count > 1 && _entries[1].Index <= commit)
@@ -68,7 +68,9 @@ internal sealed class ConfigurationHistory
         }
     }
 
-    /// <summary>Forgets all, because a snapshot replaces the log. <see cref="Reset"/> must follow.</summary>
+    /// <summary>
+    /// Drops all configurations, because a snapshot replaces the log. <see cref="Reset"/> must follow.
+    /// </summary>
     public void Clear() => _entries.Clear();
 
     /// <summary>Starts again from a snapshot.</summary>

@@ -1,7 +1,8 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The core's options. Only the three times can change; they are as in <see cref="Driver.RaftOptions"/>.
+/// The core's options. Only the heartbeat interval, the election timeout and the leader lease can change at runtime.
+/// See <see cref="Driver.RaftOptions"/>.
 /// </summary>
 internal sealed record CoreOptions
 {
@@ -12,20 +13,20 @@ internal sealed record CoreOptions
 
     public TimeSpan HeartbeatInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>After this time without an answer, a follower that lacks entries is asked again for its log.</summary>
+    /// <summary>How long the leader waits before it probes a follower that lacks entries again.</summary>
     public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromMilliseconds(100);
 
     /// <summary>
-    /// How often a follower that has all entries is asked for its log. A restarted one gives no stale answers until
-    /// then.
+    /// How often the leader probes a follower that has all entries. A restarted follower serves no stale reads until it
+    /// has been probed.
     /// </summary>
     public TimeSpan IdleProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// Over how long the campaigns of servers are spread that notice the end of their leader together. An election
-    /// takes some milliseconds, so the second seldom begins during the first.
+    /// The maximum random delay of an election when all servers notice together that the leader has exited. An election
+    /// takes a few milliseconds, so two elections rarely overlap.
     /// </summary>
     public TimeSpan CampaignSpread { get; init; } = TimeSpan.FromMilliseconds(100);
 
@@ -45,15 +46,15 @@ internal sealed record CoreOptions
     public int BatchBytesMax { get; init; } = 1 << 20;
 
     /// <summary>
-    /// How many entries stay in memory when they are durable and handed over: a follower that is a little behind is
-    /// served without the disk. 4096 are a few milliseconds of full load.
+    /// How many entries stay cached after they are durable and passed to the state machine. The cache serves slightly
+    /// lagging followers without disk reads. 4096 entries are a few milliseconds of full load.
     /// </summary>
     public int KeptEntriesMax { get; init; } = KeptEntriesDefault;
 
     public long KeptBytesMax { get; init; } = KeptBytesDefault;
 
     /// <summary>
-    /// How many uncommitted entries a leader accepts before it answers proposals with Busy: half a second (a lease
+    /// How many uncommitted entries a leader accepts before it rejects proposals with Busy: half a second (a lease
     /// without quorum) at 100,000 entries a second, rounded up.
     /// </summary>
     public int UncommittedMax { get; init; } = 65536;

@@ -4,18 +4,17 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The writes that were requested and not confirmed, the last entry that each will make durable, and the messages that
-/// wait for them.
+/// Tracks the unconfirmed disk writes, the last entry of each write, and the messages that wait for the writes.
 /// </summary>
 internal sealed class DurabilityQueue
 {
     private readonly List<PendingWrite> _pending = [];
     private readonly Queue<(ulong Sequence, RaftMessage Message)> _heldBack = new();
 
-    /// <summary>The newest write asked for; they are numbered from 1.</summary>
+    /// <summary>The sequence number of the last requested write. Numbers start at 1.</summary>
     public ulong Last { get; private set; }
 
-    /// <summary>The newest write that is durable, and all before it.</summary>
+    /// <summary>All writes up to this sequence number are durable.</summary>
     public ulong Persisted { get; private set; }
 
     public bool IsIdle => _pending.Count == 0;
@@ -23,17 +22,17 @@ internal sealed class DurabilityQueue
     /// <summary>When the oldest unconfirmed write was requested; null if there is none.</summary>
     public TimeSpan? OldestSince => _pending.Count > 0 ? _pending[0].Since : null;
 
-    /// <summary>A new write is requested.</summary>
+    /// <summary>Registers a new write and returns its sequence number.</summary>
     public ulong Begin(TimeSpan now)
     {
         _pending.Add(new PendingWrite(++Last, now));
         return Last;
     }
 
-    /// <summary>The newest write holds an entry.</summary>
+    /// <summary>Records that the newest write contains an entry.</summary>
     public void Appended(LogIndex index) => _pending[^1].LastEntry = index;
 
-    /// <summary>Entries from an index on were truncated: writes that hold them no longer make them durable.</summary>
+    /// <summary>Records a truncation, so that pending writes do not report the removed entries as durable.</summary>
     public void TruncatedFrom(LogIndex index)
     {
         foreach (var pending in _pending)
@@ -45,8 +44,8 @@ internal sealed class DurabilityQueue
         }
     }
 
-    /// <summary>The writes up to one are durable.</summary>
-    /// <returns>The last entry that they made durable; null if they held none that still counts.</returns>
+    /// <summary>Marks all writes up to a sequence number as durable.</summary>
+    /// <returns>The last entry that these writes made durable, or null if there is none.</returns>
     public LogIndex? Complete(ulong sequence)
     {
         Invariant.Check(sequence <= Last, "Only what was asked for is confirmed.");

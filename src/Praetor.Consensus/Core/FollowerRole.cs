@@ -21,9 +21,9 @@ internal sealed class FollowerRole : RoleState
     private (LogIndex Commit, TimeSpan At)? _goal;
 
     /// <param name="isStart">
-    /// The process has just started, and was in a group before. It may have answered a leader just before, whose lease
-    /// relies on this server giving no vote for an election timeout, and has forgotten it. So it acts as if it had
-    /// heard from a leader now, unless its <see cref="LeaderSearch"/> shows that there is none.
+    /// Whether the process has just restarted with existing Raft state. A leader's lease may still rely on this server
+    /// not voting for an election timeout. The server therefore acts as if it had just heard from a leader, unless its
+    /// <see cref="LeaderSearch"/> shows that there is none.
     /// </param>
     public FollowerRole(RaftCore core, ServerId? leader, bool isStart)
     {
@@ -78,8 +78,8 @@ internal sealed class FollowerRole : RoleState
     public void PostponeElection() => _campaignAt = _core.Now + _core.RandomElectionTimeout();
 
     /// <summary>
-    /// The leader's process has ended: it cannot rely on this server any more, and this server need not wait for it. A
-    /// random moment later it campaigns, since the others have noticed the same.
+    /// Handles the exit of the leader's process. No lease relies on this server any more, so it starts an election
+    /// early. The delay is random, because the other followers have noticed the exit too.
     /// </summary>
     public void LeaderEnded(ServerId leader)
     {
@@ -90,15 +90,15 @@ internal sealed class FollowerRole : RoleState
         }
     }
 
-    /// <summary>There is no leader, and all know it at about the same time.</summary>
+    /// <summary>Schedules an early election, for when all servers learn at once that there is no leader.</summary>
     public void CampaignSoon() => _campaignAt = _core.IsOnlyVoter ? _core.Now : _core.Now + _core.RandomSpread();
 
     public void ReceiveSearchReply(RaftMessage.VoteReply reply)
     {
         if (_search?.IsCompletedBy(reply) == true)
         {
-            // One after another, because processes that start are slow, and campaigns that overlap can cost an election
-            // timeout.
+            // The servers start their elections one after another. A starting process is slow, and overlapping
+            // elections can cost an election timeout.
             var place = _core
                 .Configuration.Servers.TakeWhile(it => it.Id != _core.Self)
                 .Count(static it => it.Suffrage == Suffrage.Voter);
@@ -117,8 +117,7 @@ internal sealed class FollowerRole : RoleState
 
         if (!_core.Configurations.MayLead(_core.Self))
         {
-            // A non-voter does not campaign. It forgets the leader that it has not heard from, so that clients learn of
-            // it.
+            // A non-voter starts no election. It forgets the silent leader, so that clients see that there is none.
             _leader = null;
             PostponeElection();
             return;
@@ -143,11 +142,13 @@ internal sealed class FollowerRole : RoleState
                 _core.Become(new CandidateRole(_core, isPreVote: false, isTransfer: true));
                 break;
             default:
-                break; // Answers to what this server was before.
+                break; // Late replies to requests from an earlier role.
         }
     }
 
-    /// <summary>The leader of the current term was heard; <see cref="LeaderClaim"/> has been checked.</summary>
+    /// <summary>
+    /// Records a message from the current leader. The caller has checked the <see cref="LeaderClaim"/>.
+    /// </summary>
     public void Heard(ServerId leader)
     {
         _leader = leader;
@@ -156,7 +157,7 @@ internal sealed class FollowerRole : RoleState
         PostponeElection();
     }
 
-    /// <summary>The answer to the heartbeat of this server's leader, or of an old one.</summary>
+    /// <summary>Builds the reply to a heartbeat from the current leader or from a former one.</summary>
     public static RaftMessage.HeartbeatReply ReplyTo(RaftCore core, RaftMessage.Heartbeat heartbeat, bool isSuccess) =>
         new(core.Self, heartbeat.From, core.Term)
         {
@@ -165,7 +166,9 @@ internal sealed class FollowerRole : RoleState
             ReplyTo = heartbeat.ReplyTo,
         };
 
-    /// <summary>The answer to entries that do not fit, or come from an old leader.</summary>
+    /// <summary>
+    /// Builds the rejection of entries that do not match this log, or that come from a former leader.
+    /// </summary>
     public static RaftMessage.AppendReply Refusal(RaftCore core, RaftMessage.AppendEntries append) =>
         new(core.Self, append.From, core.Term)
         {
@@ -176,14 +179,14 @@ internal sealed class FollowerRole : RoleState
         };
 
     /// <remarks>
-    /// 1. The entry before must match, or nothing is taken (5.3). What our snapshot covers matches, unless the leader
-    ///    has an entry of a later term there.
-    /// 2. Entries that we have are skipped, whatever comes behind them: a message may be old, and truncating what it
-    ///    does not mention would lose what was acknowledged since. Only a real conflict truncates.
-    /// 3. The commit index goes no further than what this message proves to match.
-    /// 4. The answer claims durability, and waits for it.
-    /// A leader that lacks a committed entry has lost data, or is none. Its entries are refused: what is committed is
-    /// never truncated.
+    /// 1. The previous entry must match, or the request is rejected (Raft paper, 5.3). Entries that the snapshot covers
+    ///    count as matching, unless the leader's entry has a later term.
+    /// 2. Entries that the log already has are skipped. Only a real conflict truncates the log, because a delayed
+    ///    message must not remove entries that were acknowledged since.
+    /// 3. The commit index advances only as far as this message proves that the logs match.
+    /// 4. The reply is sent when the entries are durable.
+    /// A sender that lacks a committed entry has lost data or is not the leader. Its entries are rejected, because
+    /// committed entries are never truncated.
     /// </remarks>
     private void Append(RaftMessage.AppendEntries append)
     {
@@ -215,7 +218,7 @@ internal sealed class FollowerRole : RoleState
                 continue;
             }
 
-            // True for the first new entry only, if at all: the terms of those behind it do not fall.
+            // This can be true only for the first new entry, because the terms of later entries never decrease.
             if (entry.Index <= _core.Commit || entry.Term < log.TermAt(entry.Index.Previous))
             {
                 RefuseContradiction(append, entry.Index);
@@ -267,7 +270,10 @@ internal sealed class FollowerRole : RoleState
         }
     }
 
-    /// <summary>Terms never fall along a log, so the message's last entry that the snapshot covers decides.</summary>
+    /// <summary>
+    /// Terms never decrease within a log, so it is enough to check the last entry of the message that the snapshot
+    /// covers.
+    /// </summary>
     private bool ContradictsSnapshot(RaftMessage.AppendEntries append)
     {
         var log = _core.Log;

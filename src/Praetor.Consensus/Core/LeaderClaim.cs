@@ -1,22 +1,22 @@
 namespace Praetor.Consensus.Core;
 
-/// <summary>A server sends entries, heartbeats or a snapshot, and so claims to lead in a term.</summary>
+/// <summary>The claim to be the leader, which a server makes by sending entries, heartbeats or a snapshot.</summary>
 /// <param name="From">The sender.</param>
-/// <param name="Term">The term that it claims to lead in; not below this server's.</param>
+/// <param name="Term">The sender's term, which is at least this server's term.</param>
 internal readonly record struct LeaderClaim(ServerId From, Term Term)
 {
-    // An election takes milliseconds, so a group needs years for this many. A term near the largest number would end
-    // all elections.
+    // Elections take milliseconds, so a cluster needs years for this many. A term near the maximum value would prevent
+    // all further elections.
     private const ulong TermsAheadMax = 1UL << 32;
 
     public static bool IsTooFarAhead(Term term, Term own) =>
         term.Value > own.Value && term.Value - own.Value > TermsAheadMax;
 
-    /// <summary>Why the claim cannot be true; null if it may be.</summary>
+    /// <summary>Returns the reason why the claim is invalid, or null if it may be valid.</summary>
     /// <remarks>
-    /// A leader that is not in the configuration cannot be refused in general: this server may lack the entry that
-    /// added it (thesis, 4.1). It is refused while this server knows a leader of its group. If that leader is gone,
-    /// this server forgets it within two election timeouts, and then accepts the new one.
+    /// A leader may be missing from the configuration only because this server lacks the entry that added it (thesis,
+    /// 4.1). Such a leader is therefore rejected only while this server knows a leader from its configuration. If the
+    /// known leader is gone, this server forgets it within two election timeouts, and then accepts the new one.
     /// </remarks>
     /// <param name="group">The latest configuration of this server.</param>
     /// <param name="own">This server's term.</param>
@@ -28,8 +28,8 @@ internal readonly record struct LeaderClaim(ServerId From, Term Term)
             return $"its term {Term} is too far ahead of this server's term {own}";
         }
 
-        // A leader that is known by its address only, because the configuration does not have it yet, may come with its
-        // ID next.
+        // A leader that is not in the configuration yet may be known only by its address. Its next message may carry
+        // its ID.
         if (leader is not { } known || known == From || group.Find(known) is null)
         {
             return null;

@@ -2,27 +2,28 @@ namespace Praetor.Consensus.Core;
 
 /// <summary>Decides whether a leader still reaches a majority, and must step down otherwise (thesis, 6.2).</summary>
 /// <remarks>
-/// A leader whose own process stood still has heard no answers because it has sent no heartbeats. Stepping down would
-/// cost an election timeout, although the followers still wait for it. So it asks them once more. It cannot know
-/// whether they have elected another, so it answers no reads until a majority has answered a heartbeat from after the
-/// stall: answers from before it may still be in its sockets.
+/// A leader whose process was paused has no recent responses, because it sent no heartbeats. Stepping down would cost
+/// an election timeout, so it first sends another round of heartbeats. The followers may have elected another leader,
+/// so it serves no reads until a majority has responded to that round. Older responses may still be in its sockets, and
+/// do not count.
 /// </remarks>
 internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDictionary<ServerId, Progress> followers)
 {
     private TimeSpan _tickedAt = core.Now;
 
-    // After a stall: until when the followers may take to answer, and the round of heartbeats that they must answer.
+    // After a stall, the followers must respond to this heartbeat round by this deadline.
     private TimeSpan _responsesDueAt;
     private ulong? _requestedRound;
 
-    /// <summary>The lease has run out during a stall of this server, and the followers are being asked.</summary>
+    /// <summary>Whether the lease expired during a stall of this server, and a quorum has not yet renewed it.</summary>
     public bool IsInDoubt => _requestedRound is not null;
 
-    /// <returns>Whether this server goes on leading.</returns>
+    /// <returns>Whether this server remains the leader.</returns>
     public bool Tick()
     {
-        // Ticks are a small part of a lease apart. After two election timeouts every follower that runs has campaigned,
-        // and sessions need the new time to live that an election gives them.
+        // Ticks normally come many times per lease, so a long gap means a stall. A stall of two election timeouts gets
+        // no grace period. By then every running follower has started an election, and sessions need the TTL reset that
+        // a new election brings.
         var (gap, options) = (core.Now - _tickedAt, core.Options);
         _tickedAt = core.Now;
         if (!IsInDoubt && gap > options.LeaderLease / 2 && gap < options.ElectionTimeout * 2)
@@ -48,7 +49,7 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         return false;
     }
 
-    /// <summary>A follower has answered a heartbeat.</summary>
+    /// <summary>Called when a follower has responded to a heartbeat.</summary>
     public void RecordResponse()
     {
         if (_requestedRound is { } requested && reads.ConfirmedRound(followers) >= requested)
@@ -62,9 +63,9 @@ internal sealed class LeaderLease(RaftCore core, LeaderReads reads, IReadOnlyDic
         || CommitRule.IsMajority(core.Configuration, id => id == core.Self || Counts(followers[id]));
 
     /// <summary>
-    /// Followers with a restore that this leader cannot replace yet do not count. If it needs them for a majority, it
-    /// can never commit, and makes room for one of them. That one is elected only by a majority without entries of a
-    /// later term.
+    /// A follower does not count while it holds a restore that this leader cannot replace yet. A leader that needs such
+    /// followers for its quorum can never commit, so it steps down. Such a follower can be elected only by a majority
+    /// that has no entries of a later term.
     /// </summary>
     private bool Counts(Progress follower) =>
         IsResponding(follower) && (follower.ContradictedTerm is not { } term || term < core.Log.TermAt(core.Commit));

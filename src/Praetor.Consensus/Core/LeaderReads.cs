@@ -78,7 +78,7 @@ internal sealed class LeaderReads(RaftCore core)
         _waiting.RemoveAll(waiting => waiting.Round <= confirmed);
     }
 
-    /// <summary>The leadership is over.</summary>
+    /// <summary>Fails all waiting reads, because the leadership is lost.</summary>
     public void Lost()
     {
         foreach (var (request, _, _) in _waiting)

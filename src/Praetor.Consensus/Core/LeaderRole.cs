@@ -5,8 +5,8 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// The leader of a term: takes proposals, replicates the log to the followers, commits what a majority holds durably,
-/// and steps down when a majority does not answer or its own disk has stalled.
+/// The leader of a term. It accepts proposals, replicates the log, and commits the entries that a majority has stored.
+/// It steps down when a majority stops responding or its own disk stalls.
 /// </summary>
 internal sealed class LeaderRole : RoleState
 {
@@ -19,8 +19,8 @@ internal sealed class LeaderRole : RoleState
     private readonly LogIndex _firstOfTerm;
     private TimeSpan _tickedAt;
 
-    // Reads wait for this entry: the first of the term, or the first behind a restored state, which may be lost until
-    // that entry is committed.
+    // Reads wait for this entry, which is the first of the term or the first after a restore. A restore can be lost
+    // until that entry is committed.
     private LogIndex _firstReadable;
 
     public LeaderRole(RaftCore core)
@@ -38,8 +38,8 @@ internal sealed class LeaderRole : RoleState
     public override ServerId? Leader => _core.Self;
 
     /// <summary>
-    /// A heartbeat is at most a quarter late. What a follower lacks is not delayed until the next heartbeat. A server
-    /// alone only sees whether its disk has stalled, and has nothing to do while the disk has no write to complete.
+    /// A heartbeat is late by at most a quarter of its interval, and a lagging follower makes a tick due at once. A
+    /// single server needs ticks only while a write is pending, to detect a stalled disk.
     /// </summary>
     public override TimeSpan TickAt =>
         _followers.Count == 0 ? NextLookAtDisk
@@ -61,11 +61,12 @@ internal sealed class LeaderRole : RoleState
     }
 
     /// <summary>
-    /// Whether an entry of this term is committed: before, what earlier leaders committed is not known.
+    /// Whether an entry of this term is committed. Until then, the leader does not know which entries earlier leaders
+    /// committed.
     /// </summary>
     public bool IsReady => _core.Commit >= _firstOfTerm;
 
-    /// <summary>Whether another server may have been elected while this one stood still.</summary>
+    /// <summary>Whether another server may have been elected while this one was stalled.</summary>
     public bool IsInDoubt => _lease.IsInDoubt;
 
     /// <summary>When a quorum last responded. A leader notices only later that it has lost its quorum.</summary>
@@ -74,14 +75,15 @@ internal sealed class LeaderRole : RoleState
             ? new TimeSpan((long)CommitRule.ReachedByMajority(_core.Configuration, LastResponseTicks))
             : null;
 
-    /// <summary>What is known of the followers, in the order of their ids.</summary>
+    /// <summary>The replication progress of each follower, sorted by ID.</summary>
     public IReadOnlyDictionary<ServerId, Progress> Followers => _followers;
 
     public override void Enter()
     {
         FollowConfiguration();
 
-        // Commits what predecessors left behind: only entries of the own term commit by counting (5.4.2).
+        // The no-op commits the entries of earlier terms. Counting replicas commits only entries of the current term
+        // (Raft paper, 5.4.2).
         Append(LogEntryType.Noop, default, default);
     }
 
@@ -90,8 +92,8 @@ internal sealed class LeaderRole : RoleState
         _tickedAt = _core.Now;
         if (!_lease.Tick() || (_core.IsDiskStalled && !_core.IsOnlyVoter))
         {
-            // A leader that cannot reach a majority, or cannot write, makes room for another (6.2 of the thesis). The
-            // only voter keeps leading: no other server could, and its state is the newest, so that reads can go on.
+            // A leader steps down if it cannot reach a majority or cannot write (thesis, 6.2). A sole voter remains the
+            // leader, because no other server can take over, and it can still serve reads.
             _core.BecomeFollower(_core.Term, leader: null);
             return;
         }
@@ -115,7 +117,7 @@ internal sealed class LeaderRole : RoleState
     {
         if (!_followers.TryGetValue(message.From, out var follower))
         {
-            return; // The answer of a server that has left.
+            return; // The sender has left the configuration.
         }
 
         switch (message)
@@ -155,7 +157,7 @@ internal sealed class LeaderRole : RoleState
         }
     }
 
-    /// <summary>Our own disk is a voter like the others, counted at what it holds durably.</summary>
+    /// <summary>The leader counts towards the quorum only with the entries that are durable on its own disk.</summary>
     public override void Persisted() => AdvanceCommit();
 
     public void Requested(RaftRequest request)
@@ -187,7 +189,7 @@ internal sealed class LeaderRole : RoleState
         }
     }
 
-    /// <summary>Answers from the driver about what it was asked to fetch or to ship.</summary>
+    /// <summary>Handles the driver's report that a log read or a snapshot transfer has finished.</summary>
     public void FollowerDataReady(RaftInput input)
     {
         switch (input)
@@ -202,8 +204,7 @@ internal sealed class LeaderRole : RoleState
     }
 
     /// <summary>
-    /// A restored state is on this server's disk: adopts it as the new state and sends it to the followers as a
-    /// snapshot.
+    /// Adopts a restored snapshot that is now on disk. Replication then sends the snapshot to the followers.
     /// </summary>
     public void RestoreReady(RaftInput.RestoreReady ready)
     {
@@ -215,7 +216,7 @@ internal sealed class LeaderRole : RoleState
         }
     }
 
-    /// <summary>Ships what the batch has brought.</summary>
+    /// <summary>Sends the entries, heartbeats and probes that are due after a batch of inputs.</summary>
     public void Flush()
     {
         _restoration.Flush();
@@ -225,7 +226,7 @@ internal sealed class LeaderRole : RoleState
         {
             while (follower.Next <= _core.Log.Last && follower.CanSend(IsBatchFull(follower)) && ShipNext(id, follower))
             {
-                // As long as there is something to ship, and room for it.
+                // The loop's condition sends batches while entries remain and the pipeline has room.
             }
 
             if (isRoundDue)
@@ -321,8 +322,8 @@ internal sealed class LeaderRole : RoleState
         _core.CommitTo(reached);
         if (reached >= _core.Configurations.LatestIndex && _core.Configuration.Find(_core.Self) is null)
         {
-            // The removal of this server is committed: it is no longer part of the group. Without a successor, the
-            // others would wait for an election timeout, since this process lives on.
+            // This server's removal is committed. It asks a successor to start an election. Its process keeps running,
+            // so the other servers would otherwise wait for an election timeout.
             _transfer.SendToSuccessor(_followers);
             _core.BecomeFollower(_core.Term, leader: null);
         }
@@ -380,8 +381,8 @@ internal sealed class LeaderRole : RoleState
             return; // The follower has moved on, or the entries are compacted: the next flush sends what it needs.
         }
 
-        // A log that is no longer as it was when it was read (this server lost and regained leadership since) is read
-        // again.
+        // The log may have changed since the read, if this server lost and regained the leadership. The entries are
+        // then read again.
         if (read.Entries is { Count: > 0 } entries && entries.All(entry => _core.Log.TermAt(entry.Index) == entry.Term))
         {
             Ship(read.Peer, follower, entries);
@@ -389,9 +390,9 @@ internal sealed class LeaderRole : RoleState
     }
 
     /// <summary>
-    /// A follower that lacks entries is asked when it was sent nothing for a while: something may be lost. One that has
-    /// them all is sent the commit index, if no later entries have carried it; and again from time to time, because it
-    /// may have restarted or lost its data.
+    /// A follower that lacks entries is probed after a quiet interval, because a message may have been lost. A follower
+    /// with all entries is probed to send it a new commit index. It is also probed periodically, because it may have
+    /// restarted or lost its data.
     /// </summary>
     private bool IsProbeDue(Progress follower) =>
         follower.Match < _core.Log.Last
@@ -400,7 +401,7 @@ internal sealed class LeaderRole : RoleState
 
     /// <summary>
     /// A read may wait on the follower until it has applied the read index, so the commit index must not wait for the
-    /// next tick. Only entries that the follower has confirmed count: one that does not answer is not sent a message
+    /// next tick. Only entries that the follower has confirmed count, so an unresponsive follower is not sent a message
     /// for each read.
     /// </summary>
     private bool IsCommitAwaited(Progress follower) =>
@@ -415,21 +416,19 @@ internal sealed class LeaderRole : RoleState
         follower.LastHeartbeat = _core.Now;
     }
 
-    /// <summary>
-    /// Asks whether the follower has the entry before the next, which shows early what was lost on the way.
-    /// </summary>
+    /// <summary>Sends an empty AppendEntries request, which detects lost messages early.</summary>
     private void SendProbe(ServerId id, Progress follower)
     {
         if (follower.Next.Previous < _core.Log.Previous)
         {
-            // Compacted, so it cannot be asked, and what is in flight may be lost for good (regression: seed 49): begin
-            // again, which leads to a snapshot.
+            // The previous entry is compacted, so it cannot be probed, and the batches in flight may be lost. Restart
+            // from the match index, which leads to a snapshot (regression: seed 49).
             follower.BeginProbe(follower.Match.Next);
             return;
         }
 
-        // Also the retry of a probe that was lost. Its entries follow the answer: on a slow link, a copy of them for
-        // each retry would fill the link.
+        // This also retries a lost probe. Entries are sent only after the response, because a copy in every retry would
+        // fill a slow link.
         Ship(id, follower, []);
     }
 

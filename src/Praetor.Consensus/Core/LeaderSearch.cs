@@ -1,12 +1,11 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Finds out for a server that has just started that there is no leader whose lease could rely on it: every other voter
-/// has said since the start that it neither leads nor follows. A majority would not do, because the one that is silent
-/// may be the leader.
+/// Lets a server that has just started verify that no leader's lease relies on it. Every other voter must report that
+/// it knows no leader. A majority is not enough, because a silent server may be the leader.
 /// </summary>
 /// <remarks>
-/// The question is a pre-vote, which changes nothing at its receiver. Consul's servers never give the answer.
+/// The request is a pre-vote, which has no side effects. Consul's servers never report that they know no leader.
 /// </remarks>
 internal sealed class LeaderSearch(RaftCore core)
 {
@@ -36,7 +35,7 @@ internal sealed class LeaderSearch(RaftCore core)
         }
     }
 
-    /// <returns>True once: for the last answer that was missing, unless the search has stopped.</returns>
+    /// <returns>True only for the last missing reply, and only if the search is still running.</returns>
     public bool IsCompletedBy(RaftMessage.VoteReply reply) =>
         NextProbeAt != TimeSpan.MaxValue && reply.HasNoLeader && _leaderless.Add(reply.From) && !Pending.Any();
 

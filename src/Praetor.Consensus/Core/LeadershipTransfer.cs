@@ -1,8 +1,8 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Hands the leadership over (thesis, 3.10): takes no proposals, waits until the target has every entry, sends it
-/// TimeoutNow, and gives up after an election timeout.
+/// Transfers the leadership (thesis, 3.10). The leader stops accepting proposals, waits until the target has every
+/// entry, and sends TimeoutNow. The transfer fails after an election timeout.
 /// </summary>
 internal sealed class LeadershipTransfer(RaftCore core)
 {
@@ -54,7 +54,7 @@ internal sealed class LeadershipTransfer(RaftCore core)
         }
     }
 
-    /// <summary>Has the most up-to-date voter campaign now; this server steps down without waiting for it.</summary>
+    /// <summary>Asks the most up-to-date voter to start an election, without waiting for the result.</summary>
     public void SendToSuccessor(IReadOnlyDictionary<ServerId, Progress> followers)
     {
         if (MostUpToDateVoter(followers) is { } successor)
@@ -63,7 +63,9 @@ internal sealed class LeadershipTransfer(RaftCore core)
         }
     }
 
-    /// <summary>This server no longer leads: the transfer has succeeded.</summary>
+    /// <summary>
+    /// Called when this server stops leading. The transfer counts as successful if TimeoutNow was sent.
+    /// </summary>
     public void Lost()
     {
         if (_request is not null)

@@ -4,13 +4,12 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// What the core knows of its log: where it begins and ends, the term of every entry, and the newest entries
-/// themselves. Entries that are durable and handed to the state machine leave memory; the driver reads them back for
-/// followers that lag.
+/// The core's view of the log: its bounds, the term of every entry, and the newest entries themselves. Entries that are
+/// durable and handed to the state machine leave memory; the driver reads them back for followers that lag.
 /// </summary>
 internal sealed class LogTail
 {
-    // The first index of each term, ascending in both. Elections are rare, so this is short.
+    // The first index of each term, in ascending order. Elections are rare, so the list is short.
     private readonly List<(LogIndex First, Term Term)> _terms;
     private readonly Deque<LogEntry> _kept = new();
     private long _keptBytes;
@@ -43,7 +42,7 @@ internal sealed class LogTail
     /// <summary>The first entry held in memory; the one after the last if none is.</summary>
     public LogIndex FirstKept => _kept.Count > 0 ? _kept[0].Index : Last.Next;
 
-    /// <summary>The term of an entry, or of <see cref="Previous"/>; null where this log does not say.</summary>
+    /// <summary>The term of an entry, or of <see cref="Previous"/>. Null if the index is outside the log.</summary>
     public Term? TermAt(LogIndex index)
     {
         if (index == Previous)
@@ -66,8 +65,8 @@ internal sealed class LogTail
     }
 
     /// <summary>
-    /// The last entry up to an index whose term is not above another; <see cref="Previous"/> if there is none. A log
-    /// whose entry at the index is of that term can match this one no later.
+    /// Returns the last entry whose index and term do not exceed the given ones, or <see cref="Previous"/> if there is
+    /// none. Another log with that term at that index cannot match this log beyond the result.
     /// </summary>
     public LogIndex LastUpTo(Term term, LogIndex index)
     {
@@ -100,7 +99,7 @@ internal sealed class LogTail
         Last = entry.Index;
     }
 
-    /// <summary>Forgets an entry and all after it.</summary>
+    /// <summary>Removes an entry and all later entries.</summary>
     public void TruncateFrom(LogIndex index)
     {
         Invariant.Check(index > Previous, "What a snapshot covers is never truncated.");
@@ -151,7 +150,7 @@ internal sealed class LogTail
         }
     }
 
-    /// <summary>Forgets everything: a snapshot covers all up to an index.</summary>
+    /// <summary>Empties the log, so that it continues after a snapshot.</summary>
     public void Reset(LogIndex index, Term term)
     {
         _terms.Clear();
@@ -160,7 +159,9 @@ internal sealed class LogTail
         (Previous, PreviousTerm, Last, Durable) = (index, term, index, index);
     }
 
-    /// <summary>Takes entries from memory, from an index, within the bounds of a batch.</summary>
+    /// <summary>
+    /// Returns a batch of cached entries. The first entry is included even if it exceeds the byte limit.
+    /// </summary>
     public List<LogEntry> Take(LogIndex from, int entriesMax, long bytesMax)
     {
         var taken = new List<LogEntry>();
@@ -179,7 +180,7 @@ internal sealed class LogTail
         return taken;
     }
 
-    /// <summary>Adds the entries in memory of a range to a list.</summary>
+    /// <summary>Appends the cached entries of a range to a list.</summary>
     public void CopyKept(LogIndex from, LogIndex to, List<LogEntry> destination)
     {
         for (var index = LogIndex.Max(from, FirstKept); index <= to; index = index.Next)
@@ -189,8 +190,8 @@ internal sealed class LogTail
     }
 
     /// <summary>Removes old entries from memory that are durable and were handed to the state machine.</summary>
-    /// <param name="handedOver">What the state machine has been given.</param>
-    /// <param name="options">Its bounds on what is kept.</param>
+    /// <param name="handedOver">The last entry that was passed to the state machine.</param>
+    /// <param name="options">Contains the cache limits.</param>
     public void Evict(LogIndex handedOver, CoreOptions options)
     {
         var upTo = LogIndex.Min(Durable, handedOver);

@@ -1,12 +1,12 @@
 namespace Praetor.Consensus.Core;
 
-/// <summary>A change of one server; with more at a time, two majorities could have no server in common.</summary>
+/// <summary>Changes one server. If several changed at once, the old and the new majority might not overlap.</summary>
 internal abstract record MembershipChange
 {
     /// <summary>Adds a server, or gives a known one another suffrage or address.</summary>
     internal sealed record Put(RaftServer Server) : MembershipChange;
 
-    /// <summary>Takes a server out of the group.</summary>
+    /// <summary>Removes a server from the Raft configuration.</summary>
     internal sealed record Remove(ServerId Id) : MembershipChange;
 
     /// <summary>

@@ -1,20 +1,19 @@
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Refuses messages that no correct member of the group sends, and reports them to the driver, which logs them. What
-/// arrives from others never breaks an invariant: the server port may be open to anyone, and one message must not end
-/// this server.
+/// Rejects messages that no correct Raft peer sends, and reports them to the driver for logging. The server port may be
+/// open to anyone, so a message must never break an invariant and terminate this server.
 /// </summary>
 internal static class MessageCheck
 {
-    /// <returns>Whether the message was refused, and must not be processed.</returns>
+    /// <returns>Whether the message was rejected, and must not be processed.</returns>
     public static bool TryRefuse(RaftCore core, RaftMessage message)
     {
         var reason = message switch
         {
             _ when message.Term < core.Term => null, // The reply names our term.
             RaftMessage.AppendEntries or RaftMessage.Heartbeat => FaultOfLeader(core, message.From, message.Term),
-            // Servers with an old version of HashiCorp Raft do not name themselves in it.
+            // Old versions of HashiCorp Raft do not identify the sender of this request.
             RaftMessage.TimeoutNow when message.From.Value.Length > 0 && IsUnknown(core, message.From) =>
                 "it asks this server to start an election, but is not in the Raft configuration",
             _ when LeaderClaim.IsTooFarAhead(message.Term, core.Term) =>
@@ -37,14 +36,16 @@ internal static class MessageCheck
             ? "it has the ID of this server"
             : new LeaderClaim(from, term).FaultOf(core.Configuration, core.Term, core.Role.Leader);
 
-    /// <summary>Whether a sender is not in the group, while this server knows a leader of it.</summary>
+    /// <summary>Whether the sender is missing from the configuration, while the known leader is in it.</summary>
     public static bool IsUnknown(RaftCore core, ServerId from) =>
         core.Role.Leader is { } leader
         && leader != from
         && core.Configuration.Find(leader) is not null
         && core.Configuration.Find(from) is null;
 
-    /// <summary>Reports a message, and answers it if it is a request: each gets one reply.</summary>
+    /// <summary>
+    /// Reports an invalid message. A request also gets a rejection, because its sender expects a reply.
+    /// </summary>
     public static void Refuse(RaftCore core, RaftMessage message, string reason)
     {
         core.Effects.Refusals.Add((message.From, reason));

@@ -8,27 +8,27 @@ internal enum ProgressMode
     /// <summary>The leader searches for the last entry that both logs have: one message at a time.</summary>
     Probe,
 
-    /// <summary>Batches are sent ahead of their answers.</summary>
+    /// <summary>The leader sends further batches without waiting for responses.</summary>
     Pipeline,
 
-    /// <summary>The entries it needs are compacted: a snapshot is on its way.</summary>
+    /// <summary>The follower cannot catch up from the log, and a snapshot is being sent.</summary>
     Snapshot,
 }
 
-/// <summary>What a leader knows of one follower. Belongs to <see cref="LeaderRole"/>, for one term.</summary>
+/// <summary>The replication state of one follower. <see cref="LeaderRole"/> owns it for one term.</summary>
 internal sealed class Progress
 {
     // 16 batches of 64 entries keep a link of 10 ms busy at 100,000 entries a second.
     private const int InFlightMax = 16;
 
-    // Batches that are not full are held back while this many are out, and grow meanwhile: under load one sync and one
-    // message serve more entries. Two, so that the follower has the next batch when it has written the last.
+    // A partial batch waits and grows while this many batches are in flight, so that more entries share a message and a
+    // sync. With two, the follower already has the next batch when it finishes a write.
     private const int PartialInFlightMax = 2;
 
-    // The last index of each batch sent and not answered, in order.
+    // The last index of each unacknowledged batch, in order.
     private readonly Deque<LogIndex> _inFlight = new();
 
-    // Whether the search has gone to the end of the follower's log since the snapshot was delivered.
+    // Whether the end of the follower's log has been probed since the snapshot was delivered.
     private bool _hasProbedBehindSnapshot;
 
     public Progress(LogIndex next, TimeSpan now)
@@ -40,7 +40,7 @@ internal sealed class Progress
     public ProgressMode Mode { get; private set; } = ProgressMode.Probe;
 
     /// <summary>
-    /// The logs are known to match, durably, up to here. It falls within a term only when the follower has lost its
+    /// The follower's durable log matches the leader's up to this index. It decreases only if the follower loses its
     /// log.
     /// </summary>
     public LogIndex Match { get; private set; }
@@ -48,12 +48,12 @@ internal sealed class Progress
     /// <summary>The next entry to send.</summary>
     public LogIndex Next { get; private set; }
 
-    /// <summary>When it last answered anything in this term; for the check of the quorum.</summary>
+    /// <summary>When the follower last responded in this term. The leader's lease depends on it.</summary>
     public TimeSpan LastResponse { get; private set; }
 
     public TimeSpan LastHeartbeat { get; set; } = TimeSpan.MinValue;
 
-    /// <summary>When it was last sent entries, or asked for its log; for retries.</summary>
+    /// <summary>When the leader last sent entries or a probe. Retries are timed from it.</summary>
     public TimeSpan LastSent { get; set; } = TimeSpan.MinValue;
 
     /// <summary>How many times in a row a snapshot could not be delivered, or did not help.</summary>
@@ -71,18 +71,16 @@ internal sealed class Progress
     /// </summary>
     public Term? ContradictedTerm { get; set; }
 
-    /// <summary>
-    /// The earliest time of the next probe; later than others after a snapshot could not be delivered.
-    /// </summary>
+    /// <summary>The earliest time of the next probe. A failed snapshot transfer postpones it.</summary>
     public TimeSpan ProbeAt { get; set; } = TimeSpan.MinValue;
 
-    /// <summary>How far the last message lets it commit.</summary>
+    /// <summary>The highest index that the last message allowed the follower to commit.</summary>
     public LogIndex CommitSent { get; set; }
 
-    /// <summary>The newest round it has answered.</summary>
+    /// <summary>The newest heartbeat round that the follower has responded to.</summary>
     public ulong Round { get; private set; }
 
-    /// <summary>A probe is out, or old entries are being read: no entries are sent until the answer comes.</summary>
+    /// <summary>Whether sending is paused until a probe or a read of old entries completes.</summary>
     public bool IsWaiting { get; set; }
 
     /// <param name="isFull">Whether there are enough entries for a full batch.</param>
@@ -98,7 +96,7 @@ internal sealed class Progress
 
     public void Confirmed(ulong round) => Round = Math.Max(Round, round);
 
-    /// <summary>A batch was sent that ends at this index.</summary>
+    /// <summary>Records the last index of a batch that was sent.</summary>
     public void Sent(LogIndex last)
     {
         if (Mode == ProgressMode.Pipeline)
@@ -115,7 +113,7 @@ internal sealed class Progress
         }
     }
 
-    /// <summary>The logs match up to an index; answers may come late and out of order.</summary>
+    /// <summary>Records that the logs match up to an index. Replies may arrive late or out of order.</summary>
     public void Matched(LogIndex index)
     {
         Match = LogIndex.Max(Match, index);
@@ -125,7 +123,7 @@ internal sealed class Progress
             _inFlight.RemoveFirst();
         }
 
-        // A snapshot under way is waited for: late replies do not end it.
+        // A late reply must not interrupt a snapshot transfer.
         if (Mode == ProgressMode.Probe)
         {
             Mode = ProgressMode.Pipeline;
@@ -135,23 +133,22 @@ internal sealed class Progress
     }
 
     /// <summary>
-    /// The follower refused what came after <paramref name="previous"/>: its entry there is missing, or of another
-    /// term. The next probe goes back to what the follower says. Where that says nothing new, it goes back by one
-    /// entry.
+    /// Handles a rejection, which means that the follower's entry at <paramref name="previous"/> is missing or has
+    /// another term. The next probe goes back to the follower's hint, or by one entry if the hint does not help.
     /// </summary>
     /// <remarks>
-    /// Only followers of HashiCorp Raft say nothing new. They also refuse a previous entry that they have in their
-    /// snapshot only, so a larger step could pass over all entries that they accept.
+    /// Only HashiCorp Raft followers give unhelpful hints. They also reject a previous entry that is only in their
+    /// snapshot, so a larger step could skip all entries that they accept.
     /// </remarks>
-    /// <param name="previous">The index that was refused.</param>
+    /// <param name="previous">The previous index of the rejected request.</param>
     /// <param name="lastLog">The follower's hint.</param>
     /// <param name="leaderLast">The leader's last entry.</param>
     public void Refused(LogIndex previous, LogIndex lastLog, LogIndex leaderLast)
     {
         if (lastLog < Match && previous >= Match)
         {
-            // It had confirmed more: its data is lost, or was deleted to replace a broken disk. It gets the log from
-            // its beginning. If the reply is only late, this costs a few messages.
+            // The follower had acknowledged more, so it has lost data, for example with a replaced disk. Restart
+            // replication from its hint. If the reply was only late, this costs a few messages.
             Match = default;
             BeginProbe(lastLog.Next);
             return;
@@ -165,7 +162,7 @@ internal sealed class Progress
 
         if (previous == DeliveredSnapshot && lastLog > previous && !_hasProbedBehindSnapshot)
         {
-            // The snapshot cannot conflict. The follower has entries behind it, perhaps from a batch whose reply was
+            // The snapshot cannot conflict. The follower has entries after it, perhaps from a batch whose reply was
             // lost.
             _hasProbedBehindSnapshot = true;
             BeginProbe(LogIndex.Min(lastLog, leaderLast).Next);
@@ -175,7 +172,7 @@ internal sealed class Progress
         BeginProbe(LogIndex.Min(lastLog.Next, previous));
     }
 
-    /// <summary>The follower has installed a snapshot: the entries behind it are next.</summary>
+    /// <summary>Continues replication after the snapshot that the follower has installed.</summary>
     public void Installed(LogIndex snapshot)
     {
         (DeliveredSnapshot, _hasProbedBehindSnapshot) = (snapshot, false);

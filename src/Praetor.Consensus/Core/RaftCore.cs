@@ -5,24 +5,25 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Raft (Ongaro and Ousterhout, extended version; Ongaro's thesis for pre-vote, membership, leadership transfer and
-/// reads): what all roles share, and the dispatch of inputs to them. No clock, lock, await or I/O: input in, effects
-/// out.
+/// The Raft algorithm. This class holds the state that all roles share, and dispatches inputs to the current role. It
+/// turns inputs into effects, and uses no clock, lock, await or I/O. See the extended Raft paper by Ongaro and
+/// Ousterhout, and Ongaro's thesis for pre-vote, membership, leadership transfer and reads.
 /// </summary>
 /// <remarks>
 /// The driver steps a batch of inputs, calls <see cref="Flush"/> once, and performs the effects in the order that
-/// <see cref="RaftEffects"/> states. What claims durability is held back here until the log's writer has confirmed it.
+/// <see cref="RaftEffects"/> states. The core holds back a message that promises durability until the log writer has
+/// confirmed the write.
 /// </remarks>
 internal sealed class RaftCore
 {
     private readonly DurabilityQueue _durability = new();
     private LogIndex _handedOver;
 
-    /// <param name="options">Fixed for the core's life.</param>
-    /// <param name="recovered">What the disk holds.</param>
+    /// <param name="options">The initial options.</param>
+    /// <param name="recovered">The state that was read from disk.</param>
     /// <param name="random">For election timeouts.</param>
     /// <param name="now">
-    /// The time of the start; votes are refused for an election timeout from it, see <see cref="FollowerRole"/>.
+    /// The start time. A restarted server denies votes for an election timeout. See <see cref="FollowerRole"/>.
     /// </param>
     public RaftCore(CoreOptions options, RecoveredLog recovered, Random random, TimeSpan now)
     {
@@ -40,8 +41,8 @@ internal sealed class RaftCore
     public CoreOptions Options { get; private set; }
 
     /// <summary>
-    /// Until then a lease that was just shortened does not expire: the last answers are to heartbeats of the longer
-    /// interval.
+    /// A lease that was just shortened does not expire before this time, because the last heartbeats were sent at the
+    /// old, longer interval.
     /// </summary>
     public TimeSpan LeaseHoldsUntil { get; private set; }
 
@@ -66,24 +67,22 @@ internal sealed class RaftCore
 
     public ServerId Self => Options.LocalId;
 
-    /// <summary>The time of the step; valid during one.</summary>
+    /// <summary>The time of the current step.</summary>
     public TimeSpan Now { get; private set; }
 
-    /// <summary>
-    /// What the driver's wall clock says, for the entries that a leader appends. Nothing is decided by it.
-    /// </summary>
+    /// <summary>The timestamp for the entries that a leader appends. No decision depends on it.</summary>
     public GoTime WallClock { get; set; } = GoTime.Zero;
 
     /// <summary>The driver sets this before each batch.</summary>
     public ReplayLimit ReplayLimit { get; set; } = ReplayLimit.None;
 
-    /// <summary>What the step asks for; valid during one.</summary>
+    /// <summary>Collects the effects of the current step.</summary>
     public RaftEffects Effects { get; private set; } = new();
 
     /// <summary>The newest write that is durable.</summary>
     public ulong PersistedSequence => _durability.Persisted;
 
-    /// <summary>The newest write that was asked for.</summary>
+    /// <summary>The sequence number of the last requested write.</summary>
     public ulong LastSequence => _durability.Last;
 
     /// <summary>The age of the oldest write that the disk has not completed.</summary>
@@ -95,14 +94,15 @@ internal sealed class RaftCore
     public bool IsDiskStalled => OldestWriteAge > Options.DiskStallMax;
 
     /// <summary>
-    /// The last leader whose process has ended; null if none has. It may have been started again since: this only says
-    /// that a candidate need not wait for its vote.
+    /// The last leader whose process exited, or null. It may have restarted since, so the value only tells a candidate
+    /// not to wait for its vote.
     /// </summary>
     public ServerId? EndedLeader { get; private set; }
 
     /// <summary>
-    /// No entry behind the snapshot is known to be committed. If the snapshot is an operator's restore, which a
-    /// follower cannot tell, the group may have continued without it: see <see cref="StateRestoration"/>.
+    /// Whether no entry after the snapshot is known to be committed. The snapshot may then be an operator's restore
+    /// that the cluster continued without. A follower cannot distinguish the two cases. See
+    /// <see cref="StateRestoration"/>.
     /// </summary>
     public bool MayHoldLostRestore => Commit == Log.Previous && Commit > default(LogIndex);
 
@@ -138,7 +138,7 @@ internal sealed class RaftCore
                 SnapshotTransfer.Received(this, received);
                 break;
             case RaftInput.LogWasRead or RaftInput.SnapshotSent:
-                // An answer for a leader that has stepped down is dropped.
+                // Drop the result if this server has stepped down.
                 (Role as LeaderRole)?.FollowerDataReady(input);
                 break;
             case RaftInput.LeaderEnded ended:
@@ -150,7 +150,7 @@ internal sealed class RaftCore
 
                 break;
             case RaftInput.RestoreReady ready:
-                // A leader that has stepped down has ended the request.
+                // If this server has stepped down, it has already failed the request.
                 (Role as LeaderRole)?.RestoreReady(ready);
                 break;
             case BootstrapRequest bootstrap:
@@ -167,7 +167,9 @@ internal sealed class RaftCore
         }
     }
 
-    /// <summary>Ends a batch of steps: ships what is new to followers, and hands over what is committed.</summary>
+    /// <summary>
+    /// Finishes a batch of steps. Sends new entries to the followers, and adds committed entries to the effects.
+    /// </summary>
     public void Flush(TimeSpan now, RaftEffects effects)
     {
         (Now, Effects) = (now, effects);
@@ -235,12 +237,12 @@ internal sealed class RaftCore
     }
 
     /// <summary>
-    /// Whether a leader's snapshot holds more than is committed here, or replaces a restore that the group never
+    /// Whether a leader's snapshot holds more than is committed here, or replaces a restore that the cluster never
     /// committed.
     /// </summary>
     public bool Lacks(SnapshotMark mark) => mark.Index > Commit || (MayHoldLostRestore && mark.Term > Log.PreviousTerm);
 
-    /// <summary>Takes over a snapshot that this server <see cref="Lacks"/>.</summary>
+    /// <summary>Adopts a snapshot that this server <see cref="Lacks"/>.</summary>
     public void Restore(SnapshotMark mark, IStagedSnapshot snapshot)
     {
         Invariant.Check(Lacks(mark), "A snapshot with nothing new is not restored.");
@@ -279,7 +281,7 @@ internal sealed class RaftCore
 
     /// <summary>
     /// Sends when every write requested so far is durable. If the term has changed by then, a request is dropped, and a
-    /// reply becomes a refusal that names the new term.
+    /// reply becomes a rejection with the new term.
     /// </summary>
     public void SendWhenDurable(RaftMessage message)
     {
@@ -297,7 +299,7 @@ internal sealed class RaftCore
         Effects.Ended.Add((request, end, index));
 
     /// <summary>
-    /// A moment, so that servers that notice the same thing at the same time seldom campaign at the same time.
+    /// A short random delay, so that servers that notice the same event rarely start elections together.
     /// </summary>
     public TimeSpan RandomSpread() => Options.CampaignSpread * Random.NextDouble();
 
@@ -305,8 +307,8 @@ internal sealed class RaftCore
     public TimeSpan RandomElectionTimeout() => Options.ElectionTimeout * (1 + Random.NextDouble());
 
     /// <remarks>
-    /// The entry is the same on every founder, whatever has happened before: another may have begun an election
-    /// already, and raised the term here.
+    /// Every bootstrapping server writes the same entry, even if another server's election has already raised the local
+    /// term.
     /// </remarks>
     private void Bootstrap(BootstrapRequest request)
     {
@@ -347,14 +349,14 @@ internal sealed class RaftCore
                 return;
             case RaftMessage.VoteReply { IsPreVote: true } reply
                 when Role is FollowerRole { HasSearched: true } follower:
-                // Its term is not taken over: in a new term this server would vote at once.
+                // Do not adopt the reply's term, because in a new term this server would vote at once.
                 follower.ReceiveSearchReply(reply);
                 return;
             case RaftMessage.VoteReply { IsPreVote: true, IsGranted: true } granted:
                 Role.Receive(granted);
                 return;
             case RaftMessage.AppendEntries append when append.Term < Term:
-                // The answer's term makes an old leader step down, whose log may be behind a partition's.
+                // The reply's term makes a stale leader step down, for example after a partition.
                 Send(FollowerRole.Refusal(this, append));
                 return;
             case RaftMessage.Heartbeat heartbeat when heartbeat.Term < Term:

@@ -3,15 +3,15 @@ using Praetor.Consensus.Log;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// What the driver must do after a batch of steps. Reused between batches. The order: <see cref="Adopted"/> are
-/// published, <see cref="Write"/> is handed to the log's writer, then <see cref="Messages"/> are sent (those that need
-/// durability are held back by the core until the write is confirmed), then commits are handed to the apply loop, then
-/// requests are answered.
+/// What the driver must do after a batch of steps. Reused between batches. First <see cref="Adopted"/> are published,
+/// <see cref="Write"/> is handed to the log's writer, then <see cref="Messages"/> are sent (those that need durability
+/// are held back by the core until the write is confirmed), then commits are handed to the apply loop, then requests
+/// are completed.
 /// </summary>
 internal sealed class RaftEffects
 {
     /// <summary>
-    /// Snapshots that replace the log from now on. Each must have its name before <see cref="Write"/> removes entries.
+    /// Snapshots that replace the log. Each must be published before <see cref="Write"/> removes entries.
     /// </summary>
     public List<IStagedSnapshot> Adopted { get; } = [];
 
@@ -26,18 +26,18 @@ internal sealed class RaftEffects
     public LogIndex? CommittedTo { get; set; }
 
     /// <summary>
-    /// The last of the newly committed entries, without a gap up to <see cref="CommittedTo"/>. Those before the first
-    /// of them are on disk, and are read from there.
+    /// The newly committed entries that are still in memory, up to <see cref="CommittedTo"/>. Earlier entries must be
+    /// read from disk.
     /// </summary>
     public List<LogEntry> Committed { get; } = [];
 
-    /// <summary>The state machine must take over this snapshot, before anything in <see cref="Committed"/>.</summary>
+    /// <summary>The state machine must restore this snapshot before it applies <see cref="Committed"/>.</summary>
     public SnapshotMark? Restore { get; set; }
 
-    /// <summary>Requests that were appended, and where; they are answered when that entry is applied.</summary>
+    /// <summary>The requests that were appended to the log. Each completes when its entry is applied.</summary>
     public List<(RaftRequest Request, LogIndex Index, Term Term)> Accepted { get; } = [];
 
-    /// <summary>Requests that came to their end.</summary>
+    /// <summary>The requests that finished without a log entry.</summary>
     public List<(RaftRequest Request, RequestEnd End, LogIndex Index)> Ended { get; } = [];
 
     /// <summary>Entries that a follower lacks and the core no longer holds in memory.</summary>
@@ -57,11 +57,11 @@ internal sealed class RaftEffects
     /// </summary>
     public List<(RestoreRequest Request, SnapshotMark Mark)> RestoredSnapshots { get; } = [];
 
-    /// <summary>Messages that no correct member of the group sends, with the reason; they changed nothing.</summary>
+    /// <summary>The senders of invalid messages, with the reason for each rejection.</summary>
     public List<(ServerId From, string Reason)> Refusals { get; } = [];
 
     /// <summary>
-    /// The leader has stepped down, and this follower did not count for it: see
+    /// A follower that did not count towards the quorum when the leader stepped down. See
     /// <see cref="SnapshotTransfer.Contradicted"/>.
     /// </summary>
     public ServerId? BlockingFollower { get; set; }
@@ -85,11 +85,12 @@ internal sealed class RaftEffects
     }
 }
 
-/// <summary>How a request ended that was not appended, or asked for nothing to be.</summary>
+/// <summary>The outcome of a request that finishes without an applied log entry.</summary>
 internal enum RequestEnd
 {
     /// <summary>
-    /// A read: the leadership is confirmed, and state that has applied the index is new enough. A transfer: done.
+    /// The request succeeded. For a read, the leadership is confirmed, and the read can be served once the index is
+    /// applied.
     /// </summary>
     Confirmed,
     NotLeader,
@@ -97,12 +98,12 @@ internal enum RequestEnd
     Busy,
     TooLarge,
 
-    /// <summary>A membership change that makes no sense: an unknown server, or no voter would be left.</summary>
+    /// <summary>The request was rejected. For example, it would remove an unknown server or the last voter.</summary>
     Refused,
 }
 
-/// <summary>A follower's need for old entries: from an index, within the bounds of one batch.</summary>
+/// <summary>Asks the driver to read one batch of old entries for a follower.</summary>
 internal readonly record struct LogRead(ServerId Peer, LogIndex From, LogIndex LastMax);
 
-/// <summary>A follower's need for the newest snapshot.</summary>
+/// <summary>Asks the driver to send the newest snapshot to a follower.</summary>
 internal readonly record struct SnapshotSend(ServerId Peer, Term Term);

@@ -5,7 +5,7 @@ namespace Praetor.Consensus.Core;
 /// <summary>Everything that can happen to a <see cref="RaftCore"/>.</summary>
 internal abstract record RaftInput
 {
-    /// <summary>Time has passed. Comes a few times in each heartbeat interval.</summary>
+    /// <summary>Time has passed, and a timer of the current role may be due.</summary>
     internal sealed record Tick : RaftInput
     {
         public static readonly Tick Instance = new();
@@ -29,14 +29,14 @@ internal abstract record RaftInput
     /// <summary>The end of a transfer asked for by <see cref="RaftEffects.SnapshotSends"/>.</summary>
     internal sealed record SnapshotSent(ServerId Peer, LogIndex Index, bool IsDelivered) : RaftInput;
 
-    /// <summary>A snapshot of this server's own state is durable: the log before it may go.</summary>
+    /// <summary>A local snapshot is durable, so the log can be compacted.</summary>
     /// <param name="Mark">The last entry that it covers.</param>
     /// <param name="TrailingLogs">
-    /// How many entries stay behind it; null for <see cref="CoreOptions.TrailingLogs"/>.
+    /// How many of the covered entries stay in the log. Null means <see cref="CoreOptions.TrailingLogs"/>.
     /// </param>
     internal sealed record SnapshotTaken(SnapshotMark Mark, int? TrailingLogs = null) : RaftInput;
 
-    /// <summary>The configuration was reloaded with other times. Timers that run keep their ends.</summary>
+    /// <summary>A configuration reload changed the timeouts. Running timers keep their deadlines.</summary>
     internal sealed record TimesChanged(CoreOptions Options) : RaftInput;
 
     /// <summary>
@@ -58,7 +58,7 @@ internal abstract record RaftInput
     }
 }
 
-/// <summary>An input that someone waits for. The core answers by naming it in its effects, exactly once.</summary>
+/// <summary>An input with a waiting caller. The core reports its outcome in the effects exactly once.</summary>
 internal abstract record RaftRequest : RaftInput
 {
     // Requests are compared by identity, not by content: the same command may be proposed twice.
@@ -73,7 +73,7 @@ internal record ProposeRequest(LogEntryType Type, ReadOnlyMemory<byte> Data) : R
     public ReadOnlyMemory<byte> Extensions { get; init; }
 }
 
-/// <summary>Asks the leader to change one server of the group.</summary>
+/// <summary>Asks the leader to add, change or remove one server.</summary>
 internal record MembershipRequest(MembershipChange Change) : RaftRequest;
 
 /// <summary>Asks whether this server still leads.</summary>
@@ -85,15 +85,15 @@ internal record ReadRequest : RaftRequest;
 internal record TransferRequest(ServerId? Target) : RaftRequest;
 
 /// <summary>
-/// Bootstraps a group: the same configuration becomes the first entry of the log on each of its servers. Refused where
-/// there is a log.
+/// Bootstraps a cluster by writing the configuration as the first log entry. A server that already has a log rejects
+/// the request.
 /// </summary>
 internal record BootstrapRequest(ServerConfiguration Configuration) : RaftRequest;
 
 /// <summary>What a snapshot covers.</summary>
 /// <param name="Index">The last entry it covers.</param>
 /// <param name="Term">That entry's term.</param>
-/// <param name="Configuration">The group as of that entry.</param>
+/// <param name="Configuration">The Raft configuration at that entry.</param>
 /// <param name="ConfigurationIndex">The entry the configuration is from.</param>
 internal sealed record SnapshotMark(
     LogIndex Index,
@@ -104,9 +104,6 @@ internal sealed record SnapshotMark(
 {
     public static SnapshotMark None { get; } = new(default, default, ServerConfiguration.Empty, default);
 
-    /// <summary>
-    /// Whether this snapshot is from later in the group's history than an entry. The term decides first, as between two
-    /// logs.
-    /// </summary>
+    /// <summary>Whether this snapshot is newer than an entry. As for two logs, the terms are compared first.</summary>
     public bool IsAfter(LogIndex index, Term term) => Term == term ? Index > index : Term > term;
 }

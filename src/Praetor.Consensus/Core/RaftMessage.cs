@@ -2,9 +2,7 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>
-/// A Raft message between two servers. Immutable; may be lost, delayed, doubled and reordered on the way.
-/// </summary>
+/// <summary>An immutable Raft message between two servers. It may be lost, delayed, duplicated or reordered.</summary>
 /// <param name="From">The sender.</param>
 /// <param name="To">The receiver.</param>
 /// <param name="Term">The sender's term (in a pre-vote: the term it would have).</param>
@@ -17,21 +15,22 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
     public IReplyAddress? ReplyTo { get; init; }
 
     /// <summary>
-    /// What is sent instead of a reply that has waited for the disk while the term changed; null for a request.
+    /// Returns the rejection that replaces a reply if the term changed while the reply waited for the disk. Null for a
+    /// request.
     /// </summary>
     public virtual RaftMessage? ToRefusal(Term term) => null;
 
     /// <summary>
-    /// The leader is alive. It claims nothing about logs, so that it is answered without waiting for the disk, and
-    /// travels beside entries instead of behind them.
+    /// Tells a follower that the leader is alive. It says nothing about the log, so its reply does not wait for the
+    /// disk, and it is not queued behind entries.
     /// </summary>
     internal sealed record Heartbeat(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
-        /// <summary>Numbers the leader's questions for its leadership; the reply repeats it.</summary>
+        /// <summary>The number of the leadership check, which the reply repeats.</summary>
         public required ulong Round { get; init; }
     }
 
-    /// <summary>The answer to <see cref="Heartbeat"/>.</summary>
+    /// <summary>The reply to <see cref="Heartbeat"/>.</summary>
     internal sealed record HeartbeatReply(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         /// <summary>Whether the sender of the heartbeat is this server's leader.</summary>
@@ -40,7 +39,9 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         public required ulong Round { get; init; }
     }
 
-    /// <summary>A leader's entries; without any it asks whether the logs match, or says what is committed.</summary>
+    /// <summary>
+    /// Replicates entries. An empty request probes whether the logs match, or carries a new commit index.
+    /// </summary>
     internal sealed record AppendEntries(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         /// <summary>The index before the first entry.</summary>
@@ -57,26 +58,27 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         public LogIndex Last => Previous.Plus(Entries.Count);
     }
 
-    /// <summary>The answer to <see cref="AppendEntries"/>, sent only after what it claims is on disk.</summary>
+    /// <summary>
+    /// The reply to <see cref="AppendEntries"/>. Success is reported only when the entries are on disk.
+    /// </summary>
     internal sealed record AppendReply(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         public required bool IsSuccess { get; init; }
 
         /// <summary>
-        /// On success: the logs match up to here, durably. On refusal: the previous index that was refused.
+        /// On success, the last durable index that matches. On rejection, the request's previous index.
         /// </summary>
         public required LogIndex Index { get; init; }
 
         /// <summary>
-        /// On refusal: the last index at which this log can match the leader's, as far as the follower can tell.
-        /// HashiCorp Raft has no other hint, and its servers give their last index even if their entry before it
-        /// conflicts.
+        /// On rejection, the last index at which the follower's log may match. HashiCorp Raft has no other hint, and
+        /// its servers send their last index even if an earlier entry conflicts.
         /// </summary>
         public required LogIndex LastLog { get; init; }
 
         /// <summary>
-        /// On refusal: the term of the follower's snapshot, if the leader's entries contradict it. Only a snapshot of a
-        /// later term can replace it (<see cref="StateRestoration"/>). Zero otherwise, and from servers of HashiCorp
+        /// On rejection, the term of the follower's snapshot, if the leader's entries contradict it. Only a snapshot of
+        /// a later term can replace it (<see cref="StateRestoration"/>). Zero otherwise, and from servers of HashiCorp
         /// Raft.
         /// </summary>
         public Term ContradictedTerm { get; init; }
@@ -84,32 +86,36 @@ internal abstract record RaftMessage(ServerId From, ServerId To, Term Term)
         public override RaftMessage ToRefusal(Term term) => this with { Term = term, IsSuccess = false };
     }
 
-    /// <summary>Asks for a vote, or whether one would be given.</summary>
+    /// <summary>Requests a vote or a pre-vote.</summary>
     internal sealed record RequestVote(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         public required LogIndex LastLog { get; init; }
 
         public required Term LastLogTerm { get; init; }
 
-        /// <summary>Only a question; no term changes by it.</summary>
+        /// <summary>A pre-vote does not change the receiver's term.</summary>
         public required bool IsPreVote { get; init; }
 
-        /// <summary>The leader itself asked for this election: its being alive is no reason to refuse.</summary>
+        /// <summary>
+        /// The leader requested this election, so a voter may grant its vote although the leader is alive.
+        /// </summary>
         public required bool IsTransfer { get; init; }
     }
 
-    /// <summary>The answer to <see cref="RequestVote"/>; a granted vote is sent only after it is on disk.</summary>
+    /// <summary>The reply to <see cref="RequestVote"/>. A granted vote is sent only after it is on disk.</summary>
     internal sealed record VoteReply(ServerId From, ServerId To, Term Term) : RaftMessage(From, To, Term)
     {
         public required bool IsGranted { get; init; }
 
         public required bool IsPreVote { get; init; }
 
-        /// <summary>The voter has neither log nor snapshot: it says nothing about what is committed.</summary>
+        /// <summary>
+        /// The voter has neither a log nor a snapshot, so its vote proves nothing about committed entries.
+        /// </summary>
         public bool HasNoLog { get; init; }
 
         /// <summary>
-        /// In the answer to a pre-vote: the voter neither leads nor follows a leader. For <see cref="LeaderSearch"/>.
+        /// In the reply to a pre-vote: the voter neither leads nor follows a leader. For <see cref="LeaderSearch"/>.
         /// </summary>
         public bool HasNoLeader { get; init; }
 

@@ -2,7 +2,7 @@ using Praetor.Consensus.Driver;
 
 namespace Praetor.Consensus.Core;
 
-/// <summary>What a server is at the moment, with what it knows only while it is that.</summary>
+/// <summary>The behavior of one Raft role, and the state that exists only in that role.</summary>
 internal abstract class RoleState
 {
     public abstract RaftRole Kind { get; }

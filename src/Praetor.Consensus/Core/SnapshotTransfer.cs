@@ -3,12 +3,12 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// What the core has to do with a snapshot that goes from a leader to a follower: it decides that one is needed and
-/// what follows from its arrival. The bytes are sent on a separate connection, which the driver owns.
+/// Decides when a follower needs a snapshot, and handles the snapshot's arrival. The driver sends the bytes on a
+/// separate connection.
 /// </summary>
 internal static class SnapshotTransfer
 {
-    // A server that is down for a day costs a try every 5 s, and has to wait as long at most when it is back.
+    // The longest pause between attempts, and thus the longest wait for a server that comes back.
     private static readonly TimeSpan PauseMax = TimeSpan.FromSeconds(5);
 
     /// <summary>On the leader: has the driver send the newest snapshot, once that covers the replay floor.</summary>
@@ -31,9 +31,9 @@ internal static class SnapshotTransfer
     }
 
     /// <summary>
-    /// On the leader: the transfer is over. After a failure the next probe leads to another try, later each time. So
-    /// does a snapshot that the follower had already: one of HashiCorp Raft that keeps conflicting entries behind it
-    /// takes nothing until a newer one covers them.
+    /// Handles the end of a transfer on the leader. After a failure, the next probe starts a retry, with backoff.
+    /// Delivering the same snapshot again also counts as a failure. That happens when a HashiCorp Raft follower keeps
+    /// conflicting entries after the snapshot, and accepts nothing until a newer snapshot covers them.
     /// </summary>
     public static void Sent(RaftInput.SnapshotSent sent, Progress follower, CoreOptions options, TimeSpan now)
     {
@@ -64,9 +64,9 @@ internal static class SnapshotTransfer
     }
 
     /// <summary>
-    /// On the leader: the follower holds a restore that the group never committed. A snapshot of a later term replaces
-    /// it; if there is none, the driver takes one. Before an entry of a later term is committed that is impossible, and
-    /// the follower counts as a server that is down.
+    /// Handles a follower that holds a restore which the cluster never committed. The leader replaces it with a
+    /// snapshot of a later term, which the driver takes if necessary. That requires a committed entry of a later term.
+    /// Until there is one, the follower counts as down.
     /// </summary>
     public static void Contradicted(RaftCore core, RaftMessage.AppendReply reply, Progress follower)
     {
@@ -82,7 +82,7 @@ internal static class SnapshotTransfer
             return;
         }
 
-        // The refusal of the next probe leads here again.
+        // The rejection of the next probe leads here again.
         follower.ProbeAt = core.Now + core.Options.IdleProbeInterval;
         core.Effects.IsSnapshotDue |= core.Log.TermAt(core.Commit) > reply.ContradictedTerm;
     }
@@ -122,7 +122,8 @@ internal static class SnapshotTransfer
             core.Restore(received.Mark, snapshot);
         }
 
-        // Confirms only what is here: the bytes may have been dropped, or the snapshot contradicts what is committed.
+        // Acknowledge the snapshot only if this server has its state. The bytes may have been dropped, or the snapshot
+        // may contradict committed entries.
         var isHeld = received.Mark.Index <= core.Commit && received.Mark.Term <= core.Log.TermAt(core.Commit);
         core.SendWhenDurable(reply with { Term = core.Term, IsSuccess = isHeld, LastLog = core.Log.Last });
     }

@@ -3,24 +3,24 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Core;
 
 /// <summary>
-/// Asks the leader to replace the state of the whole group by one that is already on the leader's disk.
+/// Asks the leader to replace the cluster's state with a snapshot that is already on the leader's disk.
 /// </summary>
-/// <param name="After">The log continues after this index too: that of the entry at which the state was saved.</param>
+/// <param name="After">The index at which the state was saved. The log must continue at a higher index.</param>
 internal record RestoreRequest(LogIndex After) : RaftRequest;
 
 /// <summary>
-/// Replaces the state of a group, as an operator does who restores an archive (<c>consul snapshot restore</c>).
-/// HashiCorp Raft does it in the same way, so that groups may be mixed.
+/// Replaces the cluster's state for <c>consul snapshot restore</c>. The procedure is HashiCorp Raft's, so it works in
+/// mixed clusters.
 /// </summary>
 /// <remarks>
 /// <list type="number">
 /// <item>The leader takes no more proposals, and waits until all entries of its log are committed.</item>
 /// <item>The driver makes the state a durable snapshot, which covers one index more than there are entries.</item>
-/// <item>The leader's log restarts behind that snapshot. Followers lack the entry, so each is sent the snapshot.</item>
-/// <item>An entry behind it commits when a majority has the snapshot. Only then the request is answered.</item>
+/// <item>The leader's log restarts after that snapshot. Followers lack the entry, so each is sent the snapshot.</item>
+/// <item>The next entry commits when a majority has the snapshot. The request then completes.</item>
 /// </list>
-/// Between 3 and 4 the snapshot is like an entry that is not committed: another leader may continue without it,
-/// although servers have applied it. Their log is gone, so they cannot truncate. They refuse that leader's entries
+/// Between steps 3 and 4, the snapshot is like an entry that is not committed: another leader may continue without it,
+/// although servers have applied it. Their log is gone, so they cannot truncate. They reject that leader's entries
 /// (<see cref="FollowerRole"/>) until it sends a snapshot of a later term, which holds all that was committed before
 /// the restore (<see cref="SnapshotTransfer"/>).
 /// </remarks>
@@ -57,13 +57,15 @@ internal sealed class StateRestoration(RaftCore core)
         core.Effects.RestoredSnapshots.Add((_request, _mark));
     }
 
-    /// <summary>The snapshot is durable.</summary>
-    /// <returns>Whether it was taken over: an entry that answers the request must follow.</returns>
+    /// <summary>Adopts the restored snapshot once it is durable.</summary>
+    /// <returns>
+    /// Whether the snapshot was adopted. If so, the caller must append the entry that completes the request.
+    /// </returns>
     public bool TryAdopt(RaftInput.RestoreReady ready)
     {
         if (ready.Request != _request || _mark is null)
         {
-            return false; // Of an earlier time as leader; the request was ended then.
+            return false; // The request is from an earlier term, and has already failed.
         }
 
         Invariant.Check(core.Commit == core.Log.Last, "Nothing is appended while a state is being restored.");
@@ -79,7 +81,7 @@ internal sealed class StateRestoration(RaftCore core)
         return true;
     }
 
-    /// <summary>The leadership is over.</summary>
+    /// <summary>Fails the pending restore, because the leadership is lost.</summary>
     public void Lost()
     {
         if (_request is not null)

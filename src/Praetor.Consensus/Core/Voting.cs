@@ -1,16 +1,16 @@
 namespace Praetor.Consensus.Core;
 
-/// <summary>Whether a server gives its vote; the same in every role.</summary>
+/// <summary>Decides whether to grant a vote. The rules are the same in every role.</summary>
 internal static class Voting
 {
     /// <remarks>
-    /// 1. A server that hears from a live leader refuses all candidates but the target of a transfer, and keeps its
-    ///    term: a server that was cut off does not disturb a group that works (thesis, 4.2.3 and 9.6), and a lease can
-    ///    be trusted. A server that is not in the group cannot be such a target.
-    /// 2. A higher term is taken over, unless it is only asked about.
-    /// 3. The vote goes to the first of a term whose log is at least as new as ours, and to no other (5.2, 5.4.1).
-    /// 4. It is on disk before it is given.
-    /// A non-voter votes too: it may have been made a voter by an entry that it does not have yet.
+    /// 1. A server with a live leader keeps its term, and rejects every candidate except the target of a leadership
+    ///    transfer. This protects the lease, and keeps a partitioned server from disrupting the cluster (thesis, 4.2.3
+    ///    and 9.6). The target must be in the configuration.
+    /// 2. The server adopts a higher term, except in a pre-vote.
+    /// 3. It votes once per term, for the first candidate whose log is up to date (Raft paper, 5.2 and 5.4.1).
+    /// 4. It stores the vote on disk before it replies.
+    /// A non-voter votes too, because an entry that it does not have yet may have promoted it.
     /// </remarks>
     public static void Requested(RaftCore core, RaftMessage.RequestVote request)
     {
@@ -59,8 +59,8 @@ internal static class Voting
         };
 
     /// <summary>
-    /// A granted pre-vote carries the term that was asked about, a refusal our own: so the candidate learns of a newer
-    /// term.
+    /// A granted pre-vote carries the requested term. A rejection carries this server's term, so that the candidate
+    /// learns of a newer term.
     /// </summary>
     public static RaftMessage.VoteReply Reply(RaftCore core, RaftMessage.RequestVote request, bool isGranted) =>
         new(core.Self, request.From, request.IsPreVote && isGranted ? request.Term : core.Term)

@@ -7,7 +7,7 @@ namespace Praetor.Consensus.Driver;
 /// <summary>A job of the apply loop, which performs them in order.</summary>
 internal abstract record ApplyJob
 {
-    /// <summary>The job will not be done: its callers are answered that the node has stopped.</summary>
+    /// <summary>Discards the job, and tells its callers that the node has stopped.</summary>
     public void Abandon()
     {
         switch (this)
@@ -29,18 +29,20 @@ internal abstract record ApplyJob
     }
 
     /// <summary>Entries up to an index are committed.</summary>
-    /// <param name="UpTo">The last of them.</param>
-    /// <param name="Entries">The last of them, without a gap; those before are read from the log.</param>
-    /// <param name="Awaited">The requests to answer, by the index of their entry, ascending.</param>
+    /// <param name="UpTo">The new commit index.</param>
+    /// <param name="Entries">The newest committed entries, without gaps. Earlier entries are read from the log.</param>
+    /// <param name="Awaited">The requests to complete, by the index of their entry, ascending.</param>
     internal sealed record Committed(
         LogIndex UpTo,
         LogEntry[] Entries,
         (LogIndex Index, IPendingEntry Request)[] Awaited
     ) : ApplyJob;
 
-    /// <summary>The state is to be what this snapshot holds.</summary>
+    /// <summary>Replaces the state with the content of a snapshot.</summary>
     /// <param name="Mark">What the snapshot covers.</param>
-    /// <param name="IsRemote">Whether the leader sent it, and not an operator to this server.</param>
+    /// <param name="IsRemote">
+    /// True if the leader sent the snapshot, false if an operator restored it on this server.
+    /// </param>
     internal sealed record Restore(SnapshotMark Mark, bool IsRemote) : ApplyJob;
 
     /// <summary>
@@ -61,5 +63,5 @@ internal abstract record ApplyJob
     internal sealed record CaptureState(TaskCompletionSource<CapturedState> Completion) : ApplyJob;
 }
 
-/// <summary>The state at an index, with the group as of it.</summary>
+/// <summary>The state and the Raft configuration at one index.</summary>
 internal sealed record CapturedState(SnapshotMark Mark, ISnapshotSource Source);

@@ -8,14 +8,16 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>The only caller of the state machine: applies committed entries in order, and answers the proposals and
-/// reads that wait for them.</summary>
+/// <summary>
+/// The only caller of the state machine: applies committed entries in order, and completes the proposals and reads that
+/// wait for them.
+/// </summary>
 internal sealed partial class ApplyLoop
 {
     // The core hands over two jobs per batch. When the state machine is this far behind, the core waits for it.
     private const int JobsMax = 512;
 
-    // What is read back from the log at once, at start and when committed entries are no longer in memory.
+    // Limit one read from the log, at startup or when committed entries are no longer in memory.
     private const int ReadEntriesMax = 1024;
     private const int ReadBytesMax = 4 << 20;
 
@@ -32,13 +34,13 @@ internal sealed partial class ApplyLoop
 
     private readonly List<(IPendingEntry Request, LogIndex Index, ApplyResult? Response)> _responses = [];
 
-    // What the state has seen, as a snapshot of it would say.
+    // The index, term and configuration as of the last applied entry.
     private SnapshotMark _at;
     private ulong _applied;
     private long _appliedBytes;
     private ulong _ledTerm;
 
-    // The job being performed: its callers must be answered if the state machine throws.
+    // The current job. Its callers must be notified if the state machine throws.
     private ApplyJob? _current;
 
     /// <param name="at">What the state machine holds: the snapshot that it was restored from.</param>
@@ -57,15 +59,14 @@ internal sealed partial class ApplyLoop
         _applied = at.Index.Value;
     }
 
-    /// <summary>The last entry the state machine has seen, of whatever type. From any thread.</summary>
+    /// <summary>The last applied entry of any type. Thread-safe.</summary>
     public LogIndex Applied => new(Volatile.Read(ref _applied));
 
-    /// <summary>The length of all entries that this process has applied. From any thread.</summary>
+    /// <summary>The total size of the entries that this process has applied. Thread-safe.</summary>
     public long AppliedBytes => Volatile.Read(ref _appliedBytes);
 
     /// <summary>
-    /// The term in which this server leads, once the state has everything that was committed before; zero while it does
-    /// not lead. From any thread.
+    /// The term in which this server leads, once it has applied all earlier entries. Otherwise zero. Thread-safe.
     /// </summary>
     public Term LedTerm => new(Volatile.Read(ref _ledTerm));
 
@@ -80,7 +81,7 @@ internal sealed partial class ApplyLoop
         {
             while (await _jobs.Reader.WaitToReadAsync(stopping))
             {
-                // Bounded, so that a busy inbox does not keep a stopping loop.
+                // The batch is limited, so that a busy inbox cannot delay shutdown.
                 for (var taken = 0; taken < JobsMax && _jobs.Reader.TryRead(out var job); taken++)
                 {
                     _current = job;

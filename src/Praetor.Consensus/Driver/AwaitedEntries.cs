@@ -10,8 +10,8 @@ internal sealed class AwaitedEntries
 {
     private readonly Queue<(IPendingEntry Request, LogIndex Index, Term Term, long AcceptedAt)> _awaited = new();
 
-    // The traced ones whose entries are not durable here. They may be committed already: a majority may be faster than
-    // this server's disk.
+    // Traced requests whose entries are not yet durable here. They may already be committed, because a majority can be
+    // faster than this server's disk.
     private readonly Queue<(EntryTrace Trace, LogIndex Index)> _traced = new();
 
     /// <param name="request">
@@ -19,7 +19,7 @@ internal sealed class AwaitedEntries
     /// </param>
     /// <param name="index">The index of its entry.</param>
     /// <param name="term">The term of its entry.</param>
-    /// <param name="acceptedAt">When the leader took it, as the caller measures time.</param>
+    /// <param name="acceptedAt">When the leader accepted the request, on the caller's clock.</param>
     public void Add(IPendingEntry request, LogIndex index, Term term, long acceptedAt)
     {
         _awaited.Enqueue((request, index, term, acceptedAt));
@@ -41,12 +41,14 @@ internal sealed class AwaitedEntries
     }
 
     /// <summary>
-    /// Takes the requests whose entries are committed. If this server has just lost its leadership, the new leader may
-    /// have replaced an entry: its request is not among them, though another entry with its index is committed.
+    /// Removes and returns the requests whose entries are committed. A request is not returned if a new leader has
+    /// replaced its entry with another one at the same index.
     /// </summary>
     /// <param name="commit">The last committed index.</param>
     /// <param name="termAt">The term that the log has at an index.</param>
-    /// <param name="oldestAcceptedAt">When the one that waited longest was taken; undefined if there is none.</param>
+    /// <param name="oldestAcceptedAt">
+    /// When the oldest returned request was accepted. Undefined if none is returned.
+    /// </param>
     public (LogIndex Index, IPendingEntry Request)[] TakeCommitted(
         LogIndex commit,
         Func<LogIndex, Term?> termAt,
@@ -76,7 +78,7 @@ internal sealed class AwaitedEntries
         return taken;
     }
 
-    /// <summary>Ends the requests whose entries this server no longer leads to a commit.</summary>
+    /// <summary>Fails the requests from terms in which this server no longer leads.</summary>
     /// <param name="leads">The term in which this server leads; null if it does not.</param>
     public void EndLost(Term? leads)
     {

@@ -6,8 +6,8 @@ using Praetor.Foundation;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// The inbox of the core's loop. Callers and the connections of other servers wait for room. Inputs of our own loops
-/// have a queue of their own, whose writers never wait for the core, or two loops could wait for each other.
+/// The inbox of the core's loop. Callers and peer connections wait when it is full. The node's other loops have a
+/// separate queue and never wait, because two loops could otherwise deadlock.
 /// </summary>
 [SuppressMessage("Design", "CA1001", Justification = "Its token source has no timer and no wait handle.")]
 internal sealed class CoreInbox(LogMemory memory)
@@ -19,7 +19,7 @@ internal sealed class CoreInbox(LogMemory memory)
     // below this (see LogLoop, SnapshotLoop, OldEntriesLoop).
     private const int InternalMax = 4096;
 
-    // What other servers send. Their connections wait for room, so that they read no more than the core can take.
+    // Limits the messages from other servers. When the queue is full, their connections stop reading.
     private const int MessagesMax = 1024;
 
     private readonly Channel<RaftRequest> _requests = Channel.CreateBounded<RaftRequest>(
@@ -36,22 +36,22 @@ internal sealed class CoreInbox(LogMemory memory)
 
     private readonly CancellationTokenSource _closed = new();
 
-    // One token says that there is something in one of the others.
+    // Signals that one of the other channels may have an input.
     private readonly Channel<bool> _wake = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
 
     public LogMemory Memory => memory;
 
-    /// <summary>Cancelled by <see cref="Close"/>: a message that was not answered by then never is.</summary>
+    /// <summary>Cancelled by <see cref="Close"/>. Messages get no reply after that.</summary>
     public CancellationToken Closed => _closed.Token;
 
-    /// <summary>Puts a request in; waits for room.</summary>
+    /// <summary>Enqueues a request, and waits if the queue is full.</summary>
     /// <exception cref="ChannelClosedException">The node has stopped.</exception>
     public ValueTask AddAsync(RaftRequest request, CancellationToken cancellationToken) =>
         WriteAsync(_requests.Writer, request, cancellationToken);
 
-    /// <summary>Puts a request in; false if there is no room or the node has stopped.</summary>
+    /// <summary>Enqueues a request. Returns false if the queue is full or the node has stopped.</summary>
     public bool TryAdd(RaftRequest request)
     {
         var isAdded = _requests.Writer.TryWrite(request);
@@ -69,7 +69,7 @@ internal sealed class CoreInbox(LogMemory memory)
         Wake();
     }
 
-    /// <summary>Adds what another server sent; waits for room.</summary>
+    /// <summary>Enqueues a message from another server, and waits if the queue is full.</summary>
     /// <exception cref="IOException">Too many entries wait for memory. The leader will send them again.</exception>
     public async ValueTask AddMessageAsync(RaftInput input, CancellationToken cancellationToken)
     {
@@ -89,7 +89,7 @@ internal sealed class CoreInbox(LogMemory memory)
 
     public ValueTask<bool> WaitAsync(CancellationToken stopping) => _wake.Reader.WaitToReadAsync(stopping);
 
-    /// <summary>Takes the wake-up token, before looking what there is: what comes later wakes again.</summary>
+    /// <summary>Clears the wake-up signal before the loop reads inputs, so that a later input wakes it again.</summary>
     public void BeginBatch() => _wake.Reader.TryRead(out _);
 
     /// <param name="input">The next input.</param>
@@ -110,7 +110,7 @@ internal sealed class CoreInbox(LogMemory memory)
         return false;
     }
 
-    /// <summary>Nothing more is taken in; what is there can still be taken out.</summary>
+    /// <summary>Stops accepting requests. Queued inputs can still be taken.</summary>
     public void Close()
     {
         _requests.Writer.TryComplete();

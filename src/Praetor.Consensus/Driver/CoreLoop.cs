@@ -16,15 +16,14 @@ internal sealed partial class CoreLoop
     // One batch shares one write. Bounded, so that a busy inbox cannot put the write off for ever.
     private const int BatchMax = 512;
 
-    // While the disk has this many writes to complete, callers' requests wait in the inbox. The log's loop takes twice
-    // as many before it would make this loop wait for the disk too: heartbeats and elections must go on while a disk
-    // stalls.
+    // Requests wait in the inbox while this many writes are pending. The log's loop accepts twice as many before it
+    // blocks this loop, because heartbeats and elections must continue while the disk stalls.
     private const int WritesPendingMax = LogLoop.WritesMax / 2;
 
     // A fraction of the time over which the campaigns of several servers are spread.
     private static readonly TimeSpan TickInterval = TimeSpan.FromMilliseconds(25);
 
-    // A server that sends refused messages sends many: one line in this time is enough.
+    // Invalid messages come in large numbers, so only one is logged per interval.
     private static readonly TimeSpan RefusalLogPause = TimeSpan.FromSeconds(10);
 
     private readonly RaftCore _core;
@@ -79,9 +78,7 @@ internal sealed partial class CoreLoop
         _view = MakeView();
     }
 
-    /// <summary>
-    /// What the core was after the last batch; applied index and last contact are the node's to fill in.
-    /// </summary>
+    /// <summary>The core's state after the last batch. The node adds the applied index and the last contact.</summary>
     public RaftView View => _view;
 
     /// <summary>When the last message of the leader arrived, on the clock of <c>started</c>; null if never.</summary>
@@ -167,7 +164,7 @@ internal sealed partial class CoreLoop
     private async ValueTask PerformAsync(CancellationToken stopping)
     {
         _awaited.NoteDurable(_core.Log.Durable);
-        // Before anything is performed, so that they are answered whatever happens from here.
+        // Register the requests first, so that they are completed even if an effect fails.
         foreach (var (request, index, term) in _effects.Accepted)
         {
             _awaited.Add((IPendingEntry)request, index, term, _batchBegan);
@@ -180,9 +177,9 @@ internal sealed partial class CoreLoop
 
         foreach (var snapshot in _effects.Adopted)
         {
-            // A rename and a sync of its folder. The log's loop and the apply loop both rely on it, so neither can do
-            // it. A failure ends the node, also on a full disk: the core has replaced its log already, and cannot go
-            // back.
+            // Publishing is a rename and a directory sync. It happens here because both the log's loop and the apply
+            // loop depend on it. Any failure, even a full disk, stops the node, because the core has already replaced
+            // its log.
             snapshot.Publish();
         }
 
@@ -292,7 +289,7 @@ internal sealed partial class CoreLoop
         }
         catch (Exception)
         {
-            // Stopping, or the apply loop has failed: the job's callers must be answered here.
+            // The node is stopping, or the apply loop has failed. The job's callers must be notified here.
             job.Abandon();
             throw;
         }
@@ -303,7 +300,7 @@ internal sealed partial class CoreLoop
         var taken = _awaited.TakeCommitted(commit, _core.Log.TermAt, out var oldestAcceptedAt);
         if (taken.Length > 0)
         {
-            // One measurement for the whole batch: that of the proposal that waited longest.
+            // Record only the longest wait of the batch.
             _metrics.Committed(_time.GetElapsedTime(oldestAcceptedAt));
         }
 
@@ -319,7 +316,7 @@ internal sealed partial class CoreLoop
     {
         if (request is PendingRead read && end == RequestEnd.Confirmed)
         {
-            // Answered when the state is as new as the index, behind what is already on its way there.
+            // The apply loop completes the read once it has applied the read index.
             await HandOverAsync(new ApplyJob.CompleteWhenApplied(index, Term: default, read), stopping);
         }
         else
@@ -378,8 +375,9 @@ internal sealed partial class CoreLoop
     }
 
     /// <summary>
-    /// The time stays when the leader is gone: clients that accept stale answers see how old they are. A leader that
-    /// steps down was in contact with itself until now, but its state is as old as its last contact with a quorum.
+    /// The time of the last contact is kept after the leader is gone, so that stale reads can report their age. A
+    /// leader that steps down was in contact with itself until now, but its state is as old as its last contact with a
+    /// quorum.
     /// </summary>
     private void NoteContact(RaftView before)
     {
@@ -473,7 +471,7 @@ internal sealed partial class CoreLoop
         _awaited.Stop();
         foreach (var (request, _, _) in _effects.Ended)
         {
-            (request as IPendingRequest)?.Stop(); // Where it was answered before, this changes nothing.
+            (request as IPendingRequest)?.Stop(); // No effect if the request is already complete.
         }
 
         while (_inbox.TryTake(out var input))

@@ -4,7 +4,7 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>Keeps the mark of what is durable at most a second behind the log. Idle while nothing is written.</summary>
+/// <summary>Keeps the durable index file at most a second behind the log. It is idle without writes.</summary>
 internal sealed partial class DurableIndexLoop(DurableIndexFile mark, TimeProvider time, ILogger logger)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);

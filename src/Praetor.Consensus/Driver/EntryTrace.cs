@@ -3,13 +3,13 @@ using Praetor.Foundation.Diagnostics;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// When the entry of a traced request was accepted, durable, committed and applied on the leader. The loops note it,
-/// each time from one thread; the request's own code makes spans of it at the end, since a span belongs to the flow of
-/// the code that began it.
+/// Records when the leader accepted, stored, committed and applied the entry of a traced request. Each timestamp is
+/// written by one loop. The request creates the spans at the end, because a span belongs to the async flow that began
+/// it.
 /// </summary>
 internal sealed class EntryTrace(TimeProvider time)
 {
-    // Ticks of UTC; 0 until it happened.
+    // UTC ticks, or 0 until the event has happened.
     private long _accepted;
     private long _durable;
     private long _committed;

@@ -5,15 +5,13 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// Gives a server's data another configuration, when the group has lost its majority for good. Everything in the log is
-/// taken for committed, and a snapshot of it with the new configuration replaces the log. A log with the configuration
-/// appended would not do:
-/// the logs of the servers that are left may end at different entries, and two entries of one index and term must be
-/// the same.
+/// Replaces a server's Raft configuration after a permanent loss of quorum. All log entries are treated as committed,
+/// and a snapshot with the new configuration replaces the log. Appending the configuration would be unsafe. The
+/// remaining logs may differ in length, and entries with the same index and term must be identical.
 /// </summary>
 internal static class GroupRecovery
 {
-    /// <summary>Restores the state machine on the way. Stopped half way, it can be done again.</summary>
+    /// <summary>Also applies the log to the state machine. An interrupted recovery can be repeated.</summary>
     /// <exception cref="StorageException">The disk fails, or holds nothing to recover.</exception>
     public static async ValueTask RunAsync(
         RaftDisk disk,

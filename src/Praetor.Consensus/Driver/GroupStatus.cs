@@ -1,11 +1,10 @@
 namespace Praetor.Consensus.Driver;
 
-/// <summary>How a change of the group, a transfer of its leadership or its founding ended.</summary>
+/// <summary>The outcome of a membership change, a leadership transfer, a bootstrap or a restore.</summary>
 public enum GroupStatus
 {
     /// <summary>
-    /// The new configuration is committed; or this server has given up the leadership; or its log begins with the first
-    /// configuration.
+    /// The change is committed, the leader has stepped down for the transfer, or the bootstrap entry is in the log.
     /// </summary>
     Done,
 
@@ -23,7 +22,7 @@ public enum GroupStatus
 
     /// <summary>
     /// The request is invalid: the configuration would not change, no voter would be left, the target of a transfer is
-    /// no other voter, or the server that is to found a group has a log already.
+    /// not another voter, or the server to bootstrap already has a log.
     /// </summary>
     Refused,
 

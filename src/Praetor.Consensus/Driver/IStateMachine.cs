@@ -19,13 +19,13 @@ public interface IStateMachine
     /// Applies a command. It must be a function of the state and the entry alone: no clock, randomness or ids.
     /// Barriers, no-ops and configurations are not handed over.
     /// </summary>
-    /// <returns>The answer to the caller that proposed the entry on this server; null if there is none.</returns>
+    /// <returns>The result for the caller that proposed the entry on this server; null if there is none.</returns>
     /// <remarks>An exception here ends the process: the states of the servers would diverge.</remarks>
     ApplyResult? Apply(LogEntry entry);
 
     /// <summary>
-    /// Called after each batch of entries, so that what a batch shares (publishing a root, waking watchers) is done
-    /// once. Answers are given to their callers after it.
+    /// Called after each batch of entries, for work that is done once per batch, such as publishing a root and waking
+    /// watchers. Proposers get their results afterwards.
     /// </summary>
     /// <param name="applied">The last index of the batch, of whatever type.</param>
     void BatchApplied(LogIndex applied);
@@ -36,15 +36,14 @@ public interface IStateMachine
     /// </summary>
     ISnapshotSource Snapshot();
 
-    /// <summary>Replaces the whole state by what <see cref="ISnapshotSource.WriteAsync"/> once wrote.</summary>
+    /// <summary>Replaces the whole state with the output of <see cref="ISnapshotSource.WriteAsync"/>.</summary>
     /// <param name="state">Read to its end; its bytes have been checked against their checksum.</param>
     /// <param name="index">The last index the snapshot covers.</param>
     void Restore(Stream state, LogIndex index);
 }
 
 /// <summary>
-/// What a state machine answers to a command. Each machine derives its own closed set of answers; Raft only hands them
-/// to the proposer.
+/// The result of a command. Each state machine derives its own result types, and Raft only passes them to the proposer.
 /// </summary>
 public abstract record ApplyResult;
 
@@ -52,7 +51,7 @@ public abstract record ApplyResult;
 public interface ISnapshotSource : IDisposable
 {
     /// <summary>Writes the state. Called once, from another thread than the apply loop's.</summary>
-    /// <param name="destination">Where to. It may pause, so that the log's own writes are not held up.</param>
-    /// <param name="stopping">Gives up: what was written is thrown away.</param>
+    /// <param name="destination">Receives the state. It may pause, so that writes to the log are not delayed.</param>
+    /// <param name="stopping">Cancels the snapshot and discards the partial output.</param>
     ValueTask WriteAsync(Stream destination, CancellationToken stopping);
 }

@@ -7,9 +7,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// The one writer of the log: takes all writes that have queued up while the last sync ran, and pays one sync for them
-/// together. Owns a thread, which the syncs block. While the disk is full it waits for space: to the core that is a
-/// stalled disk.
+/// The only writer of the log. All writes that queued up during one sync share the next sync. The loop has its own
+/// thread, because syncs block. It waits while the disk is full, which the core sees as a stalled disk.
 /// </summary>
 internal sealed partial class LogLoop(
     SegmentedLog log,

@@ -9,16 +9,14 @@ namespace Praetor.Consensus.Driver;
 /// </summary>
 internal sealed class OldEntriesLoop(SegmentedLog log, CoreInbox inbox, int bytesMax)
 {
-    // One for each follower, and some that a retry has doubled.
+    // Allows one read for each follower, plus duplicates from retries.
     private const int ReadsMax = 256;
 
     private readonly Channel<LogRead> _reads = Channel.CreateBounded<LogRead>(
         new BoundedChannelOptions(ReadsMax) { SingleReader = true, SingleWriter = true }
     );
 
-    /// <summary>
-    /// Never waits. When there are too many, the core is answered that there is nothing, and asks again.
-    /// </summary>
+    /// <summary>Never waits. If the queue is full, the core gets an empty result and retries.</summary>
     public void Read(LogRead read)
     {
         if (!_reads.Writer.TryWrite(read))

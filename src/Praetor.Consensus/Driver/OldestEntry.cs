@@ -6,11 +6,13 @@ namespace Praetor.Consensus.Driver;
 /// <summary>The oldest entry that the log still has. From any thread.</summary>
 internal sealed class OldestEntry(SegmentedLog log, TimeProvider time)
 {
-    // The entry that began the group, before there was a leader, has no time: the one behind it counts.
+    // The bootstrap entry has no timestamp, so the next entry is read too.
     private const long EntriesMax = 2;
     private const int BytesMax = 4096;
 
-    /// <summary>How long ago the leader appended it, by the wall clocks of both; null if the log is empty.</summary>
+    /// <summary>
+    /// The time since a leader appended the entry, including any clock skew. Null if the log is empty.
+    /// </summary>
     public TimeSpan? Age
     {
         get
@@ -25,7 +27,7 @@ internal sealed class OldestEntry(SegmentedLog log, TimeProvider time)
             }
             catch (StorageException)
             {
-                // The log's writer notices a broken disk, and ends the node. A metric must not.
+                // A metric must not stop the node. The log writer detects a failed disk.
                 return null;
             }
         }

@@ -18,7 +18,8 @@ public enum ProposeStatus
     TooLarge,
 
     /// <summary>
-    /// This server leads and takes nothing in now: too much is uncommitted, or it hands its leadership over. Try again.
+    /// The leader accepts no proposals now, because too many entries are uncommitted, or a transfer or a restore is in
+    /// progress. Try again.
     /// </summary>
     Busy,
 
@@ -29,12 +30,10 @@ public enum ProposeStatus
     Stopped,
 }
 
-/// <summary>How a proposal ended, and where.</summary>
-/// <param name="Status">
-/// What happened; the other two mean something for <see cref="ProposeStatus.Applied"/> only.
-/// </param>
+/// <summary>The status of a proposal, with its index and result.</summary>
+/// <param name="Status">The index and the response are valid only for <see cref="ProposeStatus.Applied"/>.</param>
 /// <param name="Index">The entry's index.</param>
-/// <param name="Response">What the state machine answered.</param>
+/// <param name="Response">The state machine's result.</param>
 public readonly record struct ProposeOutcome(ProposeStatus Status, LogIndex Index, ApplyResult? Response)
 {
     public bool IsApplied => Status == ProposeStatus.Applied;
@@ -43,24 +42,24 @@ public readonly record struct ProposeOutcome(ProposeStatus Status, LogIndex Inde
 /// <summary>How a leadership check (ReadIndex, Consul's VerifyLeader) ended.</summary>
 public enum ReadStatus
 {
-    /// <summary>
-    /// This server led after the question was asked, and its state is at least as new as the index given.
-    /// </summary>
+    /// <summary>This server was still the leader after the check began, and has applied the read index.</summary>
     Confirmed,
 
     /// <summary>This server does not lead.</summary>
     NotLeader,
 
-    /// <summary>It led, and lost that before a majority answered.</summary>
+    /// <summary>This server lost the leadership before a majority responded.</summary>
     LeadershipLost,
 
     /// <summary>The node is stopping.</summary>
     Stopped,
 }
 
-/// <summary>How a question for the leadership ended.</summary>
+/// <summary>The result of a leadership check.</summary>
 /// <param name="Status">What happened.</param>
-/// <param name="Index">When confirmed: reads of the state now, which has applied this index, are linearizable.</param>
+/// <param name="Index">
+/// The read index. If the check is confirmed, this index is applied and a read is now linearizable.
+/// </param>
 public readonly record struct ReadOutcome(ReadStatus Status, LogIndex Index)
 {
     public bool IsConfirmed => Status == ReadStatus.Confirmed;

@@ -4,7 +4,7 @@ using Praetor.Foundation.Diagnostics;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// What the node measures of itself. Only the apply loop calls <see cref="Applied"/>, and only the core loop calls
+/// Records the Raft metrics. Only the apply loop calls <see cref="Applied"/>, and only the core loop calls
 /// <see cref="CoreBusy"/>. Any thread may call the other methods.
 /// </summary>
 internal sealed class RaftMetrics : IDisposable
@@ -89,7 +89,7 @@ internal sealed class RaftMetrics : IDisposable
         );
     }
 
-    /// <summary>Reports levels of a node that has started.</summary>
+    /// <summary>Registers the gauges of a node that has started.</summary>
     public void Observe(RaftNode node, OldestEntry oldest)
     {
         _meter.CreateObservableGauge(
@@ -155,7 +155,7 @@ internal sealed class RaftMetrics : IDisposable
 
     public void RoleChanged(RaftRole before, RaftRole role)
     {
-        // A pre-vote disturbs no other server: what operators watch for are elections.
+        // Pre-votes are not counted, because they do not disturb other servers.
         var count = role switch
         {
             RaftRole.Follower => _followed,

@@ -8,7 +8,7 @@ public sealed partial class RaftNode
 {
     private static readonly ProposeOutcome Backlogged = new(ProposeStatus.Backlogged, default, null);
 
-    /// <summary>Proposes an entry; completes when it is applied here, or will not be.</summary>
+    /// <summary>Proposes an entry, and waits until it is applied on this server or the proposal fails.</summary>
     /// <param name="command">The payload. It must not be changed afterwards.</param>
     /// <param name="type"><see cref="LogEntryType.Command"/> or <see cref="LogEntryType.Barrier"/>.</param>
     /// <param name="cancellationToken">Ends the wait. The entry may still be applied.</param>
@@ -75,7 +75,7 @@ public sealed partial class RaftNode
             ? await ProposeClaimedAsync(proposal, cancellationToken)
             : Backlogged;
 
-    // The usual proposal is not traced and finds room, and needs no state machine here.
+    // Avoids an async state machine in the usual case, with no tracing and room in the inbox.
     private ValueTask<ProposeOutcome> ProposeClaimedAsync(
         PendingProposal proposal,
         CancellationToken cancellationToken

@@ -9,7 +9,7 @@ public sealed partial class RaftNode
 {
     /// <summary>
     /// Confirms with a majority that this server still leads (Consul's VerifyLeader), and waits until its state has
-    /// applied what was committed when the question was asked: a read after it is linearizable.
+    /// applied all entries that were committed before the call. A subsequent read is linearizable.
     /// </summary>
     public async ValueTask<ReadOutcome> ReadIndexAsync(CancellationToken cancellationToken)
     {

@@ -7,24 +7,25 @@ namespace Praetor.Consensus.Driver;
 public sealed partial class RaftNode
 {
     /// <summary>
-    /// Begins to take in a state that is to replace the group's. Nothing changes before <see cref="RestoreAsync"/>.
+    /// Starts the upload of a snapshot that will replace the cluster's state. Nothing changes before
+    /// <see cref="RestoreAsync"/>.
     /// </summary>
     /// <exception cref="StorageException">The disk fails.</exception>
     public StateUpload BeginRestore() =>
         new(Started(_disk).Snapshots.Create(SnapshotMark.None, seams.Time.GetUtcNow()));
 
     /// <summary>
-    /// Replaces the state of every server of the group; only the leader can. Completes when a majority has the new
-    /// state. Proposals wait meanwhile.
+    /// Replaces the state on all servers, and completes when a majority has the new state. Only the leader can restore.
+    /// It accepts no proposals while it prepares the snapshot.
     /// </summary>
     /// <param name="upload">
-    /// The state, complete and checked: a state machine that cannot read it ends its process.
+    /// The complete, validated state. A state machine that cannot read it terminates its process.
     /// </param>
-    /// <param name="savedAt">The index at which the state was saved: the log continues behind it.</param>
+    /// <param name="savedAt">The index at which the state was saved. The log continues at a higher index.</param>
     /// <remarks>
-    /// There is no way to give up: the state may be on some servers already. If the disk fails when the adopted
-    /// snapshot gets its name, the node ends and the result is <see cref="GroupStatus.Stopped"/>. The next start finds
-    /// the old state, or the new one if only the sync has failed.
+    /// A restore cannot be cancelled, because the state may be on some servers already. If the disk fails when the
+    /// adopted snapshot is renamed, the node stops and the result is <see cref="GroupStatus.Stopped"/>. The next start
+    /// finds the old state, or the new one if only the sync has failed.
     /// </remarks>
     /// <exception cref="StorageException">
     /// The disk fails before the core has adopted the state; nothing has changed.
@@ -54,7 +55,7 @@ public sealed partial class RaftNode
 }
 
 /// <summary>
-/// A state that is being taken in, on the disk and out of use. Disposing it deletes it, unless it was restored.
+/// An uploaded state that is on disk but not in use. Disposing it deletes it, unless it was restored.
 /// </summary>
 public sealed class StateUpload : IDisposable
 {

@@ -12,11 +12,11 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Driver;
 
 /// <summary>
-/// A member of a Raft group: owns the core, the log, the snapshots and the loops that run them. First
-/// <see cref="StartAsync"/>, then <see cref="RunAsync"/>; the rest may be called from any thread between the two ends.
+/// A Raft server. It owns the core, the log, the snapshots and their loops. Call <see cref="StartAsync"/>, then
+/// <see cref="RunAsync"/>. While the node runs, any thread may call the other members.
 /// </summary>
-/// <param name="options">What the configuration says.</param>
-/// <param name="seams">What the node is given of the world.</param>
+/// <param name="options">The node's settings.</param>
+/// <param name="seams">The disk, clock, network and other dependencies.</param>
 public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAsyncDisposable
 {
     private readonly CoreInbox _inbox = new(new LogMemory(options.MemoryBytes, seams.Time));
@@ -49,8 +49,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     public LogIndex Applied => Started(_apply).Applied;
 
     /// <summary>
-    /// Whether this server leads and its state holds everything that was committed before it did: only then are its
-    /// reads as new as the group's. Allocates nothing.
+    /// Whether this server is the leader and has applied all entries of earlier terms, so that its reads are current.
+    /// Allocates nothing.
     /// </summary>
     public bool ServesNewest =>
         Started(_core).View is { IsReadyLeader: true, Term: var term } && Started(_apply).LedTerm == term;
@@ -63,7 +63,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     {
         get
         {
-            // A new leader may have shortened the log, so that its former end is not reached for long.
+            // A new leader may have truncated the log, which could then take long to reach its former length.
             if (
                 !_hasCaughtUp
                 && View is { LastContact: not null, Applied.Value: > 0 } view
@@ -99,7 +99,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     /// </summary>
     public ChannelReader<Leadership> LeadershipChanges => Started(_core).Leaderships;
 
-    /// <summary>Opens the log and restores the newest snapshot; the node takes no part in anything yet.</summary>
+    /// <summary>Opens the log and restores the newest snapshot. The node does not contact other servers yet.</summary>
     /// <exception cref="StorageException">The disk fails, is corrupt, or holds a Consul raft.db.</exception>
     public async ValueTask StartAsync(CancellationToken cancellationToken)
     {
@@ -176,8 +176,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
             : null;
 
     /// <summary>
-    /// Runs the node's loops until stopping. Fails as soon as one of them does (a broken invariant, a failed disk): the
-    /// process must end then, and all waiting callers are answered that the node has stopped.
+    /// Runs the node's loops until shutdown. If a loop fails, for example because of a disk error, this task fails and
+    /// the process must exit. All waiting callers are told that the node has stopped.
     /// </summary>
     public async Task RunAsync(CancellationToken stopping)
     {
@@ -196,7 +196,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         ];
         await Task.WhenAny(loops);
 
-        // One has ended, because the node stops or by an exception. None can continue without the others.
+        // One loop has stopped or failed, and the other loops cannot continue without it.
         ending.Cancel();
         await Task.WhenAll(loops);
     }
@@ -211,8 +211,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         new IncomingConnection(connection, Started(_codec), Started(_receiver)).ServeAsync(cancellationToken);
 
     /// <summary>
-    /// Bootstraps a group. Each of its servers must be given the same configuration, with the servers in the same
-    /// order. Refused if this server has a log already.
+    /// Bootstraps a cluster. Each of its servers must be given the same configuration, with the servers in the same
+    /// order. The request is rejected if this server has a log already.
     /// </summary>
     public ValueTask<GroupStatus> BootstrapAsync(ServerConfiguration group, CancellationToken cancellationToken)
     {
@@ -221,20 +221,22 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     }
 
     /// <summary>
-    /// Adds a server, or gives one that is in the group another suffrage or address: promotes and demotes. One change
-    /// at a time; completes when the new configuration is committed.
+    /// Adds a server, or changes its suffrage or address. Only one change can be pending. Completes when the new
+    /// configuration is committed.
     /// </summary>
     public ValueTask<GroupStatus> PutServerAsync(RaftServer server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Put(server), cancellationToken);
 
-    /// <summary>Removes a server from the group. A leader that removes itself leads until that is committed.</summary>
+    /// <summary>
+    /// Removes a server from the cluster. A leader that removes itself leads until the removal is committed.
+    /// </summary>
     public ValueTask<GroupStatus> RemoveServerAsync(ServerId server, CancellationToken cancellationToken) =>
         ChangeAsync(new MembershipChange.Remove(server), cancellationToken);
 
     /// <summary>Changes when snapshots are taken, and how much of the log the next one keeps.</summary>
     public void Apply(SnapshotPolicy policy) => Started(_snapshots).Apply(policy);
 
-    /// <summary>Takes the heartbeat interval, the election timeout and the lease of other options.</summary>
+    /// <summary>Changes the heartbeat interval, the election timeout and the leader lease.</summary>
     public void UseTimes(RaftOptions times) => _inbox.AddInternal(new RaftInput.TimesChanged(CoreOptions(times)));
 
     /// <summary>
@@ -247,7 +249,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         return SubmitAsync(request, request.Completion, cancellationToken);
     }
 
-    /// <summary>Takes a snapshot now, beside the writes; completes when it is durable.</summary>
+    /// <summary>Takes a snapshot while writes continue, and completes when the snapshot is durable.</summary>
     public ValueTask<SnapshotMeta> TakeSnapshotAsync(CancellationToken cancellationToken) =>
         Started(_snapshots).TakeAsync(cancellationToken);
 
@@ -300,8 +302,8 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
     }
 
     /// <summary>
-    /// A server alone that was started with another ID than before would wait for a leader for ever, so it is refused.
-    /// In a larger group, or after this server was removed from one, the leader adds it again; that is only reported.
+    /// Fails the start of a single server whose ID has changed, because it would wait for a leader forever. Any other
+    /// server that is missing from its configuration only logs a warning, because the leader can add it again.
     /// </summary>
     private void CheckOwnId(ILogger logger, ServerConfiguration group)
     {
@@ -429,7 +431,7 @@ public sealed partial class RaftNode(RaftOptions options, RaftSeams seams) : IAs
         : Started(_core).HeardAt is { } at ? seams.Time.GetElapsedTime(_started) - at
         : null;
 
-    /// <summary>For a node that is alone.</summary>
+    /// <summary>The dialer of a node without a network. Every dial fails.</summary>
     private sealed class NoDialer : IRaftDialer
     {
         public ValueTask<Stream> DialAsync(string address, CancellationToken cancellationToken) =>

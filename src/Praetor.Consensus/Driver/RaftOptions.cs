@@ -1,6 +1,6 @@
 namespace Praetor.Consensus.Driver;
 
-/// <summary>The configuration of a node. Times are of the injected clock.</summary>
+/// <summary>The configuration of a node. Durations are measured on the injected clock.</summary>
 public sealed record RaftOptions
 {
     public required ServerId LocalId { get; init; }
@@ -9,12 +9,12 @@ public sealed record RaftOptions
     public required string LocalAddress { get; init; }
 
     /// <summary>
-    /// The configuration to found a group with, if the disk holds no state at all; null to wait for being added to one.
-    /// A group of this server alone elects itself at once.
+    /// The configuration to bootstrap with if the disk has no state. Null makes the server wait until a leader adds it.
+    /// A single server elects itself at once.
     /// </summary>
     public ServerConfiguration? BootstrapConfiguration { get; init; }
 
-    /// <summary>The folder on the disk seam.</summary>
+    /// <summary>The Raft directory, relative to the disk's root.</summary>
     public string Folder { get; init; } = "raft";
 
     /// <summary>How often a leader sends a heartbeat to each follower.</summary>
@@ -26,30 +26,30 @@ public sealed record RaftOptions
     public TimeSpan ElectionTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>
-    /// A leader steps down when a majority has not answered it for this long. Below the election timeout.
+    /// A leader steps down when a majority has not responded for this long. It must be less than the election timeout.
     /// </summary>
     public TimeSpan LeaderLease { get; init; } = TimeSpan.FromMilliseconds(500);
 
     /// <summary>
-    /// When the disk has not completed a write for this long, it is logged, and the leader of a group of several steps
-    /// down.
+    /// If a disk write takes this long, the server logs a warning. A leader also steps down, unless it is the only
+    /// voter.
     /// </summary>
     public TimeSpan DiskStallMax { get; init; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>How often the need for a snapshot is looked at.</summary>
+    /// <summary>How often the node checks whether a snapshot is due.</summary>
     public TimeSpan SnapshotInterval { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>A snapshot is due when this many entries were applied since the last.</summary>
     public int SnapshotThreshold { get; init; } = 16384;
 
-    /// <summary>How many entries stay in the log behind a snapshot, for followers that lag.</summary>
+    /// <summary>How many entries that a snapshot covers stay in the log, for lagging followers.</summary>
     public int TrailingLogs { get; init; } = 10240;
 
     /// <summary>How many snapshots are kept on disk.</summary>
     public int SnapshotsRetained { get; init; } = 2;
 
     /// <summary>
-    /// No entry is larger. Consul's largest commands are some MiB; 64 leave room and bound what one can cost.
+    /// The maximum size of an entry. Consul's largest commands have a few MiB, so 64 MiB leaves ample room.
     /// </summary>
     public int EntryBytesMax { get; init; } = 64 << 20;
 

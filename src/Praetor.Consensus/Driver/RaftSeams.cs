@@ -25,14 +25,14 @@ public sealed record RaftSeams
 
     public required ILoggerFactory Loggers { get; init; }
 
-    /// <summary>Null: the other servers of the group cannot be reached.</summary>
+    /// <summary>If null, the node cannot reach other servers.</summary>
     public IRaftDialer? Dialer { get; init; }
 
     /// <summary>
-    /// Null: nothing is known of the other servers but the group's configuration, and all of them support pre-vote.
+    /// If null, addresses come only from the Raft configuration, and all servers are assumed to support pre-vote.
     /// </summary>
     public IRaftPeers? Peers { get; init; }
 
-    /// <summary>Null: nothing is measured.</summary>
+    /// <summary>If null, the node creates a meter that belongs to no factory.</summary>
     public IMeterFactory? Meters { get; init; }
 }

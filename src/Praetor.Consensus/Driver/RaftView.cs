@@ -1,18 +1,18 @@
 namespace Praetor.Consensus.Driver;
 
-/// <summary>What a server is in its group at a moment.</summary>
+/// <summary>A server's current Raft role.</summary>
 public enum RaftRole
 {
     Follower,
 
-    /// <summary>Asks whether it would be elected, without disturbing the term.</summary>
+    /// <summary>Runs a pre-vote, which does not increase the term.</summary>
     PreCandidate,
 
     Candidate,
     Leader,
 }
 
-/// <summary>What others may see of a node. Immutable, replaced whole after each batch of the node's loop.</summary>
+/// <summary>An immutable view of a node. The core's loop replaces it after each batch.</summary>
 public sealed record RaftView
 {
     public required Term Term { get; init; }
@@ -50,7 +50,9 @@ public sealed record RaftView
     /// <summary>How long ago the leader was heard; zero on the leader, null if never.</summary>
     public required TimeSpan? LastContact { get; init; }
 
-    /// <summary>The latest configuration in the log, committed or not: it is in force from its append.</summary>
+    /// <summary>
+    /// The latest configuration in the log. It takes effect when it is appended, before it is committed.
+    /// </summary>
     public required ServerConfiguration Configuration { get; init; }
 
     public required LogIndex ConfigurationIndex { get; init; }

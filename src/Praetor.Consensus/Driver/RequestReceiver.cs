@@ -5,7 +5,7 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>Hands what other servers send to the core. Called by their connections, several at a time.</summary>
+/// <summary>Passes requests from other servers to the core. Several connections call it concurrently.</summary>
 internal sealed class RequestReceiver(
     CoreInbox inbox,
     Func<RaftView> view,
@@ -30,9 +30,9 @@ internal sealed class RequestReceiver(
     }
 
     /// <remarks>
-    /// A snapshot that covers nothing new is read and dropped, without touching the disk: a server that came back at
-    /// the address of another may get one that was meant for that. The core decides again, with what was committed
-    /// until then. A snapshot of a server that cannot be the leader ends the connection, before it costs space on disk.
+    /// A snapshot with nothing new is discarded without a disk write. For example, a server that took over another
+    /// server's address may receive that server's snapshot. The core checks again with its current commit index. If the
+    /// sender cannot be the leader, the connection is closed before the snapshot uses disk space.
     /// </remarks>
     /// <exception cref="IOException">The sender cannot be the leader, or the snapshot could not be stored.</exception>
     public async ValueTask ReceiveSnapshotAsync(
@@ -45,7 +45,7 @@ internal sealed class RequestReceiver(
         var (term, mark) = (head.Term, head.Mark);
         var now = view();
         var received = new RaftInput.SnapshotReceived(head.From, term, mark) { ReplyTo = reply };
-        // RaftCore.Lacks, from the view: change both together.
+        // This repeats RaftCore.Lacks on the view. Change both together.
         var mayReplaceRestore = now.Commit == now.Snapshot && mark.Term > now.SnapshotTerm;
         if ((mark.Index <= now.Commit && !mayReplaceRestore) || term < now.Term)
         {

@@ -3,12 +3,10 @@ using Praetor.Consensus.Log;
 
 namespace Praetor.Consensus.Driver;
 
-/// <summary>
-/// A request with a caller who waits for it. Each of its ends may be reported more than once; the first counts.
-/// </summary>
+/// <summary>A request with a waiting caller. If several outcomes are reported, the first one counts.</summary>
 internal interface IPendingRequest
 {
-    /// <summary>The core has ended it without an entry in the log.</summary>
+    /// <summary>Completes the request without an applied log entry.</summary>
     void End(RequestEnd end);
 
     /// <summary>The node is stopping.</summary>
@@ -18,14 +16,14 @@ internal interface IPendingRequest
 /// <summary>A request whose caller waits until its entry is applied.</summary>
 internal interface IPendingEntry : IPendingRequest
 {
-    /// <summary>Where the entry's way through the log is noted; null if the request is not traced.</summary>
+    /// <summary>Records the entry's progress. Null if the request is not traced.</summary>
     EntryTrace? Trace => null;
 
     /// <summary>The entry is applied on this server.</summary>
     void Apply(LogIndex index, ApplyResult? response);
 }
 
-/// <summary>A proposal with its caller, which is answered when the entry is applied, or will not be.</summary>
+/// <summary>A proposal whose caller waits until the entry is applied or the proposal fails.</summary>
 internal sealed record PendingProposal(LogEntryType Type, ReadOnlyMemory<byte> Data)
     : ProposeRequest(Type, Data),
         IPendingEntry
@@ -35,7 +33,7 @@ internal sealed record PendingProposal(LogEntryType Type, ReadOnlyMemory<byte> D
 
     public EntryTrace? Trace { get; init; }
 
-    /// <summary>What the proposal holds of <see cref="LogMemory"/>.</summary>
+    /// <summary>The bytes that the proposal has claimed from <see cref="LogMemory"/>.</summary>
     public long ClaimedBytes { get; init; }
 
     public void Apply(LogIndex index, ApplyResult? response)
@@ -62,7 +60,6 @@ internal sealed record PendingProposal(LogEntryType Type, ReadOnlyMemory<byte> D
         Completion.TrySetResult(new ProposeOutcome(status, index, response));
 }
 
-/// <summary>A read with its caller.</summary>
 internal sealed record PendingRead : ReadRequest, IPendingRequest
 {
     public TaskCompletionSource<ReadOutcome> Completion { get; } =
@@ -79,9 +76,7 @@ internal sealed record PendingRead : ReadRequest, IPendingRequest
         );
 }
 
-/// <summary>
-/// A change of the group's servers with its caller, which is answered when the new configuration is applied.
-/// </summary>
+/// <summary>A membership change whose caller waits until the new configuration is applied.</summary>
 internal sealed record PendingChange(MembershipChange Change) : MembershipRequest(Change), IPendingEntry
 {
     private readonly PendingGroupRequest _caller = new();
@@ -95,7 +90,6 @@ internal sealed record PendingChange(MembershipChange Change) : MembershipReques
     public void Stop() => _caller.Set(GroupStatus.Stopped);
 }
 
-/// <summary>A transfer of the leadership with its caller.</summary>
 internal sealed record PendingTransfer(ServerId? Target) : TransferRequest(Target), IPendingRequest
 {
     private readonly PendingGroupRequest _caller = new();
@@ -107,7 +101,6 @@ internal sealed record PendingTransfer(ServerId? Target) : TransferRequest(Targe
     public void Stop() => _caller.Set(GroupStatus.Stopped);
 }
 
-/// <summary>The founding of a group with its caller.</summary>
 internal sealed record PendingBootstrap(ServerConfiguration Configuration)
     : BootstrapRequest(Configuration),
         IPendingRequest

@@ -22,8 +22,8 @@ internal sealed partial class SnapshotLoop(
     ILogger logger
 )
 {
-    // The policy counts entries, and its defaults would let 13 GB of large ones stay on disk. With this average they
-    // allow 512 MiB twice.
+    // The policy counts entries, so its defaults could keep 13 GB of large entries on disk. Assuming this average size
+    // limits the log to twice 512 MiB.
     private const long EntryBytesUsualMax = 32 * 1024;
 
     // Null checks whether a snapshot is due. Callers wait for room; a check that finds the inbox full is dropped.
@@ -32,7 +32,7 @@ internal sealed partial class SnapshotLoop(
             new BoundedChannelOptions(16) { SingleReader = true }
         );
 
-    // The request being handled: its caller must be answered when the loop ends.
+    // The current request. Its caller must be notified when the loop exits.
     private TaskCompletionSource<SnapshotMeta>? _current;
     private LogIndex _last = lastSnapshot;
     private long _appliedBytesAtLast;
@@ -45,9 +45,9 @@ internal sealed partial class SnapshotLoop(
     );
 
     /// <summary>
-    /// Whether the entries since the last snapshot are enough for followers that lag, however few they are. They are
-    /// longer than that snapshot, so a follower that is faster than the writes can install one before the entries
-    /// behind it are removed.
+    /// Whether the entries since the last snapshot are large enough to serve lagging followers, regardless of their
+    /// number. They are then larger than that snapshot, so a follower that outpaces the writes can install a snapshot
+    /// before the entries after it are removed.
     /// </summary>
     private bool IsLogLong =>
         apply.AppliedBytes - _appliedBytesAtLast
@@ -61,7 +61,7 @@ internal sealed partial class SnapshotLoop(
     }
 
     /// <summary>
-    /// Has a snapshot taken whatever the policy says, unless one is being written. From any thread; does not wait.
+    /// Requests a snapshot regardless of the policy, unless one is being written. Thread-safe, and does not wait.
     /// </summary>
     public void TakeSoon()
     {
@@ -70,7 +70,7 @@ internal sealed partial class SnapshotLoop(
     }
 
     /// <summary>
-    /// Takes a snapshot now; completes when it is durable. If nothing was applied since the last, that one is given.
+    /// Takes a snapshot, and completes when it is durable. Returns the last snapshot if nothing was applied since.
     /// </summary>
     public async ValueTask<SnapshotMeta> TakeAsync(CancellationToken cancellationToken)
     {
@@ -117,7 +117,7 @@ internal sealed partial class SnapshotLoop(
 
     private async ValueTask HandleAsync(TaskCompletionSource<SnapshotMeta>? request, CancellationToken stopping)
     {
-        // The state goes back where a leader's snapshot replaces a restore that was never committed.
+        // The applied index can decrease when a leader's snapshot replaces an uncommitted restore.
         _last = apply.Applied < _last ? default : _last;
         if (request is null && !_isDue && !IsLogLong && apply.Applied.Value - _last.Value < (ulong)_policy.Threshold)
         {
@@ -134,8 +134,8 @@ internal sealed partial class SnapshotLoop(
         }
         catch (StorageException failure)
         {
-            // What was half written is cleared away, the last snapshot stands, and the log keeps what it would have
-            // replaced: only disk space is lost. The next due snapshot retries.
+            // The partial snapshot is deleted, and the previous snapshot and the log remain. The failure only costs
+            // disk space until the next attempt.
             LogSnapshotFailed(logger, failure.Message);
             request?.TrySetException(failure);
         }

@@ -4,24 +4,26 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// What this server has acknowledged and can no longer read. It does not start then. Only if it is the single server of
-/// its group, its operator can accept the loss by creating a file, which is deleted with the first start that succeeds.
-/// A member of a larger group must not vote with a shortened log: it could elect a leader that lacks committed entries,
-/// which the other servers then delete.
+/// Describes acknowledged data that this server can no longer read, which prevents it from starting. In a single-server
+/// cluster, the operator can accept the loss by creating a file, which the next successful start deletes. In a larger
+/// cluster, a server must not vote with a shortened log. It could elect a leader that lacks committed entries, which
+/// the other servers would then delete.
 /// </summary>
 /// <param name="What">What is missing, and how we know.</param>
-/// <param name="Cut">Where the log must be cut to go on without it; null if it ends there already.</param>
+/// <param name="Cut">
+/// Where to truncate the log to continue without the data. Null if the log already ends there.
+/// </param>
 internal sealed record DataLoss(string What, CutTail? Cut)
 {
-    /// <summary>The file, in the Raft folder, by which an operator accepts the loss.</summary>
+    /// <summary>The file, in the Raft directory, by which an operator accepts the loss.</summary>
     public const string AcceptanceFile = "accept-data-loss";
 
     /// <summary>
-    /// Compares what recovery found with what must be there. The newest snapshot covers everything up to its index,
-    /// however damaged the log is there; behind it the log must have no gap, up to the index that was durable.
+    /// Checks the recovered log for lost entries. Damage up to the snapshot's index is harmless. From there to the
+    /// durable index, the log must have no gap.
     /// </summary>
-    /// <param name="segments">What can be read.</param>
-    /// <param name="snapshot">The newest whole snapshot.</param>
+    /// <param name="segments">The readable segments.</param>
+    /// <param name="snapshot">The newest intact snapshot.</param>
     /// <param name="durable">What <see cref="DurableIndexFile"/> says.</param>
     public static DataLoss? Find(RecoveredSegments segments, SnapshotMark snapshot, LogIndex durable)
     {
@@ -54,15 +56,11 @@ internal sealed record DataLoss(string What, CutTail? Cut)
             : null;
     }
 
-    /// <summary>
-    /// Whether the operator can accept the loss: no other server of the group can have what is lost here.
-    /// </summary>
-    /// <param name="group">
-    /// The newest configuration that is known; empty if none is, and then there may be other servers.
-    /// </param>
+    /// <summary>Whether the operator may accept the loss, because no other server can have the data.</summary>
+    /// <param name="group">The newest known configuration. Empty means unknown, so other servers may exist.</param>
     public static bool IsAcceptable(ServerConfiguration group) => group.Servers.Count == 1;
 
-    /// <summary>The refusal to start, with the way out.</summary>
+    /// <summary>Builds the startup error, with instructions for recovery.</summary>
     public StorageException ToException(IDisk disk, string folder, ServerConfiguration group)
     {
         var path = $"{disk.Description}/{folder}";

@@ -5,20 +5,19 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// Says, outside the log, up to which index the log was durable. Without it a log whose end is cut off looks like a
-/// shorter log, and the loss of acknowledged entries goes unnoticed.
+/// Stores the log's durable index in a separate file. Without it, a log that has lost its end would look intact, and
+/// the loss of acknowledged entries would go unnoticed.
 /// </summary>
 /// <remarks>
 /// <para>
 /// The file holds magic "PRAETDUR", the index (u64, little-endian) and a CRC-32C. The log's loop calls
-/// <see cref="Reached"/> after each sync, which writes nothing; a loop of its own calls <see cref="SaveAsync"/> at most
-/// once a second, so that writes to the log never wait for the mark.
+/// <see cref="Reached"/> after each sync, which writes nothing. A separate loop calls <see cref="SaveAsync"/> at most
+/// once a second, so that writes to the log never wait for this file.
 /// </para>
 /// <para>
-/// The file may say too little, never too much. So it is written after the entries are durable, and it is deleted,
-/// durably, before a truncation removes entries up to its index. Its content is synced before it gets its name, the
-/// name is not:
-/// a power failure may bring the mark before it back, which is true as well.
+/// The stored index may be too low, but never too high. So it is written after the entries are durable, and it is
+/// deleted, durably, before a truncation removes entries up to its index. The content is synced before the rename, but
+/// the rename is not synced. A power failure may therefore bring back the previous index, which is safe.
 /// </para>
 /// </remarks>
 internal sealed class DurableIndexFile(IDisk disk, string folder)
@@ -27,19 +26,17 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
 
     private readonly string _path = $"{folder}/durable";
 
-    // Guards the fields below, and that the file never says more than _reached.
+    // Guards the fields below, and ensures that the index in the file never exceeds _reached.
     private readonly Lock _gate = new();
     private LogIndex _reached;
     private LogIndex _saved;
 
-    // One token says that the mark is behind.
+    // Signals that the file is behind the log.
     private readonly Channel<bool> _isBehind = Channel.CreateBounded<bool>(
         new BoundedChannelOptions(1) { SingleReader = true, FullMode = BoundedChannelFullMode.DropWrite }
     );
 
-    /// <summary>
-    /// The index in the file; null where there is none, or a damaged one, which proves nothing. Once, at start.
-    /// </summary>
+    /// <summary>Reads the index once at startup. Returns null if the file is missing or damaged.</summary>
     public LogIndex? Read()
     {
         if (!disk.FileExists(_path))
@@ -66,7 +63,7 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         }
     }
 
-    /// <summary>The log, with the snapshot before it, is durable up to an index.</summary>
+    /// <summary>Records in memory that the log is durable up to an index.</summary>
     public void Reached(LogIndex index)
     {
         lock (_gate)
@@ -77,7 +74,7 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         _isBehind.Writer.TryWrite(true);
     }
 
-    /// <summary>Before entries are removed: the log will end with this index.</summary>
+    /// <summary>Lowers the durable index. Call this before truncating the log.</summary>
     public void FallBackTo(LogIndex last)
     {
         lock (_gate)
@@ -96,10 +93,10 @@ internal sealed class DurableIndexFile(IDisk disk, string folder)
         _isBehind.Writer.TryWrite(true);
     }
 
-    /// <summary>Completes when the mark is behind the log.</summary>
+    /// <summary>Completes when the file is behind the log.</summary>
     public async ValueTask WaitAsync(CancellationToken stopping) => await _isBehind.Reader.ReadAsync(stopping);
 
-    /// <summary>Writes what was reached, if the file does not say it yet. One caller at a time.</summary>
+    /// <summary>Writes the durable index if it has changed. Calls must not overlap.</summary>
     public async ValueTask SaveAsync()
     {
         LogIndex index;

@@ -5,8 +5,9 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// Term and vote on disk: a file that is replaced whole, so that a crash leaves the old or the new pair and never a
-/// mix. Magic "PRAETTRM", term (u64), length of the vote (i32, -1 for none), its UTF-8 bytes, CRC-32C of all before.
+/// Stores the term and the vote. The file is replaced atomically, so a crash never mixes old and new values. It
+/// contains the magic "PRAETTRM", the term (u64), the length of the vote (i32, -1 for none), the vote in UTF-8, and a
+/// CRC-32C of all preceding bytes.
 /// </summary>
 internal static class HardStateFile
 {

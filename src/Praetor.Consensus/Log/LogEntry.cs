@@ -13,10 +13,10 @@ public enum LogEntryType : byte
     /// <summary>Appended by a new leader, to commit what its predecessors left.</summary>
     Noop = 1,
 
-    /// <summary>Applied without effect: when it is applied, everything before it is.</summary>
+    /// <summary>Changes nothing. Once it is applied, all earlier entries are applied too.</summary>
     Barrier = 4,
 
-    /// <summary>The servers of the group, from this entry on.</summary>
+    /// <summary>Sets the Raft configuration from this entry on.</summary>
     Configuration = 5,
 }
 
@@ -33,7 +33,7 @@ public sealed record LogEntry : IWireRecord<LogEntry>, IContentRecord<LogEntry>
     /// <summary>The command or configuration; empty for the others.</summary>
     public ReadOnlyMemory<byte> Data { get; init; }
 
-    /// <summary>What travels beside the data, such as Consul's chunking; mostly empty.</summary>
+    /// <summary>Metadata, such as Consul's chunking information. Usually empty.</summary>
     public ReadOnlyMemory<byte> Extensions { get; init; }
 
     /// <summary>When the leader appended it, by its wall clock; for people and metrics, never for decisions.</summary>

@@ -25,7 +25,7 @@ internal static class LogEntryCodec
         writer.WriteUInt64((ulong)entry.Type);
     }
 
-    /// <exception cref="WireFormatException">The bytes are no entry.</exception>
+    /// <exception cref="WireFormatException">The bytes are not a valid entry.</exception>
     public static LogEntry Read(ref MsgPackReader reader)
     {
         var (index, term, type) = (0UL, 0UL, 0UL);
@@ -77,7 +77,7 @@ internal static class LogEntryCodec
         };
     }
 
-    // Go's nil and empty slices differ on the wire; no data is always nil there.
+    // Go encodes nil and empty slices differently. Missing data is always nil on the wire.
     private static void WriteBytes(MsgPackWriter writer, ReadOnlyMemory<byte> bytes)
     {
         if (bytes.IsEmpty)

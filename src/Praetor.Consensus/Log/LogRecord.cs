@@ -21,14 +21,13 @@ namespace Praetor.Consensus.Log;
 /// </code>
 /// </summary>
 /// <remarks>
-/// <c>synced</c> distinguishes a torn tail from a corrupt middle: where a later record proves that damaged bytes were
-/// durable before it was written, the damage is no torn write, and acknowledged entries are lost.
+/// <c>synced</c> distinguishes a torn write from corruption. If a later record proves that the damaged bytes were
+/// already durable, acknowledged entries are lost.
 /// </remarks>
 internal static class LogRecord
 {
     public const int HeadBytes = 56;
 
-    /// <summary>What a record begins with.</summary>
     public static ReadOnlySpan<byte> Magic => "PREC"u8;
 
     public static int SizeOf(LogEntry entry) => HeadBytes + entry.Extensions.Length + entry.Data.Length;
@@ -53,7 +52,7 @@ internal static class LogRecord
 
     /// <summary>Reads the record at the start of some bytes.</summary>
     /// <returns>
-    /// The entry, or null if the bytes do not begin with a whole, good record that was written at this place.
+    /// The entry, or null if the bytes do not begin with a complete, valid record that was written at this place.
     /// </returns>
     public static LogEntry? TryRead(ReadOnlySpan<byte> bytes, RecordPlace place, out int size, out long synced)
     {
@@ -94,9 +93,9 @@ internal static class LogRecord
 }
 
 /// <summary>
-/// Where a record is: the salt of its segment, a random number that no client learns, and its offset there. Both are
-/// part of the record's checksum. Values are stored as they come, and a value may hold the bytes of a log record,
-/// forged or copied from this very file: with the place in the checksum, recovery can never take them for a record.
+/// The position of a record: its offset, and its segment's salt, a random number that clients never see. Both are part
+/// of the record's checksum. A stored value may contain a forged or copied log record, and the checksum keeps recovery
+/// from mistaking that value for a real record.
 /// </summary>
 /// <param name="Salt">Zero in segments of the format's first version, whose checksums are not bound to a place.</param>
 /// <param name="Offset">In bytes from the start of the segment.</param>
@@ -121,7 +120,7 @@ internal readonly record struct RecordPlace(uint Salt, int Offset)
     }
 }
 
-/// <summary>CRC-32C (Castagnoli), which the processor computes.</summary>
+/// <summary>CRC-32C (Castagnoli), which has hardware support.</summary>
 internal static class Checksum
 {
     public static uint Of(ReadOnlySpan<byte> bytes)

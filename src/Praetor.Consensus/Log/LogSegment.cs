@@ -4,16 +4,16 @@ using System.Globalization;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// One file of the log, named by its first index. It begins with a head: magic "PRAETLOG", first index, the term of the
-/// entry before it (both u64, little-endian), a checksum of the head, and the salt of its records
-/// (u32, see <see cref="RecordPlace"/>); then come the records.
+/// One file of the log, named by its first index. It begins with a header: magic "PRAETLOG", first index, the term of
+/// the entry before it (both u64, little-endian), a checksum of the header, and the salt of its records (u32, see
+/// <see cref="RecordPlace"/>). The records follow.
 /// </summary>
 internal sealed class LogSegment(string path, LogIndex firstIndex, Term previousTerm, uint salt)
 {
     public const int HeadBytes = 32;
     private const string Extension = ".log";
 
-    // Guards _offsets: the writer adds while readers look.
+    // Guards _offsets, which the writer and the readers use concurrently.
     private readonly Lock _gate = new();
 
     // The offset of a damaged entry that a snapshot covers.
@@ -45,7 +45,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
     public static string PathFor(string folder, LogIndex firstIndex) =>
         $"{folder}/{firstIndex.Value.ToString("D20", CultureInfo.InvariantCulture)}{Extension}";
 
-    /// <summary>The first index that a file name gives; null if it is not a segment's.</summary>
+    /// <summary>Parses the first index from a file name. Returns null if the file is not a segment.</summary>
     public static LogIndex? FirstIndexOf(string name) =>
         name.Length == 20 + Extension.Length
         && name.EndsWith(Extension, StringComparison.Ordinal)
@@ -64,7 +64,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         return head;
     }
 
-    /// <summary>The term before the first entry; null if the bytes do not begin with this segment's head.</summary>
+    /// <summary>The term before the first entry; null if the bytes do not begin with this segment's header.</summary>
     public static Term? TryReadHead(ReadOnlySpan<byte> bytes, LogIndex firstIndex)
     {
         if (
@@ -80,11 +80,11 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         return new Term(BinaryPrimitives.ReadUInt64LittleEndian(bytes[16..]));
     }
 
-    /// <summary>The salt that a segment's head names, also where the rest of the head is damaged.</summary>
+    /// <summary>Reads the salt, even if the rest of the header is damaged.</summary>
     public static uint SaltOf(ReadOnlySpan<byte> bytes) =>
         bytes.Length < HeadBytes ? 0 : BinaryPrimitives.ReadUInt32LittleEndian(bytes[28..]);
 
-    /// <summary>The next entry begins there.</summary>
+    /// <summary>Records the offset of the next entry.</summary>
     public void Add(int offset)
     {
         lock (_gate)
@@ -93,7 +93,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         }
     }
 
-    /// <summary>The entries up to the one before an index are damaged.</summary>
+    /// <summary>Marks the missing entries before an index as damaged.</summary>
     public void SkipTo(LogIndex index)
     {
         while (LastIndex.Next < index)
@@ -102,7 +102,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         }
     }
 
-    /// <summary>Where an entry begins; null if the segment does not have it, or has it damaged.</summary>
+    /// <summary>The offset of an entry, or null if the entry is missing or damaged.</summary>
     public int? OffsetOf(LogIndex index)
     {
         lock (_gate)
@@ -126,7 +126,7 @@ internal sealed class LogSegment(string path, LogIndex firstIndex, Term previous
         }
     }
 
-    /// <summary>Of everything in the head but the checksum itself; without the salt where there is none.</summary>
+    /// <summary>Covers the header except for the checksum itself. A salt of zero is left out.</summary>
     private static uint ChecksumOf(ReadOnlySpan<byte> head) =>
         SaltOf(head) == 0 ? Checksum.Of(head[..24]) : Checksum.Of([.. head[..24], .. head[28..HeadBytes]]);
 }

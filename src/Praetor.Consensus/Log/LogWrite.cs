@@ -1,8 +1,8 @@
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// What one batch of steps needs on disk. The writer performs the term and vote first, then the operations in their
-/// order, and syncs once; a write is complete only when all writes before it are.
+/// The disk changes of one batch of steps. The writer stores the term and vote, performs the operations in order, and
+/// syncs. A write is complete only when all earlier writes are complete.
 /// </summary>
 /// <param name="Sequence">Numbers the writes, from 1, without gaps.</param>
 internal sealed record LogWrite(ulong Sequence)
@@ -13,18 +13,17 @@ internal sealed record LogWrite(ulong Sequence)
     public List<LogOperation> Operations { get; } = [];
 }
 
-/// <summary>Term and vote: one durable write, or an election could be decided twice.</summary>
+/// <summary>The term and the vote. They are written atomically, or a term could have two leaders.</summary>
 internal sealed record HardState(Term Term, ServerId? Vote);
 
-/// <summary>A change of the log.</summary>
 internal abstract record LogOperation
 {
     /// <summary>Adds the entry after the last.</summary>
     internal sealed record Append(LogEntry Entry) : LogOperation;
 
     /// <summary>
-    /// Removes this entry and all after it: a new leader has others in their place. The term is that of the entry
-    /// before.
+    /// Removes this entry and all later entries, because they conflict with a new leader's log. The term belongs to the
+    /// preceding entry.
     /// </summary>
     internal sealed record TruncateFrom(LogIndex Index, Term PreviousTerm) : LogOperation;
 

@@ -4,15 +4,15 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>
-/// <c>peers.json</c>, with which an operator names the servers of a group that has lost its majority, as for Consul;
-/// and <c>peers.info</c> beside it, which explains that.
+/// Reads <c>peers.json</c>, in which an operator lists the remaining servers after a loss of quorum, as in Consul. Also
+/// writes <c>peers.info</c>, which explains the procedure.
 /// </summary>
 internal static class PeersFile
 {
     private const string Name = "peers.json";
     private const string InfoName = "peers.info";
 
-    // A thousand servers stay far below.
+    // Ample for a thousand servers.
     private const int BytesMax = 1 << 20;
 
     private const string Info = """
@@ -42,7 +42,7 @@ internal static class PeersFile
         """;
 
     /// <summary>The configuration that the operator wants; null if there is no such file.</summary>
-    /// <exception cref="StorageException">It cannot be used; the text says why.</exception>
+    /// <exception cref="StorageException">The file is unreadable or invalid.</exception>
     public static ServerConfiguration? Read(IDisk disk, string folder)
     {
         var path = $"{folder}/{Name}";
@@ -68,10 +68,10 @@ internal static class PeersFile
             return group;
         }
         catch (Exception malformed)
-            // The last is how a text with half a surrogate pair fails, such as "\ud800".
+            // InvalidOperationException is thrown for an unpaired surrogate, such as "\ud800".
             when (malformed is JsonException or FormatException or InvalidOperationException)
         {
-            // The reader's own text counts lines and bytes from 0.
+            // The JSON reader's message counts lines and bytes from 0.
             var fault = malformed is JsonException { LineNumber: var line, BytePositionInLine: var position }
                 ? $"invalid JSON: line {line + 1}, byte {position + 1}"
                 : malformed.Message;
@@ -88,7 +88,7 @@ internal static class PeersFile
     }
 
     /// <summary>
-    /// Writes the explanation, unless it is there. Does without it where the disk is full: it must not prevent a start.
+    /// Writes peers.info if it is missing. A failed write is ignored, because a full disk must not prevent a start.
     /// </summary>
     public static void WriteInfo(IDisk disk, string folder)
     {
@@ -110,7 +110,7 @@ internal static class PeersFile
     }
 
     /// <param name="entry">An element of the list.</param>
-    /// <param name="number">Which one, from 1.</param>
+    /// <param name="number">The element's position, starting at 1.</param>
     private static RaftServer ReadServer(JsonElement entry, int number)
     {
         if (entry.ValueKind != JsonValueKind.Object)

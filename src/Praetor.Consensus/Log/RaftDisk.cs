@@ -4,7 +4,7 @@ using Praetor.Foundation.Storage;
 
 namespace Praetor.Consensus.Log;
 
-/// <summary>Everything of a server's group that is on its disk, opened, checked and locked.</summary>
+/// <summary>A server's Raft data on disk, after it has been opened, checked and locked.</summary>
 internal sealed class RaftDisk : IDisposable
 {
     private readonly IDisposable _lock;
@@ -25,32 +25,28 @@ internal sealed class RaftDisk : IDisposable
     /// <summary>The snapshot to restore the state from; null without one.</summary>
     public required SnapshotMeta? NewestSnapshot { get; init; }
 
-    /// <summary>
-    /// The rest of an unfinished write, which was cut from the end of the log; null when the log was whole.
-    /// </summary>
+    /// <summary>The torn write that was truncated from the log. Null if the log was intact.</summary>
     public CutTail? Torn { get; init; }
 
-    /// <summary>Damaged files and strays that were skipped, since nothing in them is needed.</summary>
+    /// <summary>Damaged or unrelated files that were skipped, because they are not needed.</summary>
     public IReadOnlyList<string> Skipped { get; init; } = [];
 
     /// <summary>What was lost, and accepted by the operator; null if nothing was.</summary>
     public string? AcceptedLoss { get; init; }
 
     /// <remarks>
-    /// 1. A folder with Consul's store is refused: we do not read it, and must not vote against the votes that it
-    ///    recorded.
-    /// 2. The newest whole snapshot, the segments, the term and the durable index are read. Nothing is changed yet, but
-    ///    for a log behind a restore that the snapshot has replaced (<see cref="StateRestoration"/>): it is reset.
-    /// 3. If something is lost that was durable, the server does not start, unless it is alone and its operator has
-    ///    accepted that.
-    /// 4. The rest of an unfinished write is cut from the log.
-    /// 5. A log that ends before the newest snapshot, or contradicts it (a crash came between the two), is replaced by
-    ///    an empty segment behind the snapshot. On the first start an empty segment begins the log, before anything
-    ///    else is written.
-    /// 6. A server that has never acknowledged anything bootstraps its group, if its options say so: term 1, and the
-    ///    configuration as entry 1. A crash during that leaves a term without entries, and the next start does it
-    ///    again.
-    /// 7. What was read counts as durable from here on; the loop of the durable index saves that.
+    /// 1. A directory with Consul's log store is rejected. This server does not read that store, and must not
+    ///    contradict the votes in it.
+    /// 2. The newest intact snapshot, the segments, the term and the durable index are read. If the log continues a
+    ///    restore that the snapshot has replaced (<see cref="StateRestoration"/>), the log is reset.
+    /// 3. If durable data is lost, the start fails, unless this is a single server and the operator has accepted the
+    ///    loss.
+    /// 4. A torn write is truncated from the log.
+    /// 5. After a crash, the log may end before the snapshot or contradict it. An empty segment after the snapshot then
+    ///    replaces the log. The first start also creates an empty segment, before it writes anything else.
+    /// 6. A server without entries bootstraps if its options say so. It writes term 1, and the configuration as entry
+    ///    1. If a crash leaves only the term, the next start repeats this step.
+    /// 7. All recovered entries now count as durable. The durable index loop saves that index.
     /// </remarks>
     /// <exception cref="StorageException">
     /// The disk fails, is locked, holds a Consul raft.db, or has lost data.

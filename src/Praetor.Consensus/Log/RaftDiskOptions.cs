@@ -3,7 +3,7 @@ namespace Praetor.Consensus.Log;
 /// <summary>How a server's Raft data is kept.</summary>
 internal sealed record RaftDiskOptions
 {
-    /// <summary>The folder on the disk seam.</summary>
+    /// <summary>The Raft directory, relative to the disk's root.</summary>
     public required string Folder { get; init; }
 
     /// <summary>A new segment is begun when the last has reached this size.</summary>
@@ -17,7 +17,7 @@ internal sealed record RaftDiskOptions
     public required uint Salt { get; init; }
 
     /// <summary>
-    /// The configuration to bootstrap a group with, if this server has never acknowledged anything; or null.
+    /// The configuration to bootstrap a cluster with, if this server has never acknowledged anything; or null.
     /// </summary>
     public ServerConfiguration? BootstrapConfiguration { get; init; }
 }

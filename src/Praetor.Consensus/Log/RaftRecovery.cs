@@ -13,7 +13,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     private readonly SnapshotStore _snapshots = new(disk, options.Folder, options.SnapshotsRetained);
     private readonly DurableIndexFile _mark = new(disk, options.Folder);
 
-    /// <param name="held">The lock of the folder; released with the result.</param>
+    /// <param name="held">The directory's lock. Disposing the result releases it.</param>
     public async ValueTask<RaftDisk> OpenAsync(IDisposable held)
     {
         var skipped = new List<string>();
@@ -51,7 +51,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
         }
         else if (segments.Gaps.Count > 0)
         {
-            // What comes before the damage is of no use, and the snapshot covers it.
+            // The entries before the damage are unusable, and the snapshot covers them.
             tail.CompactTo(snapshot.Index);
         }
 
@@ -65,8 +65,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             tail = TailOf(segments, snapshot);
         }
 
-        // Also term 0 of a new server: its leader's snapshot may be stored before the core writes a term (regression:
-        // raft seed 86).
+        // A new server writes term 0 too, because it may store a leader's snapshot before the core writes a term
+        // (regression: raft seed 86).
         if (state is null)
         {
             state = new HardState(tail.LastTerm, null);
@@ -96,7 +96,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 
     /// <summary>
     /// Whether the log continues a restore that the snapshot has replaced: a crash came before the log was reset. Zero
-    /// is the term of a damaged head.
+    /// is the term of a damaged header.
     /// </summary>
     private static bool IsBehindLostRestore(RecoveredSegments segments, SnapshotMark snapshot) =>
         segments.Segments.Exists(segment =>
@@ -107,7 +107,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
 
     private DataLoss? FindLoss(RecoveredSegments segments, SnapshotMark snapshot, HardState? state, LogIndex durable)
     {
-        // Recovery leaves a whole segment out only if its head cannot be read.
+        // Recovery leaves a whole segment out only if its header cannot be read.
         var damage = segments.Torn is { Offset: 0 } torn
             ? $"the header of {disk.Description}/{torn.Path} is damaged"
             : null;
@@ -131,9 +131,7 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             : null;
     }
 
-    /// <summary>
-    /// The group as peers.json lists it, or else as the newest configuration that can be read has it.
-    /// </summary>
+    /// <summary>The configuration from peers.json, or else the newest readable configuration.</summary>
     private ServerConfiguration GroupOf(RecoveredSegments segments, SnapshotMark snapshot) =>
         PeersFile.Read(disk, _folder)
         ?? (
@@ -149,8 +147,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
             throw loss.ToException(disk, _folder, group);
         }
 
-        // Before the cut: a crash in between must find either the loss again, or a log that is as short as it should
-        // be.
+        // Reset the durable index before truncating. After a crash, the next start must find either the same loss or a
+        // consistent, shorter log.
         _mark.FallBackTo(default);
         if (loss.Cut is { } cut)
         {
@@ -161,8 +159,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <remarks>
-    /// A process that was killed between its write and its sync left bytes and names that can be read and are not on
-    /// disk. From here on they count as durable, so they are made so (regression: disk seed 6).
+    /// A process that was killed before its sync leaves data and directory entries that are readable but not yet on
+    /// disk. They will count as durable, so they must be synced (regression: disk seed 6).
     /// </remarks>
     private async ValueTask MakeDurableAsync(RecoveredSegments segments)
     {
@@ -220,8 +218,8 @@ internal sealed class RaftRecovery(IDisk disk, RaftDiskOptions options)
     }
 
     /// <remarks>
-    /// The durable index is only noted here. Its own loop saves it (see <see cref="DurableIndexFile"/>): the old one is
-    /// true as well, and a server whose disk is full must be able to start.
+    /// The durable index is saved later by its own loop (see <see cref="DurableIndexFile"/>). The old index is still
+    /// valid, and a server with a full disk must be able to start.
     /// </remarks>
     private void Finish(LogIndex last)
     {

@@ -3,17 +3,19 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Log;
 
 /// <summary>Where recovery cuts the log: everything after that offset is deleted, later segments included.</summary>
-/// <param name="Path">The segment, below the disk's root.</param>
-/// <param name="Offset">In bytes; zero where the whole segment goes.</param>
+/// <param name="Path">The segment's path, relative to the disk's root.</param>
+/// <param name="Offset">In bytes. Zero deletes the whole segment.</param>
 /// <param name="Bytes">How many bytes the segment has from the offset on, without the zeros of reserved space.</param>
 internal sealed record CutTail(string Path, long Offset, long Bytes);
 
 /// <summary>
-/// Entries that were durable, lie between others, and cannot be read. Harmless where a snapshot covers them.
+/// Durable entries in the middle of the log that cannot be read. A gap is harmless if a snapshot covers it.
 /// </summary>
-/// <param name="First">The first of them.</param>
-/// <param name="Last">The last of them; the one before <paramref name="First"/> where all entries can be read.</param>
-/// <param name="Cut">Where the log must be cut to go on without them and all that follow.</param>
+/// <param name="First">The first unreadable entry.</param>
+/// <param name="Last">
+/// The last unreadable entry, or the index before <paramref name="First"/> if no entry is missing.
+/// </param>
+/// <param name="Cut">Where to truncate the log to remove the gap and all later entries.</param>
 /// <param name="Reason">What is wrong, with file and offset.</param>
 internal sealed record LogGap(LogIndex First, LogIndex Last, CutTail Cut, string Reason);
 
@@ -43,25 +45,28 @@ internal sealed record RecoveredSegments
     /// </summary>
     public LogEntry? NewestConfiguration { get; set; }
 
-    /// <summary>The damaged end of a segment that is not the last, until the next one shows what is missing.</summary>
+    /// <summary>
+    /// The damaged end of a segment. It is kept until the next segment shows which entries are missing.
+    /// </summary>
     public (string Path, int Offset, int Length)? Unread { get; set; }
 
     /// <summary>What is missing between the first segment and the run, ascending.</summary>
     public List<LogGap> Gaps { get; } = [];
 
-    /// <summary>The rest of a write that was never acknowledged; null when the log ends with a whole record.</summary>
+    /// <summary>A torn write, which was never acknowledged. Null if the log ends with a complete record.</summary>
     public CutTail? Torn { get; set; }
 }
 
 /// <summary>
-/// Reads the whole log at start, without changing it, and decides what is damaged and what a crash left unfinished.
+/// Reads the whole log at startup without changing it, and distinguishes corruption from torn writes.
 /// </summary>
 /// <remarks>
-/// 1. A segment is begun only when the one before is durable to its end. So damage in any but the last is a gap.
-/// 2. In the last segment, damage is a gap if a later record says that these bytes were durable when it was written.
-///    All else is the rest of a write that was never acknowledged.
-/// 3. Later records are found by searching behind the damage, since a damaged head does not say where the next one is.
-///    No value can pass for a record there: see <see cref="RecordPlace"/>. Segments without a salt are not searched.
+/// 1. A segment is created only when the previous one is fully durable. Damage in any segment but the last is therefore
+///    a gap.
+/// 2. In the last segment, damage is a gap if a later record shows that the bytes were durable. Otherwise it is a torn
+///    write, which was never acknowledged.
+/// 3. A damaged header does not locate the next record, so recovery scans for it. A stored value cannot be mistaken for
+///    a record (see <see cref="RecordPlace"/>). Segments without a salt are not scanned.
 /// </remarks>
 internal static class SegmentRecovery
 {
@@ -82,9 +87,7 @@ internal static class SegmentRecovery
         return found;
     }
 
-    /// <summary>
-    /// Cuts the log, durably. From the newest file back, so that a crash in between leaves a log without gaps.
-    /// </summary>
+    /// <summary>Truncates the log durably. It starts with the newest file, so that a crash leaves no gap.</summary>
     public static async ValueTask CutAsync(IDisk disk, string folder, CutTail cut)
     {
         foreach (var name in disk.List(folder).Where(name => LogSegment.FirstIndexOf(name) is not null).Reverse())
@@ -110,7 +113,7 @@ internal static class SegmentRecovery
     }
 }
 
-/// <summary>Reads one segment and adds what it holds to what was found in those before it.</summary>
+/// <summary>Reads one segment, and adds its entries to the result of the earlier segments.</summary>
 internal sealed class SegmentReader(
     IDisk disk,
     string path,
@@ -127,7 +130,7 @@ internal sealed class SegmentReader(
         var previousTerm = LogSegment.TryReadHead(bytes, first);
         if (previousTerm is null && isLast && !WasDurable(0))
         {
-            // As if it had not been begun.
+            // Treat the segment as if it had never been created.
             found.Torn = new CutTail(path, 0, bytes.Length);
             return;
         }
@@ -177,7 +180,7 @@ internal sealed class SegmentReader(
             }
             else
             {
-                found.Unread = (path, offset, bytes.Length); // What is missing shows where the next segment begins.
+                found.Unread = (path, offset, bytes.Length); // The next segment shows which entries are missing.
                 return;
             }
         }
@@ -198,7 +201,7 @@ internal sealed class SegmentReader(
         }
     }
 
-    /// <summary>The log can be read again from an entry on, and not before it.</summary>
+    /// <summary>Records a gap, and starts a new run at the next readable entry.</summary>
     private void AddGap(LogIndex next, int damagedAt, string what)
     {
         var (from, offset, length) = found.Unread ?? (path, damagedAt, bytes.Length);
@@ -206,7 +209,7 @@ internal sealed class SegmentReader(
         var reason = $"{disk.Description}/{from} is corrupt at offset {offset}: {what}";
         found.Unread = null;
 
-        // Where a segment begins before the last one ends, the entries that both have are in doubt.
+        // If two segments overlap, the entries that both contain cannot be trusted.
         var (gapFirst, gapLast) = next > found.Last ? (found.Last.Next, next.Previous) : (next, found.Last);
         found.Gaps.Add(new LogGap(gapFirst, gapLast, cut, reason));
         Begin(next, null);

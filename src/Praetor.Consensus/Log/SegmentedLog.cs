@@ -10,12 +10,12 @@ namespace Praetor.Consensus.Log;
 /// </summary>
 internal sealed class SegmentedLog : IDisposable
 {
-    // What one write of a busy server takes. A buffer that a huge entry has blown up is not kept.
+    // Fits one write of a busy server. A buffer that has grown for a huge entry is discarded.
     private const int BufferBytes = 256 << 10;
     private const int BufferKeptBytesMax = 8 << 20;
 
-    // Space is reserved in parts of a segment, 256 KiB by default. Not after a large write, whose time goes into its
-    // bytes anyway.
+    // Space is reserved in steps, 256 KiB by default. Large writes reserve nothing, because their data dominates the
+    // time of the sync.
     private const int ReservationsPerSegment = 64;
     private const int SmallWriteMax = 64 << 10;
 
@@ -27,20 +27,20 @@ internal sealed class SegmentedLog : IDisposable
     private ArrayBufferWriter<byte> _buffer = new(BufferBytes);
     private readonly List<int> _buffered = [];
 
-    // Replaced whole, so that readers see one state of it.
+    // The array is replaced on each change, so that readers see a consistent list.
     private volatile LogSegment[] _segments;
     private IDiskFile? _active;
 
-    // How much of the active segment is durable, and whether its name is.
+    // How many bytes of the active segment are durable, and whether its directory entry is durable.
     private long _synced;
     private bool _isNameDurable;
 
-    // The term of the last entry, for the head of the next segment.
+    // The term of the last entry, for the header of the next segment.
     private Term _lastTerm;
 
-    /// <param name="disk">Holds the folder.</param>
+    /// <param name="disk">Contains the Raft directory.</param>
     /// <param name="options">Where the log is, and how large its segments become.</param>
-    /// <param name="mark">Follows what is durable, and what is truncated.</param>
+    /// <param name="mark">Is notified of each sync and truncation.</param>
     /// <param name="recovered">The segments that recovery found.</param>
     /// <param name="lastTerm">The term of the last entry, or of the snapshot that covers it.</param>
     public SegmentedLog(
@@ -62,17 +62,17 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <summary>
-    /// Called when a write finds no space; the same write is tried again when it completes. Null: the write fails.
+    /// Called when the disk is full. The write is retried when the task completes. If null, the write fails.
     /// </summary>
     public Func<StorageException, ValueTask>? DiskFull { get; set; }
 
     private string SegmentFolder => FolderOf(_folder);
 
-    /// <summary>Where the segments of a Raft folder are.</summary>
+    /// <summary>The subdirectory of the Raft directory that contains the segments.</summary>
     public static string FolderOf(string folder) => $"{folder}/log";
 
     /// <summary>
-    /// Performs writes in their order. Completes when all of them are durable, by one sync if they only append.
+    /// Performs writes in order, and completes when all are durable. Consecutive appends share a sync.
     /// </summary>
     /// <exception cref="StorageException">
     /// The disk failed: the log must not be used any more, and the process ends.
@@ -87,8 +87,8 @@ internal sealed class SegmentedLog : IDisposable
 
         if (state is not null)
         {
-            // Before the entries: a vote is never sent before it is on disk, and no entry may be from a term above
-            // ours.
+            // Write the term and vote first. A vote must be on disk before it is sent, and no stored entry may have a
+            // higher term than the stored term.
             await WaitForSpaceAsync(() => HardStateFile.WriteAsync(_disk, _folder, state));
         }
 
@@ -103,9 +103,7 @@ internal sealed class SegmentedLog : IDisposable
         await SyncAsync();
     }
 
-    /// <summary>
-    /// Reads durable entries, from an index up to another, within a bound of bytes (but at least one entry).
-    /// </summary>
+    /// <summary>Reads a range of durable entries up to a byte limit. The first entry may exceed the limit.</summary>
     /// <returns>Null if the first of them is no longer in the log.</returns>
     public List<LogEntry>? Read(LogIndex from, LogIndex lastMax, int bytesMax)
     {
@@ -229,9 +227,7 @@ internal sealed class SegmentedLog : IDisposable
         _buffer.ResetWrittenCount();
     }
 
-    /// <summary>
-    /// Never beyond the size at which the next segment is begun: only the last segment may end with zeros.
-    /// </summary>
+    /// <summary>Reserves no more than the segment size, because only the last segment may end with zeros.</summary>
     private void ReserveSpace(IDiskFile active)
     {
         if (_buffer.WrittenCount <= SmallWriteMax)
@@ -241,7 +237,7 @@ internal sealed class SegmentedLog : IDisposable
         }
     }
 
-    /// <summary>Appends all or nothing: a part that a full disk took is removed again.</summary>
+    /// <summary>Appends all bytes or none. If the disk fills up, the partial write is truncated.</summary>
     private ValueTask AppendAsync(IDiskFile file, ReadOnlyMemory<byte> bytes)
     {
         var length = file.Length;
@@ -262,8 +258,8 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <summary>
-    /// Repeats a write that found no space. Unlike a failed sync, after which the kernel may have dropped what it could
-    /// not write, a refused write has changed nothing that was promised.
+    /// Retries a write while the disk is full. This is safe because a rejected write does not affect acknowledged data.
+    /// A failed sync is different, because the kernel may have dropped the unwritten data.
     /// </summary>
     private async ValueTask WaitForSpaceAsync(Func<ValueTask> write)
     {
@@ -282,8 +278,8 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <remarks>
-    /// From the newest file back: wherever a crash stops it, what is left is a log without gaps. The first segment
-    /// stays, if only with its head: recovery takes a log without any segment for lost.
+    /// Deletes the newest file first, so that a crash leaves no gap. The first segment keeps at least its header,
+    /// because recovery treats a log without segments as lost.
     /// </remarks>
     private async ValueTask TruncateFromAsync(LogIndex index)
     {
@@ -325,7 +321,7 @@ internal sealed class SegmentedLog : IDisposable
         }
     }
 
-    /// <summary>Replaces all entries by an empty segment behind a snapshot.</summary>
+    /// <summary>Replaces all entries with an empty segment that starts after a snapshot.</summary>
     /// <remarks>
     /// The new segment is durable before the old ones are deleted. After a crash in between, recovery finds old entries
     /// that the snapshot covers, and skips them, or does this again.
@@ -356,7 +352,8 @@ internal sealed class SegmentedLog : IDisposable
     }
 
     /// <summary>
-    /// The log begins at or behind the snapshot's end, so the new segment is not the last until the old one is gone.
+    /// Handles a log that starts after the snapshot's index. The new segment does not sort last until the old segment
+    /// is gone.
     /// </summary>
     private async ValueTask ReplaceOnlySegmentAsync(LogSegment old, LogIndex first)
     {

@@ -13,8 +13,7 @@ internal sealed class Crc64
     private const ulong Polynomial = 0xC96C5795D7870F42;
     private const int BlockBytes = 16;
 
-    // The first is that of a byte; each further one is for a byte that one more follows. Eight bytes are so taken at
-    // once.
+    // Slicing-by-8 processes eight bytes at once. Table n is for a byte that n more bytes follow.
     private static readonly ulong[][] Tables = MakeTables();
 
     // x^191 and x^127 modulo the polynomial: they move the two halves of a block of 16 bytes on to the next block.

@@ -5,20 +5,18 @@ using System.Text.Json;
 using Praetor.Consensus.Core;
 using Praetor.Foundation.Storage;
 
-// The names are the format's, whatever ours are called.
+// The file format defines the JSON names, so they must not follow a renamed property.
 #pragma warning disable CA1507
 
 namespace Praetor.Consensus.Snapshots;
 
-/// <summary>
-/// What a snapshot says of itself: meta.json, in an archive and on disk, as HashiCorp Raft writes it.
-/// </summary>
+/// <summary>A snapshot's meta.json in HashiCorp Raft's format, both in an archive and on disk.</summary>
 public sealed record SnapshotMeta
 {
-    // The log continues behind a restored archive, and followers refuse a snapshot above 2^62.
+    // The log continues after the index of a restored archive, and followers reject a snapshot above 2^62.
     private const ulong ArchiveIndexMax = 1UL << 61;
 
-    // A group of a thousand servers stays far below.
+    // Ample for a thousand servers.
     internal const int JsonBytesMax = 1 << 20;
 
     private static readonly JsonWriterOptions WriterOptions = new()
@@ -30,7 +28,9 @@ public sealed record SnapshotMeta
     /// <summary>The format's version; 1.</summary>
     public int Version { get; init; } = 1;
 
-    /// <summary>term-index-milliseconds since 1970, which is also the folder's name.</summary>
+    /// <summary>
+    /// The term, the index and the Unix time in milliseconds, joined by hyphens. It is also the directory's name.
+    /// </summary>
     public required string Id { get; init; }
 
     /// <summary>The last entry it covers.</summary>
@@ -38,7 +38,7 @@ public sealed record SnapshotMeta
 
     public required Term Term { get; init; }
 
-    /// <summary>The group as of that entry.</summary>
+    /// <summary>The Raft configuration at the snapshot's index.</summary>
     public required ServerConfiguration Configuration { get; init; }
 
     public required LogIndex ConfigurationIndex { get; init; }
@@ -53,7 +53,7 @@ public sealed record SnapshotMeta
     public byte[] ToArchive() => (this with { Checksum = null }).ToJson();
 
     /// <summary>Reads an archive's meta.json.</summary>
-    /// <exception cref="SnapshotArchiveException">It is not one.</exception>
+    /// <exception cref="SnapshotArchiveException">The metadata is invalid.</exception>
     public static SnapshotMeta FromArchive(byte[] json)
     {
         try

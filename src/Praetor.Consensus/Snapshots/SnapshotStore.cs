@@ -5,8 +5,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Snapshots;
 
 /// <summary>
-/// The snapshots on disk, laid out as Consul does: a folder each, named term-index-milliseconds, with meta.json and
-/// state.bin; it ends in .tmp until both are durable, and gets its name in one step.
+/// Stores snapshots in Consul's layout. Each has a directory named term-index-milliseconds, with meta.json and
+/// state.bin. The directory's name ends in .tmp until both files are durable, and it is then renamed atomically.
 /// </summary>
 internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
 {
@@ -21,7 +21,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
 
     private int _begun;
 
-    /// <summary>Makes the folder, and clears away what a crash left unfinished. Once, at start.</summary>
+    /// <summary>Creates the directory and deletes unfinished snapshots. Called once at startup.</summary>
     public void Prepare()
     {
         disk.CreateDirectory(_folder);
@@ -34,10 +34,10 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     }
 
     /// <summary>
-    /// The newest snapshot that is whole; null if there is none. Reads its state once against its checksum. Damaged
-    /// ones are no longer listed, and are deleted when a newer snapshot is complete. Once, at start.
+    /// Returns the newest snapshot whose checksum is valid, or null. Damaged snapshots are no longer listed, and are
+    /// deleted after the next snapshot. Called once at startup.
     /// </summary>
-    /// <param name="skipped">Receives what else lies in the folder, with the reason.</param>
+    /// <param name="skipped">Receives a description of each skipped item.</param>
     /// <exception cref="StorageException">The disk fails.</exception>
     public SnapshotMeta? FindNewest(List<string> skipped)
     {
@@ -88,13 +88,13 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     {
         var id = SnapshotMeta.NewId(mark, now);
 
-        // Numbered: all archives that are uploaded in one millisecond have the same ID until they are complete.
+        // The counter distinguishes uploads that start in the same millisecond, which have the same ID at first.
         var temporary = $"{_folder}/{id}-{Interlocked.Increment(ref _begun)}{Unfinished}";
         disk.CreateDirectory(temporary);
         return new SnapshotWriter(disk, this, temporary, id, mark);
     }
 
-    /// <summary>Gives a durable snapshot its name, in one step.</summary>
+    /// <summary>Atomically renames a durable snapshot to its final name.</summary>
     public void Publish(string temporary, string id)
     {
         disk.Rename(temporary, $"{_folder}/{id}");
@@ -107,8 +107,7 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     /// <summary>Deletes a snapshot that must not be used.</summary>
     private void Delete(SnapshotMeta snapshot)
     {
-        // First the name, in one step: a crash must not leave half a snapshot that passes for a whole one
-        // (regression: seed 2810).
+        // Rename first, so that a crash cannot leave a partial snapshot that looks complete (regression: seed 2810).
         var unfinished = $"{_folder}/{snapshot.Id}{Unfinished}";
         disk.DeleteDirectory(unfinished);
         disk.Rename($"{_folder}/{snapshot.Id}", unfinished);
@@ -117,7 +116,8 @@ internal sealed class SnapshotStore(IDisk disk, string raftFolder, int retained)
     }
 
     /// <summary>
-    /// Deletes damaged snapshots, what is older than those to keep, and a restore that the newest contradicts.
+    /// Deletes damaged snapshots, snapshots beyond the retention count, and restores that the newest snapshot
+    /// contradicts.
     /// </summary>
     public void Prune()
     {
@@ -229,10 +229,7 @@ internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
         return new StateReadStream(_disk.OpenRead($"{_temporary}/state.bin"));
     }
 
-    /// <summary>
-    /// For a snapshot of this server's own state: makes it durable and gives it its name, then deletes those that are
-    /// too old.
-    /// </summary>
+    /// <summary>Syncs and publishes a local snapshot, and then prunes old snapshots.</summary>
     public async ValueTask<SnapshotMeta> CompleteAsync()
     {
         var meta = await StageAsync();
@@ -241,7 +238,9 @@ internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
         return meta;
     }
 
-    /// <summary>The same as <see cref="StageAsync()"/> for a state of which only now is known what it covers.</summary>
+    /// <summary>
+    /// Like <see cref="StageAsync()"/>, for a snapshot whose index and term were unknown when it was created.
+    /// </summary>
     public ValueTask<SnapshotMeta> StageAsync(SnapshotMark mark, DateTimeOffset now)
     {
         (_mark, _id) = (mark, SnapshotMeta.NewId(mark, now));
@@ -263,7 +262,7 @@ internal sealed class SnapshotWriter : IStagedSnapshot, IDisposable
             Size = _file.Length,
             Checksum = _checksum.Value,
         };
-        // Windows renames no folder in which a file is open.
+        // Windows cannot rename a directory that contains an open file.
         _file.Dispose();
         using (var file = _disk.OpenAppend($"{_temporary}/meta.json"))
         {

@@ -3,9 +3,8 @@ using Praetor.Foundation.Storage;
 namespace Praetor.Consensus.Snapshots;
 
 /// <summary>
-/// Writes a snapshot's state to disk through a buffer, and sums it up on the way. The asynchronous way syncs as it
-/// goes:
-/// a file system that is left to write tens of megabytes in one flush makes the log's own sync wait for all of them.
+/// Writes a snapshot's state through a buffer, and computes its checksum. Asynchronous writes sync periodically,
+/// because one flush of tens of megabytes would block the log's syncs.
 /// </summary>
 internal sealed class StateWriteStream(IDiskFile file, Crc64 checksum) : Stream
 {

@@ -1,7 +1,7 @@
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Opens connections to other servers of the group. Implemented by the executable, which knows ports and TLS.
+/// Opens connections to other Raft servers. Implemented by the executable, which knows ports and TLS.
 /// </summary>
 public interface IRaftDialer
 {
@@ -10,7 +10,7 @@ public interface IRaftDialer
     /// expects was sent, and a TLS handshake is done. The caller owns the stream. Reads and writes may run at the same
     /// time.
     /// </summary>
-    /// <param name="address">Host and port, from the group's configuration.</param>
+    /// <param name="address">Host and port, from the Raft configuration.</param>
     /// <param name="cancellationToken">Ends the attempt.</param>
     /// <exception cref="ConnectionRefusedException">No process listens at the address.</exception>
     /// <exception cref="IOException">The server cannot be reached, or closed the connection.</exception>

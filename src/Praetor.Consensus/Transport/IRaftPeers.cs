@@ -1,23 +1,23 @@
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// What gossip knows of the other servers of the group. Implemented by the executable; called by the core's loop, so it
-/// must not wait.
+/// Provides gossip's information about the other servers. The executable implements it. The core's loop calls it, so it
+/// must not block.
 /// </summary>
 public interface IRaftPeers
 {
     /// <summary>What is known of a server; null if gossip does not know it.</summary>
     /// <param name="server">Its ID, which several members may claim.</param>
     /// <param name="address">
-    /// Its address in the group's configuration, or null. A living member there counts before all others.
+    /// The server's address in the Raft configuration, or null. A live member at that address takes precedence.
     /// </param>
     RaftPeer? Find(ServerId server, string? address);
 }
 
 /// <summary>What gossip knows of a server.</summary>
 /// <param name="Address">
-/// Host and port of its server port now. A server that came back at another address is reached there before the group's
-/// configuration says so; if all of them have, no leader could be elected otherwise.
+/// The current host and server port. A server that restarts at a new address is reached there before the Raft
+/// configuration is updated. Otherwise, no leader could be elected after all servers have moved.
 /// </param>
 /// <param name="IsAlive">Whether it is a member that has not failed or left.</param>
 /// <param name="SupportsPreVote">

@@ -9,10 +9,10 @@ namespace Praetor.Consensus.Transport;
 /// <summary>Where the requests of other servers go.</summary>
 internal interface IRequestTarget
 {
-    /// <summary>The group and term as of now, for requests that do not name their sender or term.</summary>
+    /// <summary>The current configuration and term, for requests that omit their sender or term.</summary>
     (ServerConfiguration Group, Term Term) Now { get; }
 
-    /// <summary>Hands a request to the core; waits while it has too much to do.</summary>
+    /// <summary>Passes a request to the core, and waits if the core's inbox is full.</summary>
     ValueTask ReceiveAsync(RaftMessage request, CancellationToken cancellationToken);
 
     /// <summary>
@@ -39,7 +39,7 @@ internal interface IRequestTarget
 /// </summary>
 internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IRequestTarget target)
 {
-    // Leaders send 16 batches ahead of their replies, and some heartbeats. When there are more, the next is not read.
+    // A leader pipelines 16 batches and some heartbeats. At this limit, the connection stops reading.
     private const int PendingMax = 64;
 
     private readonly Channel<PendingReply> _pending = Channel.CreateBounded<PendingReply>(
@@ -49,7 +49,7 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
     private (ServerId Id, Term Term)? _leader;
 
     /// <summary>Completes when the connection has ended.</summary>
-    /// <exception cref="IOException">It broke.</exception>
+    /// <exception cref="IOException">The connection failed.</exception>
     /// <exception cref="WireFormatException">The other server sent something that is not Raft.</exception>
     public async Task ServeAsync(CancellationToken stopping)
     {
@@ -65,7 +65,7 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
-            // The replies could not be written; that task has the reason.
+            // Writing the replies failed. The writing task throws the cause.
         }
         finally
         {
@@ -135,7 +135,7 @@ internal sealed class IncomingConnection(Stream stream, MessageCodec codec, IReq
         }
         catch (IOException)
         {
-            // The other side is gone. The reader would find that too, unless it waits for the core.
+            // The peer is gone. Cancel the reader, which would not notice while it waits for the core.
             ending.Cancel();
             throw;
         }

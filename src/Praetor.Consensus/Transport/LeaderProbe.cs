@@ -20,9 +20,8 @@ internal sealed partial class LeaderProbe(
     ILogger logger
 )
 {
-    // A process that is killed closes its connections one after another: its listener may still take new ones for a
-    // moment, and closes them too. On an overloaded machine that takes long, and missing it would cost the group an
-    // election timeout.
+    // A killed process closes its sockets one by one, so its listener may briefly accept new connections. On an
+    // overloaded host this takes longer, and giving up too early would cost an election timeout.
     private const int AttemptsMax = 200;
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan OpenMin = TimeSpan.FromMilliseconds(250);
@@ -56,7 +55,9 @@ internal sealed partial class LeaderProbe(
         }
     }
 
-    /// <summary>Whether the leader takes a connection and keeps it. An exception means that it has ended.</summary>
+    /// <summary>
+    /// Whether the leader accepts a connection and keeps it open. Throws if the connection is refused.
+    /// </summary>
     private async ValueTask<bool> StaysOpenAsync(string address, CancellationToken stopping)
     {
         using var timeout = new ResettableTimeout(DialMax, time, stopping);
@@ -68,7 +69,7 @@ internal sealed partial class LeaderProbe(
         }
         catch (OperationCanceledException) when (!stopping.IsCancellationRequested)
         {
-            return true; // It lives, or does not answer at all.
+            return true; // The leader is alive, or does not respond at all.
         }
         catch (IOException broken) when (broken is not ConnectionRefusedException)
         {

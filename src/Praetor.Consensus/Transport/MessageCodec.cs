@@ -8,12 +8,12 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// The core's messages as HashiCorp Raft's, protocol version 3, and back. Those have fewer fields than ours: what a
-/// reply lacks (the round of a heartbeat, the index that now matches) is taken from the request that it answers.
+/// Converts the core's messages to and from HashiCorp Raft's protocol version 3. Its replies lack some fields, such as
+/// the heartbeat round and the match index. These are taken from the corresponding request.
 /// </summary>
 internal sealed class MessageCodec(ServerId self, string address)
 {
-    // No log gets there, and there is room to count on from it.
+    // No real log reaches this index, and it leaves ample room before an overflow.
     private const ulong IndexMax = 1UL << 62;
 
     private readonly byte[] _id = Encoding.UTF8.GetBytes(self.Value);
@@ -45,7 +45,7 @@ internal sealed class MessageCodec(ServerId self, string address)
         }
     }
 
-    /// <summary>Appends the request that a snapshot's bytes follow.</summary>
+    /// <summary>Appends the request that precedes a snapshot's bytes.</summary>
     public void WriteSnapshotHead(SnapshotMark mark, Term term, long size, IBufferWriter<byte> output) =>
         Write(
             RaftRpc.InstallSnapshot,
@@ -72,11 +72,9 @@ internal sealed class MessageCodec(ServerId self, string address)
     /// </summary>
     /// <param name="rpc">The byte before the request.</param>
     /// <param name="frame">The request.</param>
-    /// <param name="group">For senders that give their address only.</param>
-    /// <param name="term">Our term, which a request without one is meant for.</param>
-    /// <exception cref="WireFormatException">
-    /// The bytes are not such a request, or its entries do not follow each other.
-    /// </exception>
+    /// <param name="group">Maps an address to an ID, for senders that send no ID.</param>
+    /// <param name="term">The current term, which is assumed for a request without one.</param>
+    /// <exception cref="WireFormatException">The request is malformed, or its entries are not consecutive.</exception>
     public RaftMessage ReadRequest(RaftRpc rpc, ReadOnlySpan<byte> frame, ServerConfiguration group, Term term)
     {
         switch (rpc)
@@ -112,7 +110,7 @@ internal sealed class MessageCodec(ServerId self, string address)
         }
     }
 
-    /// <summary>Reads the request that a snapshot's bytes follow.</summary>
+    /// <summary>Reads the request that precedes a snapshot's bytes.</summary>
     /// <exception cref="WireFormatException">The bytes are not such a request.</exception>
     public static SnapshotHead ReadSnapshotHead(ReadOnlySpan<byte> frame, ServerConfiguration group)
     {
@@ -200,12 +198,12 @@ internal sealed class MessageCodec(ServerId self, string address)
     }
 
     /// <summary>Reads a reply: an error text, then the response.</summary>
-    /// <param name="request">What it answers.</param>
-    /// <param name="frame">Both values.</param>
-    /// <param name="group">Decides whether the reply of another server than the one asked counts.</param>
+    /// <param name="request">The corresponding request.</param>
+    /// <param name="frame">The encoded error text and response.</param>
+    /// <param name="group">Used to validate the sender of the reply.</param>
     /// <param name="error">The text; empty when the request was processed.</param>
-    /// <returns>The reply for the core; null when there is none: after an error, or to a TimeoutNow.</returns>
-    /// <exception cref="WireFormatException">The bytes are no reply to that request.</exception>
+    /// <returns>The reply for the core. Null after an error, and for a TimeoutNow request.</returns>
+    /// <exception cref="WireFormatException">The bytes are not a valid reply to that request.</exception>
     /// <exception cref="WrongServerException">The reply comes from another server.</exception>
     public static RaftMessage? ReadReply(
         RaftMessage request,
@@ -282,8 +280,8 @@ internal sealed class MessageCodec(ServerId self, string address)
                 PrevLogEntry = append.Previous.Value,
                 PrevLogTerm = append.PreviousTerm.Value,
                 Entries = append.Entries,
-                // A follower of HashiCorp Raft commits up to this index whatever its log has there, also entries of a
-                // deposed leader that come after those of this message.
+                // A HashiCorp Raft follower commits up to this index without checking. It could commit a deposed
+                // leader's entries that follow the entries of this message.
                 LeaderCommitIndex = LogIndex.Min(append.LeaderCommit, append.Last).Value,
             }
         );
@@ -333,7 +331,7 @@ internal sealed class MessageCodec(ServerId self, string address)
 
             if (entry.Type == LogEntryType.Configuration)
             {
-                ConfigurationCodec.Decode(entry.Data.Span); // Here it costs the connection, in the core the process.
+                ConfigurationCodec.Decode(entry.Data.Span); // A decoding error in the core would end the process.
             }
 
             (index, term) = (index + 1, entry.Term.Value);
@@ -349,8 +347,8 @@ internal sealed class MessageCodec(ServerId self, string address)
     }
 
     /// <summary>
-    /// The sender's ID. Old versions give their address only: then the group's configuration has the ID, and while it
-    /// does not have that server, the address is used instead.
+    /// Returns the sender's ID. Old versions send only an address, which is looked up in the configuration. An unknown
+    /// address is itself used as the ID.
     /// </summary>
     private static ServerId Sender(RpcHeader header, byte[]? leaderOrCandidate, ServerConfiguration group)
     {

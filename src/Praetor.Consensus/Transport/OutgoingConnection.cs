@@ -8,16 +8,16 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Sends requests to another server and reads its replies, over a connection that is opened when there is something to
-/// send, and opened again after it broke. What was under way then is lost: the core copes with that.
+/// Sends requests to another server and reads the replies. The connection is opened on demand, and reopened after a
+/// failure. A failure loses the requests in flight, which the core tolerates.
 /// </summary>
 internal sealed partial class OutgoingConnection(OutgoingOptions options)
 {
-    // The core sends 16 batches ahead of their replies, and a heartbeat for each round of reads. More than this wait
-    // only when the other server does not answer: then they are dropped.
+    // The core pipelines 16 batches, plus a heartbeat for each round of reads. The queue fills up only if the peer does
+    // not respond, and further requests are then dropped.
     private const int WaitingMax = 64;
 
-    // What is written at once. Larger messages are written in pieces, so that a slow link shows progress.
+    // The size of one write. Larger messages are written in pieces, so that a slow link shows progress.
     private const int PieceBytes = 256 << 10;
     private const int BufferBytesMin = 4096;
 
@@ -27,17 +27,17 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         new BoundedChannelOptions(WaitingMax) { SingleReader = true, SingleWriter = true }
     );
 
-    // Connections that ended since the last reply. Only a reply counts: a server that refuses this one may accept the
-    // connection and close it.
+    // Counts the failed connections since the last reply. Connecting does not reset the count, because a peer that
+    // rejects this server may accept the connection and then close it.
     private int _failures;
 
-    // Whether the log has said since the last reply that another server answers at the address.
+    // Whether the warning about a wrong server has been logged since the last valid reply.
     private bool _hasWarned;
 
     private ulong _lastResponseTerm;
 
     /// <summary>
-    /// The term of the last request that the other server has answered on the open connection; zero if there is none.
+    /// The term of the last request that the other server has replied to on the open connection; zero if there is none.
     /// </summary>
     public Term LastResponseTerm => new(Volatile.Read(ref _lastResponseTerm));
 
@@ -75,8 +75,8 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     }
 
     /// <summary>
-    /// Drops what waits. A candidate learns that this server gives no vote: when two servers of three campaign at once
-    /// and the third is down, they try again soon instead of waiting for it.
+    /// Drops the queued requests, and reports each vote request as denied. If two of three servers split the vote while
+    /// the third is down, they can then retry without waiting for it.
     /// </summary>
     private async ValueTask DropWaitingAsync(CancellationToken stopping)
     {
@@ -127,7 +127,7 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         }
         catch (Exception) when (first.IsFaulted)
         {
-            // The second one fails because of the first, whose exception is thrown below.
+            // The second task fails as a result of the first. The first task's exception is thrown below.
         }
         catch (OperationCanceledException) when (watch.IsStalled)
         {
@@ -147,8 +147,8 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
         var output = new ArrayBufferWriter<byte>(BufferBytesMin);
         while (await _waiting.Reader.WaitToReadAsync(ending) && await sent.WaitToWriteAsync(ending))
         {
-            // Everything that waits goes out with one write. No wait for room in here: only replies make room, and
-            // requests that are still in the buffer get none.
+            // Batch the queued requests into one write. Waiting for room here would deadlock, because only replies make
+            // room, and the buffered requests have not been sent yet.
             while (
                 output.WrittenCount < PieceBytes && _waiting.Reader.TryPeek(out var request) && sent.TryWrite(request)
             )
@@ -227,7 +227,6 @@ internal sealed partial class OutgoingConnection(OutgoingOptions options)
     private static partial void LogRefused(ILogger logger, ServerId peer, string address, string error);
 }
 
-/// <summary>What a connection to another server needs.</summary>
 internal sealed record OutgoingOptions
 {
     public required ServerId Peer { get; init; }
@@ -242,7 +241,7 @@ internal sealed record OutgoingOptions
 
     public required MessageCodec Codec { get; init; }
 
-    /// <summary>Hands a reply to the core; waits while it has too much to do.</summary>
+    /// <summary>Passes a reply to the core, and waits if the core's inbox is full.</summary>
     public required Func<RaftMessage, CancellationToken, ValueTask> ReceiveAsync { get; init; }
 
     public required TimeProvider Time { get; init; }

@@ -9,8 +9,7 @@ internal sealed class RaftStreamReader(Stream stream)
 {
     private const int BufferBytesMin = 64 << 10;
 
-    // 64 entries of 512 KiB, as Consul's leaders chunk them, or one of the largest that a log takes, with room for the
-    // heads.
+    // Fits 64 of Consul's chunks of 512 KiB, or one entry of the maximum size, plus headers.
     private const int FrameBytesMax = 80 << 20;
 
     private byte[] _buffer = new byte[BufferBytesMin];
@@ -31,7 +30,7 @@ internal sealed class RaftStreamReader(Stream stream)
         return _buffer[_start++];
     }
 
-    /// <summary>The next msgpack values, whole. The memory is valid until the next call.</summary>
+    /// <summary>Reads a number of complete msgpack values. The memory is valid until the next call.</summary>
     /// <exception cref="WireFormatException">The values are too large, or are not msgpack.</exception>
     /// <exception cref="EndOfStreamException">The connection was closed before their end.</exception>
     public async ValueTask<ReadOnlyMemory<byte>> ReadFrameAsync(int values, CancellationToken cancellationToken)
@@ -96,8 +95,8 @@ internal sealed class RaftStreamReader(Stream stream)
 
         if (_end == _buffer.Length)
         {
-            // Doubled only when it is full of one message: memory is reserved for what has arrived, not for the length
-            // that the other side has announced.
+            // The buffer grows only when received data has filled it. A peer cannot reserve memory merely by announcing
+            // a length.
             var target = _start > _buffer.Length / 2 ? _buffer : new byte[2 * _buffer.Length];
             _buffer.AsSpan(_start, _end - _start).CopyTo(target);
             (_buffer, _start, _end) = (target, 0, _end - _start);

@@ -6,14 +6,14 @@ using Praetor.Foundation.Loops;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Carries the core's requests to the other servers of the group, and snapshots. Entries have their own connection,
-/// because they must not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the
-/// core's loop and never wait. Each link, snapshot and probe has a thread of its own, so that requests which fill the
-/// thread pool cannot cost the leader its lease.
+/// Sends the core's requests and snapshots to the other servers. Entries have their own connection, because they must
+/// not hold up heartbeats and votes. <see cref="Send"/> and <see cref="SendSnapshot"/> belong to the core's loop and
+/// never wait. Each link, snapshot and probe has a thread of its own, so that requests which fill the thread pool
+/// cannot cost the leader its lease.
 /// </summary>
 internal sealed class RaftTransport(TransportOptions options)
 {
-    // A few for each server of the group: a link when it is added or moves, a snapshot when it lags.
+    // Each server needs only a few jobs: a link when it is added or moves, and a snapshot when it lags.
     private const int JobsMax = 4096;
 
     private readonly Dictionary<ServerId, PeerLink> _links = [];
@@ -22,12 +22,12 @@ internal sealed class RaftTransport(TransportOptions options)
         Func<CancellationToken, Task>
     >(new BoundedChannelOptions(JobsMax) { SingleReader = true });
 
-    // That of the last request, for the connections, which read replies on other threads.
+    // The configuration at the last request. The connections use it on other threads to validate replies.
     private volatile ServerConfiguration _group = ServerConfiguration.Empty;
 
     /// <summary>Sends a request; it is lost if the server cannot be reached.</summary>
     /// <param name="request">The request.</param>
-    /// <param name="group">Where that server's address is.</param>
+    /// <param name="group">Provides the receiver's address.</param>
     public void Send(RaftMessage request, ServerConfiguration group)
     {
         _group = group;
@@ -42,9 +42,7 @@ internal sealed class RaftTransport(TransportOptions options)
         }
     }
 
-    /// <summary>
-    /// Sends the newest snapshot to a server, beside everything else. Its end comes back as an input of the core.
-    /// </summary>
+    /// <summary>Sends the newest snapshot in the background. The core receives the result as an input.</summary>
     public void SendSnapshot(SnapshotSend send, ServerConfiguration group) =>
         Start(stopping => options.Snapshots.SendAsync(send, AddressOf(send.Peer, group), group, stopping));
 
@@ -57,7 +55,7 @@ internal sealed class RaftTransport(TransportOptions options)
         }
     }
 
-    /// <summary>Closes the connections to servers that have left the group.</summary>
+    /// <summary>Closes the connections to servers that have left the configuration.</summary>
     public void Follow(ServerConfiguration group)
     {
         foreach (var (id, link) in _links.ToList())
@@ -90,7 +88,7 @@ internal sealed class RaftTransport(TransportOptions options)
         }
         finally
         {
-            ending.Cancel(); // The connections end only by this.
+            ending.Cancel(); // Only cancellation stops the connections.
             await Task.WhenAll(running);
         }
     }
@@ -103,7 +101,7 @@ internal sealed class RaftTransport(TransportOptions options)
         }
         catch (OperationCanceledException)
         {
-            // The node stops, or the server has left the group.
+            // The node is stopping, or the server has left the configuration.
         }
         catch (Exception unexpected)
         {
@@ -113,12 +111,12 @@ internal sealed class RaftTransport(TransportOptions options)
     }
 
     private void Start(Func<CancellationToken, Task> job) =>
-        // False only when the node ends.
+        // This fails only while the node is stopping.
         _jobs.Writer.TryWrite(job);
 
     /// <summary>
-    /// Gossip learns first that a server came back at another address. Of a server that it takes for failed it keeps
-    /// the old one, which the group may have replaced since.
+    /// Prefers gossip's address for a live server, because gossip learns of a move first. For a failed server, gossip
+    /// keeps an old address, and the configuration may have a newer one.
     /// </summary>
     private string? AddressOf(ServerId server, ServerConfiguration group)
     {
@@ -178,7 +176,7 @@ internal sealed class RaftTransport(TransportOptions options)
     /// A follower starts an early election only after the leader has closed a connection without a reset
     /// (<see cref="LeaderProbe"/>). When a process is killed, the kernel resets the connections that have unread
     /// replies, which under load may be both busy ones. So a leader also keeps an idle connection. It carries
-    /// heartbeats only until the follower has answered one in the current term.
+    /// heartbeats only until the follower has replied to one in the current term.
     /// </remarks>
 #pragma warning disable CA1001 // _closed has no timer and no wait handle; it may be cancelled after the link has ended.
     private sealed class PeerLink(OutgoingOptions options)
@@ -218,12 +216,13 @@ internal sealed class RaftTransport(TransportOptions options)
     }
 }
 
-/// <summary>What the transport needs.</summary>
 internal sealed record TransportOptions
 {
     public required IRaftDialer Dialer { get; init; }
 
-    /// <summary>Null: nothing is known of the others but the group's configuration, and all support pre-vote.</summary>
+    /// <summary>
+    /// If null, addresses come only from the Raft configuration, and all servers are assumed to support pre-vote.
+    /// </summary>
     public required IRaftPeers? Peers { get; init; }
 
     public required MessageCodec Codec { get; init; }
@@ -232,11 +231,12 @@ internal sealed record TransportOptions
 
     public required LeaderProbe LeaderProbe { get; init; }
 
-    /// <summary>Hands a reply to the core; waits while it has too much to do.</summary>
+    /// <summary>Passes a reply to the core, and waits if the core's inbox is full.</summary>
     public required Func<RaftMessage, CancellationToken, ValueTask> ReceiveAsync { get; init; }
 
     /// <summary>
-    /// Takes the pre-vote of a server that cannot be asked. Called by the core's loop; must not wait.
+    /// Receives the assumed pre-vote of a server that does not support pre-vote. The core's loop calls it, so it must
+    /// not block.
     /// </summary>
     public required Action<RaftMessage> Granted { get; init; }
 

@@ -11,8 +11,7 @@ using Praetor.Foundation.Wire;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Sends snapshots to followers, each over a connection of its own. The time without progress is bounded, not that of
-/// the whole.
+/// Sends each snapshot over a separate connection. The timeout applies to stalls, not to the whole transfer.
 /// </summary>
 internal sealed partial class SnapshotSender(
     SnapshotStore snapshots,
@@ -29,8 +28,8 @@ internal sealed partial class SnapshotSender(
     private static readonly TimeSpan ReplyMax = TimeSpan.FromMinutes(10);
 
     /// <param name="send">The follower.</param>
-    /// <param name="address">Where it is; null if that is unknown.</param>
-    /// <param name="group">Decides whose reply counts.</param>
+    /// <param name="address">The follower's address, or null if it is unknown.</param>
+    /// <param name="group">Used to validate the sender of the reply.</param>
     /// <param name="stopping">Ends the transfer.</param>
     public async Task SendAsync(
         SnapshotSend send,

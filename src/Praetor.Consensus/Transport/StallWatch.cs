@@ -4,13 +4,12 @@ using Praetor.Consensus.Core;
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Gives up a connection on which requests wait for replies and nothing moves: no reply has come, and no piece of a
-/// large message was taken, for as long as Consul waits. The time is that without progress: a large message may take
-/// longer.
+/// Closes a connection that has pending requests but makes no progress. Each reply, and each sent piece of a large
+/// message, restarts the timeout. A large message may therefore take longer than the timeout.
 /// </summary>
 internal sealed class StallWatch : IDisposable
 {
-    /// <summary>As Consul's timeout for a Raft message.</summary>
+    /// <summary>Equals Consul's timeout for a Raft message.</summary>
     public static readonly TimeSpan StallMax = TimeSpan.FromSeconds(10);
 
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
@@ -24,7 +23,7 @@ internal sealed class StallWatch : IDisposable
     private long _seenAt;
     private volatile bool _isStalled;
 
-    /// <param name="pending">The requests that were sent and not answered.</param>
+    /// <param name="pending">The requests that await a reply.</param>
     /// <param name="giveUp">Ends the connection.</param>
     /// <param name="time">The clock.</param>
     public StallWatch(ChannelReader<RaftMessage> pending, Action giveUp, TimeProvider time)
@@ -40,7 +39,7 @@ internal sealed class StallWatch : IDisposable
     public void Dispose() => _timer.Dispose();
 
     /// <summary>
-    /// Measures the time and does not count its calls: after a stall of the thread pool they all come at once.
+    /// Uses the elapsed time instead of counting calls, because timer calls bunch up after a thread pool stall.
     /// </summary>
     private void CheckProgress()
     {

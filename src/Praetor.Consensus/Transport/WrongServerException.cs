@@ -1,8 +1,8 @@
 namespace Praetor.Consensus.Transport;
 
 /// <summary>
-/// Another server than the one that was asked has answered. Its reply must not count: addresses come from gossip, where
-/// any agent can claim one, and a server that is reached under several IDs would make a majority that does not exist.
+/// A reply came from the wrong server, and must be ignored. Any agent can claim an address in gossip, and one server
+/// that is reached under several IDs would create a false majority.
 /// </summary>
 internal sealed class WrongServerException(string responder)
     : IOException($"the server at that address has the ID {responder}");

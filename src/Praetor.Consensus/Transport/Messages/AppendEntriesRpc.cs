@@ -27,12 +27,14 @@ internal sealed partial record AppendEntriesResponse : RpcHeader
 {
     public ulong Term { get; init; }
 
-    /// <summary>After a refusal the leader goes on behind this index, or earlier.</summary>
+    /// <summary>
+    /// After a rejection, the leader retries with the entry after this index, or with an earlier one.
+    /// </summary>
     public ulong LastLog { get; init; }
 
     public bool Success { get; init; }
 
-    /// <summary>Whether a leader on HashiCorp Raft may try again at once after this refusal.</summary>
+    /// <summary>Whether a leader on HashiCorp Raft may try again at once after this rejection.</summary>
     public bool NoRetryBackoff { get; init; }
 
     /// <summary>

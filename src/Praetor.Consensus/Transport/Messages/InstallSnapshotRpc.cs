@@ -22,7 +22,7 @@ internal sealed partial record InstallSnapshotRequest : RpcHeader
     /// <summary>The voters' addresses as versions before 3 had them: an array in msgpack.</summary>
     public byte[]? Peers { get; init; }
 
-    /// <summary>The group as of the last entry, in msgpack.</summary>
+    /// <summary>The Raft configuration as of the last entry, in msgpack.</summary>
     public byte[]? Configuration { get; init; }
 
     public ulong ConfigurationIndex { get; init; }

@@ -7,7 +7,6 @@ namespace Praetor.Consensus.Transport.Messages;
 /// </summary>
 internal abstract record RpcHeader
 {
-    /// <summary>What this version of the protocol is called on the wire.</summary>
     public const ulong Version = 3;
 
     public ulong ProtocolVersion { get; init; }
@@ -16,14 +15,14 @@ internal abstract record RpcHeader
     [FieldName("ID")]
     public byte[]? Id { get; init; }
 
-    /// <summary>The sender's address; null as <see cref="Id"/> is.</summary>
+    /// <summary>The sender's address. Null in the same cases as <see cref="Id"/>.</summary>
     [FieldName("Addr")]
     public byte[]? Address { get; init; }
 
     /// <summary>
-    /// Checks that a response counts for the server that was asked: it names that server or none, or it comes from that
-    /// server's successor, which has lost its data and has a new ID. A successor is not in the group yet, and itself
-    /// announces an address that the group has for the old server alone. So no process counts twice.
+    /// Checks that a response counts for the expected server. The response must have that server's ID, no ID, or the ID
+    /// of a replacement, which is the server after it has lost its data. A replacement is not in the configuration yet,
+    /// and announces an address that belongs only to the expected server. No process can therefore count twice.
     /// </summary>
     /// <exception cref="WrongServerException">It comes from another server.</exception>
     public void CheckSender(ServerId expected, ServerConfiguration group)
